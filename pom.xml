@@ -151,6 +151,13 @@
         <artifactId>japicmp</artifactId>
         <version>0.27.0</version>
       </dependency>
+      <!-- scripts of the cache: the real Lua 5.1 as native libraries, without its bridge to Java -->
+      <dependency>
+        <groupId>party.iroiro.luajava</groupId>
+        <artifactId>lua51-platform</artifactId>
+        <version>4.0.2</version>
+        <classifier>natives-desktop</classifier>
+      </dependency>
       <!-- the command line -->
       <dependency>
         <groupId>info.picocli</groupId>

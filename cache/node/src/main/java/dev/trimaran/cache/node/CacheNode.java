@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node;
 
+import dev.trimaran.cache.node.listener.SocketLoop;
+
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
@@ -40,8 +42,7 @@ public final class CacheNode implements AutoCloseable {
   /** The dependencies of a node. Without a disk it keeps nothing. */
   public record Outside(Clock clock, Randomness randomness, @Nullable Disk disk) {}
 
-  private final EventLoopGroup group;
-  private final EventLoop loop;
+  private final SocketLoop loop;
   private final EngineLoop execution;
   private final CacheListener listener;
   private final List<InetSocketAddress> addresses = new ArrayList<>();
@@ -56,8 +57,7 @@ public final class CacheNode implements AutoCloseable {
           "the transport %s cannot be used here: %s; leave it out to have the best that can"
               .formatted(config.listeners().transport(), transport.obstacle()));
     }
-    group = transport.oneLoop("cache-loop", daemon);
-    loop = (EventLoop) group.next();
+    loop = transport.loop("cache-loop", daemon);
     execution =
         new EngineLoop(
             loop,
@@ -74,7 +74,8 @@ public final class CacheNode implements AutoCloseable {
         addresses.add(open(address, tls));
       }
     } catch (IOException | RuntimeException e) {
-      group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      loop.execute(execution::release);
+      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
       throw e;
     }
   }
@@ -233,9 +234,10 @@ public final class CacheNode implements AutoCloseable {
   }
 
   private void end(boolean sound) {
-    if (group.isShuttingDown()) {
+    if (loop.isShuttingDown()) {
       return;
     }
+    execution.ending();
     listener.close();
     CountDownLatch kept = new CountDownLatch(1);
     loop.execute(() -> execution.close(sound, kept::countDown));
@@ -250,6 +252,7 @@ public final class CacheNode implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    loop.execute(execution::release);
+    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 }

@@ -40,9 +40,9 @@ final class AccessLog {
     trim();
   }
 
-  /** A refusal, inside a transaction or not. */
+  /** A refusal, inside a transaction or not, or in a script. */
   void add(Denial denial, String user, Session session, boolean inside, long nowMs) {
-    String context = inside ? "multi" : "toplevel";
+    String context = session.inScript() ? "lua" : inside ? "multi" : "toplevel";
     String client = ClientLine.of(session, nowMs);
     for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
       Entry entry = all.next();

@@ -47,6 +47,16 @@ record Denial(Reason reason, String what) {
         };
   }
 
+  /** The error for a script. */
+  String inScript() {
+    return "ERR The user executing the script can't "
+        + switch (reason) {
+          case COMMAND, AUTH -> "run this command or subcommand";
+          case KEY -> "access at least one of the keys mentioned in the command arguments";
+          case CHANNEL -> "publish to the channel mentioned in the command";
+        };
+  }
+
   /** The reply of {@code ACL DRYRUN}. */
   String explanation() {
     return switch (reason) {

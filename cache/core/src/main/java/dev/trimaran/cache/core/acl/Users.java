@@ -200,6 +200,25 @@ public final class Users {
     }
   }
 
+  /** The same for the request of a script. */
+  public void checkInScript(Session session, CommandSpec spec, Arguments request, long nowMs) {
+    Denial denial = logged(session, spec, request, false, nowMs);
+    if (denial != null) {
+      throw new CommandException(denial.inScript());
+    }
+  }
+
+  /** Whether the session's user may make a request; nothing is logged. */
+  public boolean permits(Session session, CommandSpec spec, Arguments request) {
+    if (!(session.identity() instanceof User user)) {
+      return true;
+    }
+    // Keys are found only in a request of the right length.
+    return spec.takes(request.count())
+        ? denial(user, spec, request) == null
+        : user.root().allows(spec, request);
+  }
+
   private static boolean isQueueing(Session session) {
     return session.clientState().queued() >= 0;
   }

@@ -71,6 +71,11 @@ public record CommandSpec(
     return KeyRange.of(keys);
   }
 
+  /** Whether it runs a script or a function. */
+  public boolean runsScript() {
+    return group == Group.SCRIPTING && !keys.isEmpty();
+  }
+
   /** Whether it may name keys. */
   public boolean hasKeys() {
     return keys.stream().anyMatch(key -> key.use() != KeyUse.CHANNEL);

@@ -19,10 +19,10 @@ public enum Flag {
   FAST,
   NO_AUTH,
   NO_MULTI,
-  MOVABLEKEYS,
   NO_ASYNC_LOADING,
   ALLOW_BUSY,
-  NO_MANDATORY_KEYS;
+  NO_MANDATORY_KEYS,
+  MOVABLEKEYS;
 
   /** As clients see it: {@code skip_monitor}, but {@code movablekeys}. */
   public String text() {

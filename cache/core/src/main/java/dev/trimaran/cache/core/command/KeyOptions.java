@@ -27,10 +27,10 @@ final class KeyOptions {
     };
   }
 
-  /** Only with {@code GET} does it return the old value. */
+  /** Only with {@code GET} or a comparison does it reveal the old value. */
   private static KeyUse set(Arguments request) {
     for (int i = 3; i < request.count(); i++) {
-      if (request.is(i, GET)) {
+      if (request.is(i, GET) || request.text(i).regionMatches(true, 0, "IF", 0, 2)) {
         return KeyUse.READ_AND_UPDATE;
       }
     }

@@ -90,7 +90,10 @@ final class ClientCommands {
     client.with(
         spec("no-evict", 3, ADMIN)
             .does("Is spared when clients are ended for memory.", "ON|OFF")
-            .runs(this::noEvict));
+            .runs(call -> {
+ call.session().noEvict(isOn(call)); call.reply().ok(); }));
+    client.with(spec("no-touch", 3).does("Reads keys without counting as their use.", "ON|OFF").runs(call -> {
+ call.session().noTouch(isOn(call)); call.reply().ok(); }));
   }
 
   private void control(CommandSpec.Draft client) {
@@ -176,13 +179,12 @@ final class ClientCommands {
     }
   }
 
-  private void noEvict(Call call) {
+  private static boolean isOn(Call call) {
     boolean on = call.arguments().is(2, ON);
     if (!on && !call.arguments().is(2, OFF)) {
       throw CommandErrors.SYNTAX;
     }
-    call.session().noEvict(on);
-    call.reply().ok();
+    return on;
   }
 
   private void pause(Call call) {

@@ -78,6 +78,9 @@ public final class ClientLine {
     if (session.noEvict()) {
       flags.append('e');
     }
+    if (session.noTouch()) {
+      flags.append('T');
+    }
     return flags.isEmpty() ? "N" : flags.toString();
   }
 }

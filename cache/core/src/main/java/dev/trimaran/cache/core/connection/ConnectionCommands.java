@@ -130,6 +130,7 @@ public final class ConnectionCommands {
     session.database(0);
     session.name("");
     session.noEvict(false);
+    session.noTouch(false);
     session.replyMode(ReplyMode.ON);
     session.identity(clients.defaultUser());
     session.authenticated(clients.open());

@@ -1,18 +1,25 @@
 package dev.trimaran.cache.core.digest;
 
+import java.util.HexFormat;
+
 import java.util.Arrays;
 
 /**
  * SHA-1 (FIPS 180-4), written out since the core uses no provider of the platform. For comparing
- * data sets, not for secrets.
+ * data sets and naming scripts, not for secrets.
  */
-final class Sha1 {
+public final class Sha1 {
 
   static final int BYTES = 20;
   private static final int BLOCK = 64;
 
   private final int[] words = new int[80];
   private final int[] hash = new int[BYTES / Integer.BYTES];
+
+  /** The digest of some bytes, as 40 hexadecimal digits. */
+  public String hex(byte[] array, int offset, int length) {
+    return HexFormat.of().formatHex(digest(array, offset, length));
+  }
 
   /** The digest of some bytes. */
   byte[] digest(byte[] array, int offset, int length) {

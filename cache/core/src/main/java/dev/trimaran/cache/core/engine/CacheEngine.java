@@ -1,5 +1,10 @@
 package dev.trimaran.cache.core.engine;
 
+import dev.trimaran.cache.core.script.Libraries;
+import dev.trimaran.cache.core.script.ScriptCache;
+import dev.trimaran.cache.core.script.ScriptCommands;
+import dev.trimaran.cache.core.model.Word;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.acl.AclCommands;
@@ -67,6 +72,8 @@ public final class CacheEngine implements Effects, StoreListener {
   private final CommandObserver observer;
   private final CommandChecks checks;
   private final Runner runner;
+  private final ScriptRun scriptRun;
+  private final Libraries libraries;
   private @Nullable Client current;
   private long nextClient = 1;
 
@@ -94,6 +101,9 @@ public final class CacheEngine implements Effects, StoreListener {
     LeaseInfo.register(observer.counters, leases);
     HotKeyInfo.register(observer, databases);
     runner = new Runner(databases, context, this, observer, tracking);
+    scriptRun = new ScriptRun(this, dispatcher, checks, context, limits);
+    EngineParameters.register(settings, scriptRun, context.interpreter());
+    libraries = new Libraries(context.interpreter());
     ServerContext server =
         new ServerContext(
             databases,
@@ -103,7 +113,7 @@ public final class CacheEngine implements Effects, StoreListener {
             pubSub,
             tracking,
             observer.counters,
-            context.process());
+            context.process(), new ServerContext.Scripts(new ScriptCache(context.interpreter()), libraries, context.interpreter()));
     register(table, server);
   }
 
@@ -118,6 +128,7 @@ public final class CacheEngine implements Effects, StoreListener {
     ObservationCommands.register(table, observer.slowlog, observer.latencies, observer.monitors);
     AclCommands.register(table, users, new Revocations(sessions, pubSub), server.process());
     PubSubCommands.register(table, pubSub, this::current);
+    ScriptCommands.register(table, server.scripts().cache(), libraries, scriptRun);
     LeaseCommands.register(table, leases);
     TopKeyCommands.register(table, observer.hotKeys, observer.bigKeys);
   }
@@ -129,6 +140,26 @@ public final class CacheEngine implements Effects, StoreListener {
 
   public Databases databases() {
     return databases;
+  }
+
+  /** The libraries of functions, which a snapshot keeps beside the keys. */
+  public Libraries libraries() {
+    return libraries;
+  }
+
+  /** Whether a request would run a script, which may take any time. */
+  public boolean runsScript(Client client, Arguments request) {
+    byte first = request.length(0) == 0 ? 0 : Word.upper(request.array()[request.offset(0)]);
+    if (first != 'E' && first != 'F') {
+      return false;
+    }
+    CommandSpec spec = table.find(request.array(), request.offset(0), request.length(0));
+    return spec != null && client.includes(spec, CommandSpec::runsScript);
+  }
+
+  /** Whether a script is running that has written: the state is then half of its work. */
+  public boolean isHalfWritten() {
+    return scriptRun.hasWritten();
   }
 
   /** Changes since the start. */
@@ -179,9 +210,27 @@ public final class CacheEngine implements Effects, StoreListener {
     }
   }
 
-  /** Runs one request and writes its reply; a request that blocks gets its reply later. */
+  /**
+   * Runs one request and writes its reply; a request that blocks gets its reply later. A busy
+   * script lets requests of other clients in; these change neither the time nor any key.
+   */
   public void request(Client client, Arguments request, Reply reply, long nowMs) {
+    if (scriptRun.isBusy()) {
+      Client scripting = current;
+      answer(client, request, reply, nowMs);
+      current = scripting;
+      return;
+    }
     databases.now(nowMs);
+    tracking.begin(client.tracker);
+    CommandSpec spec = answer(client, request, reply, nowMs);
+    observer.monitors.answered();
+    tracking.end(client.tracker, client.queueing || client.postponed, spec);
+    runner.serveReady();
+  }
+
+  /** Checks a request, and runs, queues or delays it; returns its command, if there is one. */
+  private @Nullable CommandSpec answer(Client client, Arguments request, Reply reply, long nowMs) {
     int mark = reply.length();
     current = client;
     CommandSpec spec = null;
@@ -190,14 +239,13 @@ public final class CacheEngine implements Effects, StoreListener {
       spec = dispatcher.find(request);
       Dispatcher.check(spec, request);
       client.session.heard(nowMs, spec.name());
-      checks.check(client, spec, request, reply);
+      checks.check(client, spec, request, reply, scriptRun.busyError());
       if (pauses.stops(client, spec, nowMs)) {
         pauses.hold(client, request.detached());
-        return;
+        return spec;
       }
       admitted = true;
       client.beginRequest();
-      tracking.begin(client.tracker);
       if (client.queueing && !Transactions.runsAtOnce(spec)) {
         client.enqueue(spec, request.detached());
         reply.queued();
@@ -211,9 +259,7 @@ public final class CacheEngine implements Effects, StoreListener {
       reply.refused(error);
     }
     client.answered(spec, reply, mark);
-    observer.monitors.answered();
-    tracking.end(client.tracker, client.queueing, spec);
-    runner.serveReady();
+    return spec;
   }
 
   /**
@@ -302,6 +348,14 @@ public final class CacheEngine implements Effects, StoreListener {
 
   Counters counters() {
     return observer.counters;
+  }
+
+  CommandObserver observer() {
+    return observer;
+  }
+
+  Users users() {
+    return users;
   }
 
   Watches watches() {

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.engine;
 
+import java.util.function.Predicate;
+
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.model.Arguments;
@@ -116,6 +118,14 @@ public final class Client implements Subscriber, ClientState {
   void enqueue(CommandSpec spec, Arguments request) {
     queue.add(new Queued(spec, request));
     queuedBytes += bytes(request);
+  }
+
+  /** Whether a command is of a kind, or is the end of a transaction with a request of that kind. */
+  boolean includes(CommandSpec spec, Predicate<CommandSpec> kind) {
+    if (kind.test(spec)) {
+      return true;
+    }
+    return queueing && spec.name().equals("exec") && queue.stream().map(Queued::spec).anyMatch(kind);
   }
 
   /** Bytes of a queued request. */

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.engine;
 
+import dev.trimaran.cache.core.server.Shutdown;
+
 import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
@@ -46,6 +48,7 @@ final class CommandChecks {
   private final Users users;
   private final Settings settings;
   private final HostProcess process;
+  private boolean wasFull;
 
   CommandChecks(
       Databases databases,
@@ -60,8 +63,12 @@ final class CommandChecks {
     this.process = process;
   }
 
-  /** Throws the error reply of a request that must not run. */
-  void check(Client client, CommandSpec spec, Arguments request, Reply reply) {
+  /**
+   * Throws the error reply of a request that must not run.
+   *
+   * @param busy the error while a script is busy; else null
+   */
+  void check(Client client, CommandSpec spec, Arguments request, Reply reply, @Nullable CommandException busy) {
     Session session = client.session;
     if (!session.authenticated() && !spec.is(Flag.NO_AUTH)) {
       throw NOT_AUTHENTICATED;
@@ -72,8 +79,15 @@ final class CommandChecks {
     if (!session.identity().unlimited()) {
       users.check(session, spec, request, databases.now());
     }
-    if (includes(Flag.DENYOOM, client, spec) && !databases.makeRoom(largeBytes(client, request))) {
-      throw outOfMemory();
+    if (busy != null && !isAllowedWhileBusy(spec, request)) {
+      throw busy;
+    }
+    boolean stores = client.includes(spec, each -> each.is(Flag.DENYOOM));
+    if (stores || client.includes(spec, CommandSpec::runsScript)) {
+      wasFull = !databases.makeRoom(largeBytes(client, request));
+      if (wasFull && stores) {
+        throw outOfMemory();
+      }
     }
     if (client.queueing
         && !Transactions.runsAtOnce(spec)
@@ -82,7 +96,7 @@ final class CommandChecks {
       throw TOO_MUCH_QUEUED;
     }
     CommandException obstacle = obstacleToWrites();
-    if (obstacle != null && (includes(Flag.WRITE, client, spec) || spec.name().equals("ping"))) {
+    if (obstacle != null && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
       throw obstacle;
     }
     if (SubscribedMode.limits(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
@@ -96,6 +110,23 @@ final class CommandChecks {
     }
   }
 
+  private static boolean isAllowedWhileBusy(CommandSpec spec, Arguments request) {
+    return spec.name().equals("shutdown") ? Shutdown.isWithoutSave(request) : spec.is(Flag.ALLOW_BUSY);
+  }
+
+  /** Whether there was no room at the last check of a script; eviction waits for its end. */
+  boolean wasFull() {
+    return wasFull;
+  }
+
+  /** Throws the reason to refuse writes, if there is one. */
+  void checkWritable() {
+    CommandException obstacle = obstacleToWrites();
+    if (obstacle != null) {
+      throw obstacle;
+    }
+  }
+
   private boolean isTooMuch(Client client, long more) {
     return client.queuedBytes() + more > limits.queuedBytes() || !limits.hasRoom(more);
   }
@@ -106,7 +137,7 @@ final class CommandChecks {
     return bytes < LARGE_BYTES ? 0 : bytes;
   }
 
-  private CommandException outOfMemory() {
+  CommandException outOfMemory() {
     long limit = databases.maxBytes();
     if (limit > 0 && limit <= databases.memory()) {
       return CommandErrors.OUT_OF_MEMORY;
@@ -134,21 +165,10 @@ final class CommandChecks {
 
   /** Whether it reads or changes keys, or publishes. */
   private static boolean concernsKeys(CommandSpec spec) {
-    return spec.is(Flag.READONLY) || spec.is(Flag.WRITE) || PUBLISHING.contains(spec.name());
+    return spec.is(Flag.READONLY) || spec.is(Flag.WRITE) || publishes(spec);
   }
 
-  /** Whether it has the flag, or is the end of a transaction with a request that has it. */
-  private static boolean includes(Flag flag, Client client, CommandSpec spec) {
-    if (spec.is(flag)) {
-      return true;
-    }
-    if (client.queueing && spec.name().equals("exec")) {
-      for (Client.Queued queued : client.queue) {
-        if (queued.spec().is(flag)) {
-          return true;
-        }
-      }
-    }
-    return false;
+  static boolean publishes(CommandSpec spec) {
+    return PUBLISHING.contains(spec.name());
   }
 }

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.engine;
 
+import dev.trimaran.cache.core.script.Interpreter;
+
 import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.notification.EventClasses;
@@ -9,11 +11,13 @@ import dev.trimaran.cache.core.settings.Settings;
 import dev.trimaran.cache.core.topkeys.HotKeys;
 import dev.trimaran.cache.core.tracking.Tracking;
 
-/** The parameters of users, of leases, of hot keys and of the events of keys. */
+/** The parameters of users, of leases, of hot keys, of scripts and of the events of keys. */
 final class EngineParameters {
 
   private static final int MOST_LEASES = 10_000_000;
   private static final int MOST_BETWEEN = 1_000_000;
+  private static final long LEAST_SCRIPT_BYTES = 1L << 20;
+  private static final long USUAL_SCRIPT_BYTES = 512L << 20;
 
   private EngineParameters() {}
 
@@ -39,6 +43,14 @@ final class EngineParameters {
         ParameterType.integer(0, MOST_BETWEEN),
         () -> Integer.toString(hotKeys.sample()),
         text -> hotKeys.sample(Integer.parseInt(text)));
+  }
+
+  static void register(Settings settings, ScriptRun scripts, Interpreter interpreter) {
+    settings.add("busy-reply-threshold", ParameterType.integer(0, Long.MAX_VALUE), "5000", _ -> {});
+    settings.alias("lua-time-limit", "busy-reply-threshold");
+    settings.watch("busy-reply-threshold", text -> scripts.threshold(Long.parseLong(text)));
+    settings.add("script-max-memory", ParameterType.memory(LEAST_SCRIPT_BYTES), Long.toString(USUAL_SCRIPT_BYTES), _ -> {});
+    settings.watch("script-max-memory", text -> interpreter.maxBytes(Long.parseLong(text)));
   }
 
   private static String letters(String text) {

@@ -36,10 +36,11 @@ final class PausedRequests {
   }
 
   private static boolean changes(Client client, CommandSpec spec) {
-    return spec.is(Flag.WRITE)
-        || spec.name().equals("publish")
-        || (spec.name().equals("exec")
-            && client.queue.stream().anyMatch(queued -> queued.spec().is(Flag.WRITE)));
+    return client.includes(spec, PausedRequests::mayWrite) || spec.name().equals("publish");
+  }
+
+  private static boolean mayWrite(CommandSpec spec) {
+    return spec.is(Flag.WRITE) || (spec.runsScript() && !spec.is(Flag.READONLY));
   }
 
   void hold(Client client, Arguments request) {

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.engine;
 
+import java.util.Arrays;
+
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.command.CommandSpec;
@@ -26,11 +28,11 @@ final class Runner {
   private final CommandObserver observer;
   private final Tracking tracking;
   private final BlockedRequests blocking = new BlockedRequests();
-  private final Call call;
 
-  /** For the requests of a transaction, while {@link #call} is its {@code EXEC}. */
-  private final Call inner;
+  /** The calls that run within each other: {@code EXEC}, its {@code EVAL}, and the script's. */
+  private final Call[] calls = new Call[3];
 
+  private int depth;
   private long changes;
 
   Runner(
@@ -45,8 +47,7 @@ final class Runner {
     this.effects = effects;
     this.observer = observer;
     this.tracking = tracking;
-    call = new Call(databases, randomness, effects);
-    inner = new Call(databases, randomness, effects);
+    Arrays.setAll(calls, _ -> new Call(databases, randomness, effects));
   }
 
   BlockedRequests blocking() {
@@ -60,7 +61,7 @@ final class Runner {
 
   /** Runs a command and journals it; keeps its request if it blocks. */
   void run(Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
-    Call one = mayBlock ? call : inner;
+    Call one = calls[depth];
     if (spec.is(Flag.WRITE)) {
       journal.changing(spec, client.session.database(), request);
     }
@@ -93,14 +94,18 @@ final class Runner {
   private void timed(Client client, CommandSpec spec, Call one) {
     Session session = one.session();
     long began = observer.begin(session, spec, one.arguments(), databases.now());
+    databases.countsUses(!session.noTouch() || spec.name().equals("touch"));
+    depth++;
     try {
       Dispatcher.run(spec, one);
     } catch (CommandException refused) {
       spec.stats().fail();
       throw refused;
     } finally {
+      depth--;
+      databases.countsUses(true);
       observer.end(session, spec, one.arguments(), began);
-      if (client.tracker.isOn() && spec.is(Flag.READONLY)) {
+      if (client.tracker.isOn() && spec.is(Flag.READONLY) && !spec.runsScript()) {
         tracking.read(client.tracker, spec, one.arguments());
       }
     }

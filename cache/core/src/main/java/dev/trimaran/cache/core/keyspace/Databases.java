@@ -75,6 +75,9 @@ public interface Databases {
   /** Sets whether {@link #expire} removes anything; lookups never find an expired entry. */
   default void expiresByItself(boolean is) {}
 
+  /** Sets whether lookups and writes count as uses of their entries; they do at first. */
+  default void countsUses(boolean is) {}
+
   /** Sets the limit in bytes; 0 is none. */
   default void maxBytes(long bytes) {}
 

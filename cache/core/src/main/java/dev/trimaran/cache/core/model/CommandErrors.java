@@ -55,6 +55,15 @@ public final class CommandErrors {
   public static final CommandException NEGATIVE_LIMIT =
       new CommandException("ERR LIMIT can't be negative");
 
+  /** A script has run for too long, and goes on. */
+  public static final CommandException SCRIPT_BUSY =
+      new CommandException(
+          "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
+
+  /** The same of a function. */
+  public static final CommandException FUNCTION_BUSY =
+      new CommandException(SCRIPT_BUSY.text().replace("SCRIPT KILL", "FUNCTION KILL"));
+
   private CommandErrors() {}
 
   /** A relative or absolute deadline that is not one. */

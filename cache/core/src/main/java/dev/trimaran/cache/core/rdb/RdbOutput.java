@@ -5,6 +5,9 @@ import java.util.Arrays;
 /** Writes a payload: a type, lengths, strings, doubles, and at the end version and checksum. */
 public final class RdbOutput {
 
+  /** Stands before the code of a library of functions. */
+  public static final int LIBRARY = 0xF5;
+
   static final int VERSION = 10;
   private static final int FOOTER = 10;
   private static final int SIX_BITS = 1 << 6;
@@ -59,6 +62,12 @@ public final class RdbOutput {
     System.arraycopy(bytes, offset, array, length, size);
     length += size;
     return this;
+  }
+
+  /** Adds the code of a library of functions. */
+  public RdbOutput library(byte[] code) {
+    one(LIBRARY);
+    return string(code, 0, code.length);
   }
 
   /** What is a value already. */

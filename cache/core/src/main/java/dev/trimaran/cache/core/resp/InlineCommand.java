@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.model.Arguments;
  * quote may open inside a word, and must be followed by a space or the end when it closes. A zero
  * byte ends the line. As Redis's {@code sdssplitargs} has it.
  */
-final class InlineCommand {
+public final class InlineCommand {
 
   private final byte[] array;
   private final int end;
@@ -25,7 +25,7 @@ final class InlineCommand {
    * Adds the words in {@code array[start, end)} to {@code words}. Escapes are undone in place: a
    * word is never longer than what it was written as. Returns false where quotes do not balance.
    */
-  static boolean split(byte[] array, int start, int end, Arguments words) {
+  public static boolean split(byte[] array, int start, int end, Arguments words) {
     return new InlineCommand(array, start, end).all(words);
   }
 

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.server;
 
+import dev.trimaran.cache.core.command.Flag;
+
 import static dev.trimaran.cache.core.command.Flag.LOADING;
 import static dev.trimaran.cache.core.command.Flag.STALE;
 
@@ -174,7 +176,7 @@ final class CommandCommands {
       throw new CommandException("ERR Invalid number of arguments specified for command");
     }
     List<KeyArgument> keys = KeyPositions.of(spec, request);
-    if (keys.isEmpty()) {
+    if (keys.isEmpty() && !spec.is(Flag.NO_MANDATORY_KEYS)) {
       throw new CommandException("ERR Invalid arguments specified for command");
     }
     Reply reply = call.reply();

@@ -30,6 +30,11 @@ final class Complexity {
       O(1): sismember smove zcard zscore decr decrby get getdel getex getlease getset incr
       O(1): incrby incrbyfloat psetex set setex setlease dellease setnx softexpire
       O(1): softexpireat softttl strlen multi latency|latest acl|dryrun
+      O(1): client|no-touch script|kill script|debug function|kill function|stats
+      O(1), and the script: eval evalsha eval_ro evalsha_ro fcall fcall_ro
+      O(k): script|load script|exists function|load function|restore
+      O(r): script|flush function|flush function|delete function|list function|dump
+      O(n): digest delex delifeq
       O(k): bitfield bitfield_ro del exists touch unlink hdel hmget hmset hset hexpire
       O(k): hexpireat hexpiretime hpersist hpexpire hpexpireat hpexpiretime hpttl httl pfadd
       O(k): pfcount pfmerge lpush lpushx rpush rpushx blpop brpop psubscribe punsubscribe

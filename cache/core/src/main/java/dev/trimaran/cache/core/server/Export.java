@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.server;
 
+import dev.trimaran.cache.core.script.Libraries;
+
 import static dev.trimaran.cache.core.command.Flag.ADMIN;
 import static dev.trimaran.cache.core.command.Flag.LOADING;
 import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
@@ -55,7 +57,7 @@ final class Export {
     this.file = file;
   }
 
-  static void register(CommandTable table) {
+  static void register(CommandTable table, Libraries libraries) {
     table.add(
         ServerCommands.spec("replconf", -1, "3.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
             .does("Asks for a file of all keys; replicas are refused.", "")
@@ -63,7 +65,7 @@ final class Export {
     table.add(
         ServerCommands.spec("sync", 1, "1.0.0", ADMIN, NOSCRIPT, NO_MULTI)
             .does("Answers all keys as a file of Redis, after REPLCONF RDB-ONLY 1.", "")
-            .runs(Export::sync));
+            .runs(call -> sync(call, libraries)));
   }
 
   private static void configure(Call call) {
@@ -74,12 +76,12 @@ final class Export {
     call.reply().ok();
   }
 
-  private static void sync(Call call) {
+  private static void sync(Call call, Libraries libraries) {
     if (!call.session().copies()) {
       throw NO_REPLICAS;
     }
     Reply file = new Reply(call.databases().memory() / PARTS);
-    new Export(file).write(call.databases());
+    new Export(file).write(call.databases(), libraries);
     if (file.isSpilled()) {
       throw TOO_LARGE;
     }
@@ -87,8 +89,9 @@ final class Export {
     call.reply().append(file);
   }
 
-  private void write(Databases databases) {
+  private void write(Databases databases, Libraries libraries) {
     file.raw(HEAD);
+    libraries.all().forEach(library -> put(new RdbOutput().library(library.code())));
     for (int number = 0; number < databases.count(); number++) {
       Keyspace keys = databases.database(number);
       if (keys.size() > 0) {

@@ -47,6 +47,27 @@ public interface HostProcess {
     return Danger.NONE;
   }
 
+  /**
+   * A script has run for too long: lets the engine answer the requests that wait, and does nothing
+   * else with it. Returns false where the script must end, because the process does.
+   */
+  default boolean serveOthers() {
+    return true;
+  }
+
+  /** The script has ended for which {@link #serveOthers} was called. */
+  default void scriptEnded() {}
+
+  /** Whether the process is about to end. */
+  default boolean isEnding() {
+    return false;
+  }
+
+  /** Whether the requests come from the disk: what was accepted once has no time limit then. */
+  default boolean isReplaying() {
+    return false;
+  }
+
   /** Stops the whole server for a while ({@code DEBUG SLEEP}). */
   default void sleep(long micros) {}
 

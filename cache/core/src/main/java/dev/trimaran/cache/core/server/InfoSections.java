@@ -93,8 +93,9 @@ final class InfoSections {
         .line("used_memory_dataset", used - overhead)
         .line("used_memory_dataset_perc", share(used - overhead, used))
         .known("allocator_allocated", "allocator_active")
-        .known("total_system_memory", "total_system_memory_human")
-        .size("maxmemory", call.databases().maxBytes())
+        .known("total_system_memory", "total_system_memory_human");
+    scripts(text);
+    text.size("maxmemory", call.databases().maxBytes())
         .line("maxmemory_policy", call.databases().policy().text())
         .known("allocator_frag_ratio", "allocator_frag_bytes");
     if (resident > 0) {
@@ -108,6 +109,19 @@ final class InfoSections {
         .known("mem_aof_buffer")
         .line("mem_allocator", "slabs")
         .zeros("active_defrag_running", "lazyfree_pending_objects", "lazyfreed_objects");
+  }
+
+  private void scripts(InfoText text) {
+    ServerContext.Scripts scripts = server.scripts();
+    long ofScripts = scripts.interpreter().scriptBytes();
+    long ofFunctions = scripts.interpreter().functionBytes();
+    text.size("used_memory_lua", ofScripts)
+        .line("used_memory_vm_eval", ofScripts)
+        .line("number_of_cached_scripts", scripts.cache().size())
+        .line("number_of_functions", scripts.libraries().functionCount())
+        .line("number_of_libraries", scripts.libraries().all().size())
+        .line("used_memory_vm_functions", ofFunctions)
+        .size("used_memory_vm_total", ofScripts + ofFunctions);
   }
 
   private static String share(long part, long whole) {

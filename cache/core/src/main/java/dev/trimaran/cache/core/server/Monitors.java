@@ -48,7 +48,14 @@ public final class Monitors {
    * shown.
    */
   public void send(Session from, CommandSpec spec, Arguments request) {
-    if (sessions.isEmpty() || spec.is(Flag.ADMIN) || spec.is(Flag.SKIP_MONITOR)) {
+    if (!spec.is(Flag.ADMIN) && !spec.is(Flag.SKIP_MONITOR)) {
+      show(from, request);
+    }
+  }
+
+  /** Sends a request to the clients, whatever it is. */
+  public void show(Session from, Arguments request) {
+    if (sessions.isEmpty()) {
       return;
     }
     long now = micros.applyAsLong(from.heardMs());
@@ -60,7 +67,7 @@ public final class Monitors {
             now / 1_000_000,
             now % 1_000_000,
             from.database(),
-            from.outbox().remoteAddress()));
+            from.inScript() ? "lua" : from.outbox().remoteAddress()));
     for (int i = 0; i < request.count(); i++) {
       line.append(' ').append(Quoted.of(request.copy(i)));
     }

@@ -34,8 +34,6 @@ final class NoEffectParameters {
     settings.add("lfu-log-factor", natural, "10", _ -> {});
     settings.add("lfu-decay-time", natural, "1", _ -> {});
     settings.add("active-expire-effort", ParameterType.integer(1, 10), "1", _ -> {});
-    settings.add("busy-reply-threshold", ParameterType.integer(0, Long.MAX_VALUE), "5000", _ -> {});
-    settings.alias("lua-time-limit", "busy-reply-threshold");
     settings.add(
         "loglevel",
         ParameterType.oneOf("debug", "verbose", "notice", "warning"),

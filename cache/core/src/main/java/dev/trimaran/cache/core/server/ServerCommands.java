@@ -56,7 +56,7 @@ public final class ServerCommands {
     all.process(table);
     ConfigCommands.register(table, server);
     DebugCommand.register(table, server);
-    Export.register(table);
+    Export.register(table, server.scripts().libraries());
     InfoCommand.register(table, server);
     CommandCommands.register(table, server);
   }

@@ -1,5 +1,9 @@
 package dev.trimaran.cache.core.server;
 
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.script.Libraries;
+import dev.trimaran.cache.core.script.ScriptCache;
+
 import dev.trimaran.cache.core.command.CommandTable;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.pubsub.PubSub;
@@ -20,4 +24,8 @@ public record ServerContext(
     PubSub pubSub,
     Tracking tracking,
     Counters counters,
-    HostProcess process) {}
+    HostProcess process, Scripts scripts) {
+
+/** The code that clients have brought, and the interpreter that holds it. */
+public record Scripts(ScriptCache cache, Libraries libraries, Interpreter interpreter) {}
+}

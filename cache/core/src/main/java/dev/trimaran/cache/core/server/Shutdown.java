@@ -35,6 +35,11 @@ public record Shutdown(Save save, boolean force) {
     return request.count() == 2 && request.is(1, ABORT);
   }
 
+  /** Whether a request is {@code SHUTDOWN NOSAVE}. */
+  public static boolean isWithoutSave(Arguments request) {
+    return !isAbort(request) && of(request).save() == Save.NEVER;
+  }
+
   /**
    * Reads the options of a request. {@code NOW} changes nothing, because there are no replicas to
    * wait for.

@@ -19,6 +19,8 @@ public final class Session {
   private boolean authenticated = true;
   private ReplyMode replyMode = ReplyMode.ON;
   private boolean noEvict;
+  private boolean noTouch;
+  private boolean inScript;
   private boolean monitor;
   private boolean closing;
   private long sinceMs;
@@ -134,6 +136,24 @@ public final class Session {
 
   public void noEvict(boolean is) {
     noEvict = is;
+  }
+
+  /** Whether its requests do not count as uses of their keys ({@code CLIENT NO-TOUCH}). */
+  public boolean noTouch() {
+    return noTouch;
+  }
+
+  public void noTouch(boolean is) {
+    noTouch = is;
+  }
+
+  /** Whether its requests come from a script that it has begun. */
+  public boolean inScript() {
+    return inScript;
+  }
+
+  public void inScript(boolean is) {
+    inScript = is;
   }
 
   /** Whether it gets a line for every request ({@code MONITOR}). */

@@ -187,6 +187,11 @@ public final class Store implements Databases {
   }
 
   @Override
+  public void countsUses(boolean is) {
+    state.countsUses = is;
+  }
+
+  @Override
   public void expiresByItself(boolean is) {
     expiresByItself = is;
   }

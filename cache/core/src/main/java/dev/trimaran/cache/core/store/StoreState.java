@@ -37,6 +37,9 @@ final class StoreState {
   /** The listener gets a report of each entry that grows to this many bytes. */
   long reportFrom = Long.MAX_VALUE;
 
+  /** Whether lookups and writes count as uses of their entries. */
+  boolean countsUses = true;
+
   /** Whether a log has cleaning to do. */
   boolean inDebt;
 
@@ -116,7 +119,7 @@ final class StoreState {
 
   /** The use word of an entry after a use now. */
   int used(int use) {
-    return Use.used(
+    return !countsUses ? use : Use.used(
         use, policy.ranking(), clock, policy.ranking() == Policy.Ranking.FREQUENCY ? roll() : 0);
   }
 }

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.string;
 
+import dev.trimaran.cache.core.model.CommandException;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.command.Call;
@@ -36,15 +38,16 @@ final class GetSetCommands {
   void set(Call call) {
     options.read(call, 3, true);
     long deadline = options.deadline(call, "set");
-    if (!options.nx && !options.xx && !options.get && !options.keepDeadline) {
+    Condition condition = options.condition;
+    if (!options.nx && !options.xx && !options.get && !options.keepDeadline && condition == null) {
       store(call, 2, deadline, options.hasDeadline());
       call.reply().ok();
       return;
     }
     long place =
-        options.get ? call.find(1, Access.READ, ValueType.STRING) : call.find(1, Access.WRITE);
+        options.get || condition != null ? call.find(1, Access.READ, ValueType.STRING) : call.find(1, Access.WRITE);
     boolean there = place != Keyspace.ABSENT;
-    boolean refused = options.nx && there || options.xx && !there;
+    boolean refused = condition != null ? !condition.holds(call, place, options.operand) : options.nx && there || options.xx && !there;
     if (options.get) {
       reply(call, place);
     } else if (refused) {
@@ -101,12 +104,58 @@ final class GetSetCommands {
     long place = call.find(1, Access.READ, ValueType.STRING);
     reply(call, place);
     if (place != Keyspace.ABSENT) {
-      call.keys().remove(place);
-      call.changed(KeyEvent.GENERIC, "del", 1);
-      call.journal(Arguments.of(DEL, call.arguments().copy(1)));
+      remove(call, place);
     } else {
       Arguments all = call.arguments();
       call.effects().missed(call.keys(), all.array(), all.offset(1), all.length(1));
+    }
+  }
+
+  private static void remove(Call call, long place) {
+    call.keys().remove(place);
+    call.changed(KeyEvent.GENERIC, "del", 1);
+    call.journal(Arguments.of(DEL, call.arguments().copy(1)));
+  }
+
+  /** {@code DELEX}. */
+  void removeIf(Call call) {
+    if (call.count() != 2 && call.count() != 4) {
+      throw CommandErrors.wrongNumberOfArguments("delex");
+    }
+    long place = call.find(1, Access.WRITE);
+    boolean goes = place != Keyspace.ABSENT;
+    if (goes && call.count() == 4) {
+      if (call.keys().type(place) != ValueType.STRING) {
+        throw new CommandException("ERR Key should be of string type if conditions are specified");
+      }
+      Condition condition = Condition.at(call.arguments(), 2);
+      if (condition == null) {
+        throw new CommandException("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
+      }
+      goes = condition.holds(call, place, 3);
+    }
+    answerRemoval(call, place, goes);
+  }
+
+  /** {@code DELIFEQ}. */
+  void removeIfEqual(Call call) {
+    long place = call.find(1, Access.WRITE, ValueType.STRING);
+    answerRemoval(call, place, Condition.IFEQ.holds(call, place, 2));
+  }
+
+  private static void answerRemoval(Call call, long place, boolean goes) {
+    if (goes) {
+      remove(call, place);
+    }
+    call.reply().integer(goes ? 1 : 0);
+  }
+
+  void digest(Call call) {
+    long place = call.find(1, Access.READ, ValueType.STRING);
+    if (place == Keyspace.ABSENT) {
+      call.reply().nil();
+    } else {
+      call.reply().bulk(Condition.digest(call.keys(), place));
     }
   }
 

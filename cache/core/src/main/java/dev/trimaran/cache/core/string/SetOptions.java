@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.string;
 
+import org.jspecify.annotations.Nullable;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.command.Call;
@@ -27,6 +29,11 @@ final class SetOptions {
   boolean get;
   boolean keepDeadline;
   boolean persist;
+  @Nullable Condition condition;
+
+  /** The argument with which {@link #condition} compares. */
+  int operand;
+
   private int deadlineArgument;
   private long unitMs;
   private boolean relative;
@@ -38,6 +45,7 @@ final class SetOptions {
     get = false;
     keepDeadline = false;
     persist = false;
+    condition = null;
     deadlineArgument = 0;
     for (int i = first; i < call.count(); i++) {
       Arguments all = call.arguments();
@@ -54,11 +62,24 @@ final class SetOptions {
       } else if (!keepDeadline && !persist && i + 1 < call.count() && isDeadline(all, i)) {
         i++;
         deadlineArgument = i;
+      } else if (setting && i + 1 < call.count() && isCondition(all, i)) {
+        i++;
+        operand = i;
       } else {
         throw CommandErrors.SYNTAX;
       }
     }
+    if (condition != null && (nx || xx)) {
+      throw CommandErrors.SYNTAX;
+    }
     return this;
+  }
+
+  /** One of the four; once more only the same one, and then the last counts. */
+  private boolean isCondition(Arguments all, int i) {
+    Condition before = condition;
+    condition = Condition.at(all, i);
+    return condition != null && (before == null || before == condition);
   }
 
   /** One of the four; once more only the same one, and then the last counts. */
@@ -70,9 +91,12 @@ final class SetOptions {
         || deadlineArgument != 0 && relative != (ex || px)) {
       return false;
     }
+    if (!ex && !px && !exAt && !all.is(i, PXAT)) {
+      return false;
+    }
     unitMs = ex || exAt ? 1000 : 1;
     relative = ex || px;
-    return ex || px || exAt || all.is(i, PXAT);
+    return true;
   }
 
   boolean hasDeadline() {

@@ -24,6 +24,7 @@ public final class StringCommands {
   public static void register(CommandTable table, ValueLimits limits) {
     GetSetCommands values = new GetSetCommands();
     single(table, values);
+    conditional(table, values);
     many(table, values);
     counters(table, new IntegerCounter());
     ranges(table, new StringRanges(limits));
@@ -31,6 +32,23 @@ public final class StringCommands {
 
   private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.STRING, since);
+  }
+
+  private static void conditional(CommandTable table, GetSetCommands values) {
+    table.add(
+        spec("delex", -2, "8.4.0", WRITE, FAST)
+            .key(KeyUse.READ_AND_DELETE)
+            .does("Removes a key if its value is as expected.", "key [IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]")
+            .runs(values::removeIf));
+    table.add(
+        spec("delifeq", 3, "9.0.0", WRITE, FAST)
+            .key(KeyUse.READ_AND_DELETE)
+            .does("Removes a key if it has that value.", "key value")
+            .runs(values::removeIfEqual));
+    table.add(
+        spec("digest", 2, "8.4.0", READONLY, FAST)
+            .does("Returns the XXH3 hash of a value.", "key")
+            .runs(values::digest));
   }
 
   private static void single(CommandTable table, GetSetCommands values) {
@@ -41,7 +59,8 @@ public final class StringCommands {
             .key(KeyUse.BY_OPTIONS)
             .does(
                 "Sets a value.",
-                "key value [NX|XX] [GET] [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
+                "key value [NX|XX|IFEQ value|IFNE value|IFDEQ digest|IFDNE digest] [GET]"
+ + " [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds|KEEPTTL]")
             .runs(values::set));
     table.add(

@@ -146,10 +146,11 @@ public final class Numbers {
 
   /** A double with 17 significant digits, {@code inf} and {@code nan} by name ({@code %.17g}). */
   public static byte[] format(double value) {
-    return formatText(value).getBytes(StandardCharsets.US_ASCII);
+    return format(value, SIGNIFICANT).getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static String formatText(double value) {
+  /** A double as C's {@code %g} writes it with so many significant digits, 1 to 17. */
+  public static String format(double value, int significant) {
     if (Double.isNaN(value)) {
       return "nan";
     }
@@ -159,13 +160,13 @@ public final class Numbers {
     if (value == 0) {
       return 1 / value < 0 ? "-0" : "0";
     }
-    if (value == (long) value && Math.abs(value) < 1e17) {
+    if (value == (long) value && Math.abs(value) < Math.pow(10, significant)) {
       return Long.toString((long) value);
     }
     BigDecimal rounded =
-        new BigDecimal(value).round(new MathContext(SIGNIFICANT, RoundingMode.HALF_EVEN));
+        new BigDecimal(value).round(new MathContext(significant, RoundingMode.HALF_EVEN));
     int exponent = rounded.precision() - rounded.scale() - 1;
-    if (exponent >= -4 && exponent < SIGNIFICANT) {
+    if (exponent >= -4 && exponent < significant) {
       return rounded.stripTrailingZeros().toPlainString();
     }
     BigDecimal stripped = rounded.stripTrailingZeros();

@@ -21,7 +21,11 @@ final class CacheProcess implements HostProcess {
   private @Nullable LogLoader logLoader;
   private @Nullable TextFiles textFiles;
 
-  CacheProcess(Saves saves, ProcessInfo process, Microseconds time) {
+  private final BusyScript script;
+  private boolean replaying;
+
+  CacheProcess(Saves saves, ProcessInfo process, Microseconds time, BusyScript script) {
+    this.script = script;
     this.saves = saves;
     this.process = process;
     this.time = time;
@@ -80,6 +84,30 @@ final class CacheProcess implements HostProcess {
     for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
       LockSupport.parkNanos(left);
     }
+  }
+
+  @Override
+  public boolean serveOthers() {
+    return script.serveOthers();
+  }
+
+  @Override
+  public void scriptEnded() {
+    script.ended();
+  }
+
+  @Override
+  public boolean isEnding() {
+    return script.isEnding();
+  }
+
+  void replaying(boolean is) {
+    replaying = is;
+  }
+
+  @Override
+  public boolean isReplaying() {
+    return replaying;
   }
 
   @Override

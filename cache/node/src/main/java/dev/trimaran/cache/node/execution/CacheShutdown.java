@@ -77,7 +77,8 @@ final class CacheShutdown {
 
   /** Continues the shutdown once no snapshot is running. */
   void settle(@Nullable Persistence persistence) {
-    if (persistence != null && persistence.isSaving()) {
+    boolean waits = !asked || how.save() != Shutdown.Save.NEVER;
+    if (persistence != null && persistence.isSaving() && waits) {
       return;
     }
     if (persistence != null && closing != null) {

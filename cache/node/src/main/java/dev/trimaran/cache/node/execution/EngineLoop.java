@@ -1,5 +1,10 @@
 package dev.trimaran.cache.node.execution;
 
+import org.slf4j.Logger;
+
+import org.slf4j.LoggerFactory;
+import dev.trimaran.cache.node.lua.LuaInterpreter;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
@@ -40,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EngineLoop implements RequestHandler {
 
+  private static final Logger LOG = LoggerFactory.getLogger(EngineLoop.class);
+
   /** How often the memory of all clients is checked. */
   private static final int CLIENTS_MS = 100;
 
@@ -50,6 +57,8 @@ public final class EngineLoop implements RequestHandler {
   private final Consumer<Throwable> onFailure;
   private final PersistenceJournal journal = new PersistenceJournal();
   private final CacheEngine engine;
+  private final LuaInterpreter interpreter;
+  private final BusyScript script;
   private final Alarm alarm;
   private final Set<CompletableFuture<byte[]>> blocked = new HashSet<>();
   private final DurabilityQueue durabilityQueue = new DurabilityQueue();
@@ -93,11 +102,14 @@ public final class EngineLoop implements RequestHandler {
     onFailure = context.onFailure();
     shutdown = new CacheShutdown(context.onEnd());
     saves = new Saves(shutdown, this::asking);
+    heap = context.heap();
+    interpreter = new LuaInterpreter(randomness, heap::hasRoom);
+    script = new BusyScript(new LoopTasks(loop), this::mustFreeze, onFailure);
     process =
         new CacheProcess(
             saves,
             new ProcessInfo(clock::currentTimeMillis, context.randomness()),
-            new Microseconds(clock));
+            new Microseconds(clock), script);
     CommandTable table = AllCommands.table(limits);
     saves.register(table);
     engine =
@@ -114,11 +126,10 @@ public final class EngineLoop implements RequestHandler {
             },
             table,
             limits,
-            new EngineContext(context.randomness(), journal, clock::nanoTime, process));
+            new EngineContext(context.randomness(), journal, clock::nanoTime, process, interpreter));
     parameters = new NodeParameters(engine.settings());
-    heap = context.heap();
     memory = new EntryMemory(engine.databases(), heap);
-    source = new StoreSource(engine.databases(), () -> version, engine::changes);
+    source = new StoreSource(engine.databases(), engine.libraries(), () -> version, engine::changes);
     alarm = new Alarm(loop, this::tick);
   }
 
@@ -129,10 +140,11 @@ public final class EngineLoop implements RequestHandler {
    */
   public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
     listener = serving;
+    script.serve(serving);
     if (disk != null) {
       Persistence.PersistenceContext context =
           new Persistence.PersistenceContext(
-              new LoopTasks(loop), clock, onFailure, this::moreIsDurable);
+              script, clock, onFailure, this::moreIsDurable);
       Persistence active = new Persistence(disk, config.durability(), source, context);
       persistence = active;
       replay(active);
@@ -163,11 +175,14 @@ public final class EngineLoop implements RequestHandler {
       texts.restore(engine);
       parameters.password(config);
     }
-    loop.scheduleAtFixedRate(this::everySecond, 0, 1, TimeUnit.SECONDS);
+    repeat(this::everySecond, 0, 1000);
     ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
-    loop.scheduleAtFixedRate(
-        () -> attempt(clients::keep), CLIENTS_MS, CLIENTS_MS, TimeUnit.MILLISECONDS);
+    repeat(clients::keep, CLIENTS_MS, CLIENTS_MS);
     alarm.at(deadline(), clock.currentTimeMillis());
+  }
+
+  private void repeat(Runnable task, long firstMs, long everyMs) {
+    loop.scheduleAtFixedRate(() -> attempt(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -194,7 +209,9 @@ public final class EngineLoop implements RequestHandler {
   private void replay(Persistence from) throws IOException {
     EngineReplayer replayer = new EngineReplayer(engine, memory::check);
     limit(0);
+    process.replaying(true);
     from.start(replayer);
+    process.replaying(false);
     limit(config.memory().maxBytes());
     replayer.end();
   }
@@ -207,7 +224,9 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public void opened(Connection connection) {
-    engine.databases().now(clock.currentTimeMillis());
+    if (!script.isBusy()) {
+      engine.databases().now(clock.currentTimeMillis());
+    }
     connection.attach(engine.open(new ConnectionOutbox(connection, saves::waits)));
   }
 
@@ -224,6 +243,21 @@ public final class EngineLoop implements RequestHandler {
   }
 
   @Override
+  public boolean mayTakeLong(Connection connection, Arguments arguments) {
+    return !script.isBusy() && engine.runsScript(client(connection), arguments);
+  }
+
+  /**
+   * Whether a connection gets nothing while a script is busy: the script's own, and one whose
+   * replies wait for the log, which cannot take half a script.
+   */
+  private boolean mustFreeze(Connection connection) {
+    return connection == asking()
+        || connection.isRunning()
+        || (connection.reply().length() > 0 && persistence != null && persistence.holdsReplies());
+  }
+
+  @Override
   public void ahead(Connection connection, Arguments keys, Arguments members) {
     engine.prefetch(client(connection), keys, members);
   }
@@ -231,6 +265,9 @@ public final class EngineLoop implements RequestHandler {
   @Override
   public boolean burstEnds(Connection connection) {
     timeIsFresh = false;
+    if (script.isBusy()) {
+      return true;
+    }
     engine.burstEnds();
     alarm.at(deadline(), nowMs);
     Persistence active = persistence;
@@ -247,8 +284,9 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public void closed(Connection connection) {
+    attempt(() -> {
     engine.close(client(connection));
-    saves.forget(connection);
+    saves.forget(connection);});
   }
 
   /** The connection whose request is running; null for a client in this process. */
@@ -274,6 +312,10 @@ public final class EngineLoop implements RequestHandler {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     loop.execute(() ->
         attempt(() -> {
+          if (script.isCutShort()) {
+            answer.completeExceptionally(new IllegalStateException("the cache is closed"));
+            return;
+          }
           nowMs = clock.currentTimeMillis();
           Client client = asking.client(engine);
           Reply reply = asking.outbox.reply();
@@ -352,7 +394,6 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private void everySecond() {
-    attempt(() -> {
       if (persistence != null) {
         persistence.everySecond();
       }
@@ -363,7 +404,6 @@ public final class EngineLoop implements RequestHandler {
       if (store != null && listener != null) {
         stats = Stats.of(store, listener, persistence, commands);
       }
-    });
   }
 
   private void moreIsDurable() {
@@ -372,13 +412,8 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /** Runs a task of the loop; an exception is a bug, and stops the node. */
   private void attempt(Runnable work) {
-    try {
-      work.run();
-    } catch (RuntimeException | Error e) {
-      onFailure.accept(e);
-    }
+    script.runOrDefer(work);
   }
 
   /** The figures of the node, at most a second old. */
@@ -393,6 +428,15 @@ public final class EngineLoop implements RequestHandler {
    * @param sound whether the state in memory is sound; otherwise it is not saved
    */
   public void close(boolean sound, Runnable done) {
+    if (script.isBusy()) {
+      boolean isHalfWritten = engine.isHalfWritten();
+      if (isHalfWritten) {
+        LOG.warn("the cache ends within a script: its writes are dropped, and no last snapshot is made");
+        journal.abandon();
+      }
+      script.cutShort(() -> close(sound && !isHalfWritten, done));
+      return;
+    }
     for (CompletableFuture<byte[]> waiting : List.copyOf(blocked)) {
       waiting.completeExceptionally(new IllegalStateException("the cache is closed"));
     }
@@ -405,6 +449,16 @@ public final class EngineLoop implements RequestHandler {
     } else {
       active.close(done, onFailure);
     }
+  }
+
+  /** The process is about to end, and waits for no script for long; on any thread. */
+  public void ending() {
+    script.ending();
+  }
+
+  /** Frees the memory of scripts, which lies outside the heap; the last call. */
+  public void release() {
+    attempt(interpreter::close);
   }
 
   /** Whether {@link #close} writes a last snapshot now; on any thread. */

@@ -1,5 +1,9 @@
 package dev.trimaran.cache.node.execution;
 
+import dev.trimaran.cache.core.server.HostProcess;
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.node.lua.LuaInterpreter;
+
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.engine.AllCommands;
@@ -63,6 +67,12 @@ final class LogLoader {
     if (persistence.isSwitching()) {
       throw SWITCHING;
     }
+    try (LuaInterpreter interpreter = new LuaInterpreter(randomness, heap::hasRoom)) {
+      return read(interpreter);
+    }
+  }
+
+  private Databases read(Interpreter interpreter) {
     ValueLimits limits = new ValueLimits();
     AtomicLong versions = new AtomicLong();
     CacheEngine engine =
@@ -70,7 +80,7 @@ final class LogLoader {
             listener -> new Store(config, listener, versions::incrementAndGet, randomness),
             AllCommands.table(limits),
             limits,
-            EngineContext.of(randomness, new PersistenceJournal()));
+            new EngineContext(randomness, new PersistenceJournal(), () -> 0, HostProcess.NONE, interpreter));
     EngineReplayer replayer = new EngineReplayer(engine, () -> check(engine));
     try {
       persistence.read(replayer);

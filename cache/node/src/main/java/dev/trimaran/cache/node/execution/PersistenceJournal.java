@@ -17,6 +17,8 @@ final class PersistenceJournal implements Journal {
   private @Nullable Persistence persistence;
   private @Nullable Databases databases;
 
+  private int depth;
+
   void to(Persistence active, Databases all) {
     persistence = active;
     databases = all;
@@ -29,12 +31,26 @@ final class PersistenceJournal implements Journal {
     }
   }
 
-  /** Does nothing: the changes of one request, {@code EXEC} included, are always in one frame. */
+  /** The changes of one request are always in one frame; only {@link #abandon} needs the mark. */
   @Override
-  public void begin() {}
+  public void begin() {
+    if (depth++ == 0 && persistence != null) {
+      persistence.beginUnit();
+    }
+  }
 
   @Override
-  public void end() {}
+  public void end() {
+    depth--;
+  }
+
+  /** Takes back the changes of the running script and of its transaction, and logs no more. */
+  void abandon() {
+    if (persistence != null) {
+      persistence.dropUnit();
+      persistence = null;
+    }
+  }
 
   /** Treats each argument as a key; MOVE and COPY may change any database. */
   @Override

@@ -45,6 +45,7 @@ public final class CacheListener {
   private final List<Channel> doors = new ArrayList<>();
   private final Set<Connection> connections = new LinkedHashSet<>();
   private final ArrayDeque<Connection> enlisted = new ArrayDeque<>();
+  private final ArrayDeque<Connection> postponed = new ArrayDeque<>();
   private final Lookahead lookahead = new Lookahead();
   private boolean catchingUp;
   private boolean catchingUpSoon;
@@ -197,11 +198,37 @@ public final class CacheListener {
 
   private void catchUpNow() {
     catchingUpSoon = false;
+    for (Connection next = postponed.poll(); next != null; next = postponed.poll()) {
+      next.enlist();
+    }
     try {
       catchUp();
     } catch (RuntimeException | Error e) {
       failed(e);
     }
+  }
+
+  /** Whether the loop is in the middle of the sockets that are ready. */
+  boolean isReading() {
+    return loop instanceof SocketLoop sockets && sockets.isReading();
+  }
+
+  /** Continues a connection once the loop has read all sockets that were ready. */
+  void postpone(Connection connection) {
+    postponed.add(connection);
+    catchUpSoon();
+  }
+
+  /**
+   * Serves the sockets that are ready, and runs the loop's tasks, from within a request that {@link
+   * RequestHandler#mayTakeLong}. First {@link Connection#freeze} the connection of that request.
+   */
+  public void serveMeanwhile() {
+    boolean wasCatchingUp = catchingUp;
+    catchingUp = false;
+    ((SocketLoop) loop).turn();
+    catchUp();
+    catchingUp = wasCatchingUp;
   }
 
   private void accepted(Channel channel, @Nullable SslContext tls) {

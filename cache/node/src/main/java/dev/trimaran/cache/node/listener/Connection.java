@@ -1,5 +1,9 @@
 package dev.trimaran.cache.node.listener;
 
+import dev.trimaran.cache.core.model.Arguments;
+import java.util.ArrayList;
+import java.util.List;
+
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.resp.Input;
 import dev.trimaran.cache.core.resp.RequestParser;
@@ -36,6 +40,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private @Nullable UnsentReplies unsent;
   private @Nullable Input input;
   private @Nullable Object attachment;
+
+  /** The next request, which has waited for the loop to end its reads. */
+  private @Nullable Arguments postponed;
+
+  /** What was read while it is frozen; null while it is not. */
+  private @Nullable List<ByteBuf> frozen;
+
   private boolean halted;
   private boolean held;
   private boolean running;
@@ -116,6 +127,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   public void release() {
     if (held) {
       held = false;
+      if (frozen != null) {
+        return;
+      }
       send();
       run();
       finishBurst();
@@ -123,7 +137,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Lets the listener call {@link #catchUp} when no request is running. */
-  private void enlist() {
+  void enlist() {
     if (!enlisted) {
       enlisted = true;
       listener.enlist(this);
@@ -137,6 +151,30 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       run();
       sendBurst();
     }
+  }
+
+  /**
+   * Leaves its requests and its replies as they are until {@link #thaw}: a request that has not
+   * ended may still use both.
+   */
+  public void freeze() {
+    frozen = new ArrayList<>();
+    channel().config().setAutoRead(false);
+  }
+
+  public void thaw() {
+    List<ByteBuf> reads = frozen;
+    if (reads != null) {
+      frozen = null;
+      reads.forEach(this::take);
+      throttle();
+      listener.postpone(this);
+    }
+  }
+
+  /** Whether one of its requests is running. */
+  public boolean isRunning() {
+    return running;
   }
 
   /** Closes when all replies are sent. */
@@ -171,14 +209,24 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     closing = true;
-    dropInput();
+    if (!running) {
+      dropInput();
+    }
     unsent().closed();
     listener.gone(this);
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    ByteBuf read = (ByteBuf) message;
+    if (frozen != null) {
+      frozen.add((ByteBuf) message);
+    } else {
+      take((ByteBuf) message);
+      run();
+    }
+  }
+
+  private void take(ByteBuf read) {
     try {
       if (closing) {
         return;
@@ -201,7 +249,6 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     } finally {
       read.release();
     }
-    run();
   }
 
   private void giveUp(String why) {
@@ -238,21 +285,41 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     closing = true;
     ctx.close();
-    if (!(cause instanceof IOException || cause.getCause() instanceof SSLException)) {
+    if (!(cause instanceof IOException || cause.getCause() instanceof IOException)) {
       listener.failed(cause);
     }
   }
 
   /** Executes the requests that are complete. */
   private void run() {
-    Input from = input;
-    if (from == null || running) {
+    if (running) {
       return;
     }
     running = true;
+    Arguments first = postponed;
+    if (first != null && mayRun() && !listener.isReading()) {
+      postponed = null;
+      execute(first);
+    }
+    Input from = input;
+    if (from != null) {
+      runAll(from);
+      noteHalfway(from);
+      if (from.isEmpty() || closing) {
+        dropInput();
+      }
+      throttle();
+    }
+    running = false;
+  }
+
+  private boolean mayRun() {
+    return !halted && !held && !closing && frozen == null && unsent().hasRoom();
+  }
+
+  private void runAll(Input from) {
     int ahead = 0;
-    UnsentReplies sent = unsent();
-    while (!halted && !held && !closing && sent.hasRoom()) {
+    while (postponed == null && mayRun()) {
       if (ahead-- == 0) {
         ahead = listener.lookAhead(this, from) - 1;
       }
@@ -265,21 +332,25 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         closing = true;
         break;
       }
-      halted = !listener.commands().request(this, parser.arguments());
-      if (reply.length() >= SEND_BYTES || reply.isSpilled()) {
-        sendBurst();
+      Arguments request = parser.arguments();
+      if (listener.isReading() && listener.commands().mayTakeLong(this, request)) {
+        postponed = request.detached();
+        listener.postpone(this);
+      } else {
+        execute(request);
       }
     }
-    running = false;
-    noteHalfway(from);
-    if (from.isEmpty() || closing) {
-      dropInput();
+  }
+
+  private void execute(Arguments request) {
+    halted = !listener.commands().request(this, request);
+    if (reply.length() >= SEND_BYTES || reply.isSpilled()) {
+      sendBurst();
     }
-    throttle();
   }
 
   private void noteHalfway(Input from) {
-    if (halted || held || from.isEmpty() || !unsent().hasRoom()) {
+    if (!mayRun() || postponed != null || from.isEmpty()) {
       halfwaySinceNanos = 0;
     } else if (halfwaySinceNanos == 0) {
       halfwaySinceNanos = lastHeardNanos;
@@ -289,8 +360,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   /** Stops reading while what was read cannot be executed. */
   private void throttle() {
     boolean stuck = halted || held || !unsent().hasRoom();
-    boolean read = !stuck || queryBytes() < HALTED_BYTES;
-    if (channel().config().isAutoRead() != read) {
+    boolean read = frozen == null && (!stuck || queryBytes() < HALTED_BYTES);
+    // Netty fails where it is to read again from a socket whose input has ended.
+    if (!over && channel().config().isAutoRead() != read) {
       channel().config().setAutoRead(read);
     }
   }
@@ -303,9 +375,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void sendBurst() {
+    if (frozen != null) {
+      return;
+    }
     held = !listener.commands().burstEnds(this);
     if (!held) {
-      closing |= over && !running && unsent().hasRoom(); // else there is more to execute
+      boolean hasMore = running || postponed != null || !unsent().hasRoom();
+      closing |= over && !hasMore;
       send();
     }
   }
@@ -343,6 +419,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    * replies too slowly.
    */
   boolean isOverdue(long nowNanos) {
+    if (frozen != null) {
+      return false;
+    }
     ClientLimits limits = listener.limits();
     boolean silent =
         limits.idleSeconds() > 0
@@ -359,7 +438,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    */
   void trim() {
     reply.trim();
-    if (input != null) {
+    if (input != null || postponed != null) {
       enlist(); // Others may have taken their replies, and left room for those to come.
     }
   }

@@ -17,6 +17,11 @@ public interface RequestHandler {
    */
   boolean request(Connection connection, Arguments arguments);
 
+  /** Whether a request may take any time; it then runs where it can call {@link CacheListener#serveMeanwhile}. */
+  default boolean mayTakeLong(Connection connection, Arguments arguments) {
+    return false;
+  }
+
   /**
    * Prefetches for the next requests: they are probably about these keys, or about these members of
    * the only key.

@@ -42,19 +42,19 @@ public enum Transport {
   }
 
   /**
-   * A group of one loop.
+   * A loop that serves sockets in this way.
    *
    * @param name of its thread
    * @param daemon whether the process may end while the thread runs
    */
-  public EventLoopGroup oneLoop(String name, boolean daemon) {
+  public SocketLoop loop(String name, boolean daemon) {
     IoHandlerFactory factory =
         switch (resolved()) {
           case EPOLL -> EpollIoHandler.newFactory(0, BusyPolling.factory());
           case IO_URING -> IoUringIoHandler.newFactory();
           case AUTO, NIO -> NioIoHandler.newFactory();
         };
-    return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, daemon), factory);
+    return new SocketLoop(factory, name, daemon);
   }
 
   Class<? extends ServerSocketChannel> serverChannel() {

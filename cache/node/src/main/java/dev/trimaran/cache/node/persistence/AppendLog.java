@@ -49,6 +49,7 @@ final class AppendLog {
   private long appended;
 
   private long durable;
+  private long marked;
 
   /**
    * @param loop runs tasks on the cache's loop
@@ -216,6 +217,22 @@ final class AppendLog {
     } else {
       to.now().write(at, frame.duplicate(), completion);
     }
+  }
+
+  /** A transaction or a script begins. */
+  void mark() {
+    filling.mark();
+    marked = appended;
+  }
+
+  /** Drops what was appended since {@link #mark}; nothing is appended after that. */
+  void rewind() {
+    filling.rewind();
+  }
+
+  /** Whether replies wait for requests from before {@link #mark}. */
+  boolean isAwaited() {
+    return policy == SyncPolicy.ALWAYS && durable < marked;
   }
 
   void append(long nowMs, int database, Arguments request) {

@@ -18,6 +18,18 @@ final class Batch implements SnapshotSource.Sink {
   private byte[] array = new byte[FIRST_BYTES];
   private int end = Layout.FRAME_HEADER_BYTES;
 
+  /** Where the requests begin that {@link #rewind} drops. */
+  private int mark = Layout.FRAME_HEADER_BYTES;
+
+  void mark() {
+    mark = end;
+  }
+
+  /** Drops the requests since {@link #mark}. */
+  void rewind() {
+    end = mark;
+  }
+
   boolean isEmpty() {
     return end == Layout.FRAME_HEADER_BYTES;
   }
@@ -74,6 +86,7 @@ final class Batch implements SnapshotSource.Sink {
 
   void clear() {
     end = Layout.FRAME_HEADER_BYTES;
+    mark = end;
     if (array.length > KEPT_BYTES) {
       array = new byte[FIRST_BYTES];
     }

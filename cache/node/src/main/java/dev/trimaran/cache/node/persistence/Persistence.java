@@ -136,6 +136,21 @@ public final class Persistence {
     }
   }
 
+  /** A transaction or a script begins. */
+  public void beginUnit() {
+    log.mark();
+  }
+
+  /** Forgets the requests of a script that the end of the process cuts short. */
+  public void dropUnit() {
+    log.rewind();
+  }
+
+  /** Whether replies that were written before {@link #beginUnit} must wait for the log. */
+  public boolean holdsReplies() {
+    return log.isOpen() && log.isAwaited();
+  }
+
   /** An entry may be about to change. Call this before the change while {@link #isWalking}. */
   public void changing(Keyspace keys, byte[] key, int offset, int length) {
     run.changing(keys, key, offset, length);

@@ -21,6 +21,9 @@ public interface SnapshotSource {
    */
   void describe(Keyspace keys, long place, Sink sink);
 
+  /** Passes on the requests that make what belongs to no key, such as functions. */
+  default void describeRest(Sink sink) {}
+
   /** Takes a request. */
   interface Sink {
 

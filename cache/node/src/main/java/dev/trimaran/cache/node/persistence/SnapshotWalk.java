@@ -44,6 +44,7 @@ final class SnapshotWalk {
       keys += source.databases().database(i).size();
     }
     all = keys;
+    source.describeRest(file.batch());
   }
 
   Progress progress() {

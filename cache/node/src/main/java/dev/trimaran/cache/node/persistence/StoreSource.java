@@ -1,5 +1,8 @@
 package dev.trimaran.cache.node.persistence;
 
+import dev.trimaran.cache.core.script.Libraries;
+import dev.trimaran.cache.core.script.Library;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.dump.Serializer;
@@ -22,6 +25,7 @@ public final class StoreSource implements SnapshotSource {
   private static final byte[] ABSTTL = "ABSTTL".getBytes(US_ASCII);
 
   private final Databases databases;
+  private final Libraries libraries;
   private final LongSupplier version;
   private final LongSupplier changes;
   private final Serializer serializer = new Serializer();
@@ -30,8 +34,9 @@ public final class StoreSource implements SnapshotSource {
    * @param version the stamp of the last change
    * @param changes the number of changes since the start
    */
-  public StoreSource(Databases databases, LongSupplier version, LongSupplier changes) {
+  public StoreSource(Databases databases, Libraries libraries, LongSupplier version, LongSupplier changes) {
     this.databases = databases;
+    this.libraries = libraries;
     this.version = version;
     this.changes = changes;
   }
@@ -74,6 +79,16 @@ public final class StoreSource implements SnapshotSource {
     sink.argument(serializer.serialize(keys, place));
     sink.argument(REPLACE);
     sink.argument(ABSTTL);
+  }
+
+  @Override
+  public void describeRest(Sink sink) {
+    for (Library library : libraries.all()) {
+      sink.begin(0, 3);
+      sink.argument("FUNCTION".getBytes(US_ASCII));
+      sink.argument("LOAD".getBytes(US_ASCII));
+      sink.argument(library.code());
+    }
   }
 
   private static void soft(Keyspace keys, long place, Sink sink) {

@@ -35,6 +35,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
           "keys",
           "sort",
           "tx",
+"script",
           "expiry",
           "blocking",
           "pubsub",

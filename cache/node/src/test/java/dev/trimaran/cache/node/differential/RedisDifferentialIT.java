@@ -26,12 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RedisDifferentialIT {
 
   private static final List<String> FAMILIES =
-      List.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry");
+      List.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry", "script");
   private static final int COMMANDS = Integer.getInteger("differential.commands", 30_000);
   private static final int COMMANDS_ALONE = Integer.getInteger("differential.alone", 400);
 
-  /** Commands of Redis in the tables that the cache does not have. */
-  private static final Set<String> NOT_IMPLEMENTED = Set.of("EVAL");
 
   private static final long SEED = Long.getLong("differential.seed", 1);
 
@@ -96,7 +94,7 @@ final class RedisDifferentialIT {
       assertThat(run.result().commands()).isGreaterThanOrEqualTo(COMMANDS_ALONE);
       missing.addAll(run.result().missing());
     }
-    assertThat(missing).isEqualTo(NOT_IMPLEMENTED);
+    assertThat(missing).isEmpty();
   }
 
   private Run alone(String family, int resp) throws IOException {

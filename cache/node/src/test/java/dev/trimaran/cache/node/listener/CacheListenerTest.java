@@ -28,12 +28,12 @@ final class CacheListenerTest {
 
   private final EchoHandler commands = new EchoHandler();
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-  private EventLoopGroup group = Transport.AUTO.oneLoop("test-cache", false);
+  private SocketLoop loop = Transport.AUTO.loop("test-cache", false);
   private CacheListener listener = listener(Transport.AUTO);
 
   private CacheListener listener(Transport transport) {
     return new CacheListener(
-        (EventLoop) group.next(), transport, HeapShare.whole(), commands, failure::complete);
+        loop, transport, HeapShare.whole(), commands, failure::complete);
   }
 
   private ByteClient connect() throws IOException {
@@ -64,7 +64,7 @@ final class CacheListenerTest {
   @AfterEach
   void close() {
     listener.close();
-    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ final class CacheListenerTest {
       return;
     }
     close();
-    group = transport.oneLoop("test-cache", false);
+    loop = transport.loop("test-cache", false);
     listener = listener(transport);
     try (ByteClient wire = connect()) {
       assertThat(wire.say("*1\r\n$4\r\nPING\r\n").hear(7)).isEqualTo(PONG);

@@ -1,5 +1,8 @@
 package dev.trimaran.cache.node.persistence;
 
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.script.Libraries;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.base.random.SeededRandomness;
@@ -51,7 +54,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   TableMachine() {
     store = new Store(StoreConfig.defaults(), this, () -> ++version, new SeededRandomness(1));
     call = new Call(store, new SeededRandomness(2), this);
-    source = new StoreSource(store, () -> version, () -> changes);
+    source = new StoreSource(store, new Libraries(Interpreter.NONE), () -> version, () -> changes);
     HashCommands.register(table);
     SetCommands.register(table);
     KeysCommands.register(table);

@@ -1,0 +1,291 @@
+package dev.trimaran.cache.core.engine;
+
+import dev.trimaran.cache.core.model.Arguments;
+import java.util.function.BooleanSupplier;
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.command.Flag;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.script.Script;
+import dev.trimaran.cache.core.script.ScriptFlag;
+import dev.trimaran.cache.core.script.ScriptHost;
+import dev.trimaran.cache.core.script.ScriptRunner;
+import dev.trimaran.cache.core.session.Session;
+import dev.trimaran.cache.core.packed.ValueLimits;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+/**
+ * The script that is running: checks and runs its requests, and watches its time. A script is one
+ * unit of the journal, and time stands still while it runs.
+ *
+ * <p>Nothing interrupts a script. After {@code busy-reply-threshold} it is <i>busy</i>: other
+ * clients then get an error in place of silence, and may kill it as long as it has not written.
+ */
+final class ScriptRun implements ScriptRunner, ScriptHost {
+
+  /** The time that the code of a library may take. */
+  private static final long LOAD_NANOS = 500_000_000;
+
+  /** A process that is to end waits no longer than this for a script. */
+  private static final long LAST_NANOS = 5_000_000_000L;
+
+  private static final CommandException NOT_BUSY =
+      new CommandException("NOTBUSY No scripts in execution right now.");
+  private static final CommandException UNKILLABLE =
+      new CommandException(
+          "UNKILLABLE Sorry the script already executed write commands against the dataset. You"
+              + " can either wait the script termination or kill the server in a hard way using"
+              + " the SHUTDOWN NOSAVE command.");
+  private static final CommandException UNKNOWN =
+      new CommandException("ERR Unknown Redis command called from script");
+  private static final CommandException WRONG_ARITY =
+      new CommandException("ERR Wrong number of args calling Redis command from script");
+  private static final CommandException NOT_ALLOWED =
+      new CommandException("ERR This Redis command is not allowed from script");
+  private static final CommandException READ_ONLY =
+      new CommandException("ERR Write commands are not allowed from read-only scripts.");
+  private static final CommandException MAY_WRITE =
+      new CommandException("ERR Can not execute a script with write flag using *_ro command.");
+  private static final CommandException TOO_MUCH_WRITTEN =
+      new CommandException("OOM the script writes more than 'client-query-buffer-limit' allows");
+
+  private final CacheEngine engine;
+  private final Dispatcher dispatcher;
+  private final CommandChecks checks;
+  private final EngineContext context;
+  private final ValueLimits limits;
+  private final Reply replies;
+  private long thresholdNanos;
+
+  // Of the running script.
+  private @Nullable Script script;
+  private @Nullable Client client;
+  private Arguments request = new Arguments();
+  private long beganNanos;
+  private boolean readOnly;
+  private boolean written;
+  private long writtenBytes;
+  private boolean busy;
+  private boolean killed;
+  private String lastError = "";
+
+  ScriptRun(
+      CacheEngine engine,
+      Dispatcher dispatcher,
+      CommandChecks checks,
+      EngineContext context,
+      ValueLimits limits) {
+    this.engine = engine;
+    this.dispatcher = dispatcher;
+    this.checks = checks;
+    this.context = context;
+    this.limits = limits;
+    replies = new Reply(Long.MAX_VALUE, limits::hasRoom);
+  }
+
+  /** Sets after how long a script is busy; 0 for never. */
+  void threshold(long ms) {
+    thresholdNanos = ms == 0 || ms > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE : ms * 1_000_000;
+  }
+
+  /** The error for other clients while a script is busy; else null. */
+  @Nullable CommandException busyError() {
+    return !busy ? null : isFunction() ? CommandErrors.FUNCTION_BUSY : CommandErrors.SCRIPT_BUSY;
+  }
+
+  boolean isBusy() {
+    return busy;
+  }
+
+  /** Whether a script is running that has run a write. */
+  boolean hasWritten() {
+    return script != null && written;
+  }
+
+  private boolean isFunction() {
+    return script != null && script.kind() == Script.Kind.FUNCTION;
+  }
+
+  @Override
+  public void run(Call call, Script next, int keys, boolean askedReadOnly) {
+    checkDeclaration(next, askedReadOnly);
+    Session session = call.session();
+    engine.observer().monitors.show(session, call.arguments());
+    script = next;
+    client = engine.current();
+    request = call.arguments();
+    beganNanos = context.nanoTime().getAsLong();
+    readOnly = askedReadOnly || next.is(ScriptFlag.NO_WRITES);
+    written = false;
+    writtenBytes = 0;
+    killed = false;
+    lastError = "";
+    replies.resp3(false);
+    int database = session.database();
+    int mark = call.reply().length();
+    session.inScript(true);
+    context.journal().begin();
+    next.routine().run(this, request, keys, call.reply());
+    context.journal().end();
+    session.inScript(false);
+    session.database(database);
+    script = null;
+    client = null;
+    replies.clear();
+    if (busy) {
+      busy = false;
+      context.process().scriptEnded();
+    }
+    countError(call.reply(), mark);
+  }
+
+  /** A script that has declared its flags is refused before it begins, not in its middle. */
+  private void checkDeclaration(Script next, boolean askedReadOnly) {
+    if (next.kind() == Script.Kind.PLAIN || next.is(ScriptFlag.NO_WRITES)) {
+      return;
+    }
+    checks.checkWritable();
+    if (askedReadOnly) {
+      throw MAY_WRITE;
+    }
+    if (checks.wasFull() && !next.is(ScriptFlag.ALLOW_OOM)) {
+      throw checks.outOfMemory();
+    }
+  }
+
+  /** Counts the error that a script ends with, unless it passes on one that was counted. */
+  private void countError(Reply reply, int mark) {
+    if (reply.length() > mark && reply.array()[mark] == '-') {
+      String text = new String(reply.array(), mark + 1, reply.length() - mark - 3, UTF_8);
+      if (lastError.isEmpty() || !text.startsWith(lastError)) {
+        engine.counters().error(text);
+      }
+    }
+  }
+
+  @Override
+  public Reply call(Arguments inner) {
+    Client caller = requireNonNull(client, "a script is running");
+    Databases databases = engine.databases();
+    databases.now(databases.now()); // The store cleans up after the requests before.
+    replies.clear();
+    try {
+      CommandSpec spec = find(inner);
+      check(caller, spec, inner);
+      engine.runner().run(caller, spec, inner, replies, false);
+      if (replies.isSpilled()) {
+        throw CommandErrors.OUT_OF_MEMORY;
+      }
+    } catch (CommandException refused) {
+      replies.clear();
+      replies.refused(refused);
+      lastError = refused.text();
+      engine.counters().error(lastError);
+    }
+    return replies;
+  }
+
+  private CommandSpec find(Arguments inner) {
+    try {
+      return dispatcher.find(inner);
+    } catch (CommandException _) {
+      throw UNKNOWN;
+    }
+  }
+
+  private void check(Client caller, CommandSpec spec, Arguments inner) {
+    if (!spec.takes(inner.count()) || spec.handler() == null) {
+      throw WRONG_ARITY;
+    }
+    if (spec.is(Flag.NOSCRIPT)) {
+      throw NOT_ALLOWED;
+    }
+    engine.users().checkInScript(caller.session, spec, inner, engine.databases().now());
+    if (readOnly && (spec.is(Flag.WRITE) || CommandChecks.publishes(spec))) {
+      throw READ_ONLY;
+    }
+    if (spec.is(Flag.WRITE)) {
+      checkWrite(spec, inner);
+      written = true;
+    }
+  }
+
+  /**
+   * A script that has begun to write may finish, whatever the disk and {@code maxmemory} say. Only
+   * the heap stops it: by its entries, and by its effects, which the journal holds until its end.
+   */
+  private void checkWrite(CommandSpec spec, Arguments inner) {
+    if (!written) {
+      checks.checkWritable();
+    }
+    if (spec.is(Flag.DENYOOM)) {
+      boolean full =
+          !written && checks.wasFull() && !requireNonNull(script).is(ScriptFlag.ALLOW_OOM);
+      if (full || !limits.hasRoom(inner.span())) {
+        throw checks.outOfMemory();
+      }
+    }
+    writtenBytes += inner.span() + 2L * inner.count();
+    if (writtenBytes > limits.queuedBytes()) {
+      throw TOO_MUCH_WRITTEN;
+    }
+  }
+
+  @Override
+  public void resp3(boolean on) {
+    replies.resp3(on);
+  }
+
+  @Override
+  public boolean resp3() {
+    return replies.resp3();
+  }
+
+  @Override
+  public boolean permits(Arguments inner) {
+    CommandSpec spec = find(inner);
+    return engine.users().permits(requireNonNull(client).session, spec, inner);
+  }
+
+  @Override
+  public boolean goesOn() {
+    long ran = context.nanoTime().getAsLong() - beganNanos;
+    busy |= ran >= thresholdNanos || (ran >= LAST_NANOS && context.process().isEnding());
+    if (busy && !killed && !context.process().serveOthers()) {
+      killed = true;
+    }
+    return !killed;
+  }
+
+  @Override
+  public @Nullable Running running() {
+    long ms = (context.nanoTime().getAsLong() - beganNanos) / 1_000_000;
+    return script == null ? null : new Running(script, request, ms);
+  }
+
+  @Override
+  public void kill(boolean function) {
+    if (script == null) {
+      throw NOT_BUSY;
+    }
+    if (written) {
+      throw UNKILLABLE;
+    }
+    if (function != isFunction()) {
+      throw requireNonNull(busyError(), "only a busy script lets others ask");
+    }
+    killed = true;
+  }
+
+  @Override
+  public BooleanSupplier loadTimer() {
+    long began = context.nanoTime().getAsLong();
+    return () ->
+        context.process().isReplaying() || context.nanoTime().getAsLong() - began < LOAD_NANOS;
+  }
+}

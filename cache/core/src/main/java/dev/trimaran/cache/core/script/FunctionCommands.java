@@ -1,0 +1,258 @@
+package dev.trimaran.cache.core.script;
+
+import dev.trimaran.cache.core.model.Arguments;
+import java.util.ArrayList;
+import dev.trimaran.cache.core.rdb.BadPayloadException;
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.command.Flag;
+import java.util.List;
+import java.util.Locale;
+import dev.trimaran.cache.core.scan.Pattern;
+import dev.trimaran.cache.core.rdb.RdbInput;
+import dev.trimaran.cache.core.rdb.RdbOutput;
+import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.model.Word;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import static dev.trimaran.cache.core.command.Flag.ALLOW_BUSY;
+import static dev.trimaran.cache.core.command.Flag.DENYOOM;
+import static dev.trimaran.cache.core.command.Flag.MOVABLEKEYS;
+import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
+import static dev.trimaran.cache.core.command.Flag.NO_MANDATORY_KEYS;
+import static dev.trimaran.cache.core.command.Flag.READONLY;
+import static dev.trimaran.cache.core.command.Flag.SKIP_MONITOR;
+import static dev.trimaran.cache.core.command.Flag.STALE;
+import static dev.trimaran.cache.core.command.Flag.WRITE;
+
+/** {@code FUNCTION} with its subcommands. */
+final class FunctionCommands {
+
+  private static final Word REPLACE = Word.of("REPLACE");
+  private static final Word WITH_CODE = Word.of("WITHCODE");
+  private static final Word LIBRARY_NAME = Word.of("LIBRARYNAME");
+  private static final String ENGINE = "LUA";
+
+  private final Libraries libraries;
+  private final ScriptRunner runner;
+
+  FunctionCommands(Libraries libraries, ScriptRunner runner) {
+    this.libraries = libraries;
+    this.runner = runner;
+  }
+
+  CommandSpec container() {
+    return ScriptCommands.spec("function", -2, "7.0.0")
+        .does("Keeps libraries of functions.", "")
+        .with(
+            spec("load", -3, WRITE, DENYOOM)
+                .does("Loads a library.", "[REPLACE] function-code")
+                .runs(this::load))
+        .with(spec("delete", 3, WRITE).does("Removes a library.", "library-name").runs(this::delete))
+        .with(
+            spec("flush", -2, WRITE)
+                .does("Removes all libraries.", "[ASYNC|SYNC]")
+                .runs(this::flush))
+        .with(
+            spec("list", -2)
+                .does("Describes the libraries.", "[LIBRARYNAME library-name-pattern] [WITHCODE]")
+                .runs(this::list))
+        .with(spec("dump", 2).does("Returns all libraries as one value.", "").runs(this::dump))
+        .with(
+            spec("restore", -3, WRITE, DENYOOM)
+                .does("Loads what DUMP has returned.", "serialized-value [FLUSH|APPEND|REPLACE]")
+                .runs(this::restore))
+        .with(
+            spec("stats", 2, ALLOW_BUSY)
+                .does("Describes the running function, and counts all.", "")
+                .runs(this::stats))
+        .with(
+            spec("kill", 2, ALLOW_BUSY)
+                .does("Ends the running function, unless it has written.", "")
+                .runs(call -> {
+                  runner.kill(true);
+                  call.reply().ok();
+                }))
+        .contains();
+  }
+
+  private static CommandSpec.Draft spec(String name, int arity, Flag... flags) {
+    return ScriptCommands.spec("function|" + name, arity, "7.0.0", NOSCRIPT).flags(flags);
+  }
+
+  private void load(Call call) {
+    int last = call.count() - 1;
+    for (int i = 2; i < last; i++) {
+      if (!call.arguments().is(i, REPLACE)) {
+        throw new CommandException("ERR Unknown option given: " + call.arguments().text(i));
+      }
+    }
+    byte[] code = call.arguments().copy(last);
+    libraries.add(
+        List.of(code), last > 2 ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND, runner);
+    call.dirty(1);
+    call.reply().bulk(Library.nameOf(code));
+  }
+
+  private void delete(Call call) {
+    libraries.remove(call.arguments().text(2));
+    call.dirty(1);
+    call.reply().ok();
+  }
+
+  private void flush(Call call) {
+    checkCount(call, 3);
+    if (!ScriptCommands.hasFlushMode(call)) {
+      throw new CommandException("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
+    }
+    libraries.flush();
+    call.dirty(1);
+    call.reply().ok();
+  }
+
+  private static void checkCount(Call call, int most) {
+    if (call.count() > most) {
+      throw new CommandException(
+          "ERR unknown subcommand or wrong number of arguments for '%s'. Try FUNCTION HELP."
+              .formatted(call.arguments().text(1)));
+    }
+  }
+
+  private void list(Call call) {
+    Arguments all = call.arguments();
+    boolean withCode = false;
+    View pattern = null;
+    for (int i = 2; i < all.count(); i++) {
+      if (!withCode && all.is(i, WITH_CODE)) {
+        withCode = true;
+      } else if (pattern != null || !all.is(i, LIBRARY_NAME)) {
+        throw new CommandException("ERR Unknown argument " + all.text(i));
+      } else if (++i == all.count()) {
+        throw new CommandException("ERR library name argument was not given");
+      } else {
+        pattern = lowerCase(all.text(i));
+      }
+    }
+    List<Library> found = new ArrayList<>();
+    for (Library library : libraries.all()) {
+      if (pattern == null || Pattern.matches(pattern, lowerCase(library.name()))) {
+        found.add(library);
+      }
+    }
+    call.reply().array(found.size());
+    for (Library library : found) {
+      describe(library, withCode, call.reply());
+    }
+  }
+
+  private static View lowerCase(String text) {
+    return new View().of(text.toLowerCase(Locale.ROOT).getBytes(UTF_8));
+  }
+
+  private static void describe(Library library, boolean withCode, Reply reply) {
+    reply.map(withCode ? 4 : 3);
+    reply.bulk("library_name");
+    reply.bulk(library.name());
+    reply.bulk("engine");
+    reply.bulk(ENGINE);
+    reply.bulk("functions");
+    reply.array(library.functions().size());
+    for (Script function : library.functions()) {
+      reply.map(3);
+      reply.bulk("name");
+      reply.bulk(function.name());
+      reply.bulk("description");
+      String description = function.description();
+      if (description == null) {
+        reply.nil();
+      } else {
+        reply.bulk(description);
+      }
+      reply.bulk("flags");
+      reply.set(function.flags().size());
+      function.flags().forEach(flag -> reply.simple(flag.text()));
+    }
+    if (withCode) {
+      reply.bulk("library_code");
+      reply.bulk(library.code());
+    }
+  }
+
+  private void dump(Call call) {
+    RdbOutput out = new RdbOutput();
+    for (Library library : libraries.all()) {
+      out.library(library.code());
+    }
+    call.reply().bulk(out.finish());
+  }
+
+  private void restore(Call call) {
+    checkCount(call, 4);
+    Libraries.Policy policy =
+        switch (call.count() == 3 ? "append" : call.arguments().text(3).toLowerCase(Locale.ROOT)) {
+          case "append" -> Libraries.Policy.APPEND;
+          case "replace" -> Libraries.Policy.REPLACE;
+          case "flush" -> Libraries.Policy.FLUSH;
+          default ->
+              throw new CommandException(
+                  "ERR Wrong restore policy given, value should be either FLUSH, APPEND or"
+                      + " REPLACE.");
+        };
+    libraries.add(codes(call.arguments().copy(2)), policy, runner);
+    call.dirty(1);
+    call.reply().ok();
+  }
+
+  private static List<byte[]> codes(byte[] payload) {
+    if (!RdbInput.isSound(payload, 0, payload.length)) {
+      throw new CommandException("ERR DUMP payload version or checksum are wrong");
+    }
+    List<byte[]> codes = new ArrayList<>();
+    try {
+      for (RdbInput in = new RdbInput(payload, 0, payload.length); !in.atEnd(); ) {
+        if (in.type() != RdbOutput.LIBRARY) {
+          throw new CommandException("ERR given type is not a function");
+        }
+        codes.add(in.string());
+      }
+    } catch (BadPayloadException _) {
+      throw new CommandException("ERR Failed loading library payload");
+    }
+    return codes;
+  }
+
+  private void stats(Call call) {
+    ScriptRunner.Running running = runner.running();
+    if (running != null && running.script().kind() != Script.Kind.FUNCTION) {
+      throw CommandErrors.SCRIPT_BUSY;
+    }
+    Reply reply = call.reply();
+    reply.map(2);
+    reply.bulk("running_script");
+    if (running == null) {
+      reply.nil();
+    } else {
+      reply.map(3);
+      reply.bulk("name");
+      reply.bulk(running.script().name());
+      reply.bulk("command");
+      reply.array(running.request().count());
+      for (int i = 0; i < running.request().count(); i++) {
+        reply.bulk(running.request().copy(i));
+      }
+      reply.bulk("duration_ms");
+      reply.integer(running.milliseconds());
+    }
+    reply.bulk("engines");
+    reply.map(1);
+    reply.bulk(ENGINE);
+    reply.map(2);
+    reply.bulk("libraries_count");
+    reply.integer(libraries.all().size());
+    reply.bulk("functions_count");
+    reply.integer(libraries.functionCount());
+  }
+}

@@ -1,0 +1,61 @@
+package dev.trimaran.cache.core.script;
+
+import java.util.function.BooleanSupplier;
+import dev.trimaran.cache.core.model.CommandException;
+import java.util.List;
+
+/**
+ * Functions that were loaded together.
+ *
+ * @param code as it was given, with its shebang
+ */
+public record Library(String name, byte[] code, List<Script> functions) {
+
+  private static final String NAME = "name=";
+  private static final String INVALID = "ERR Invalid library metadata";
+
+  /** The name that the shebang of some code gives to its library. */
+  static String nameOf(byte[] code) {
+    if (!Shebang.begins(code)) {
+      throw new CommandException("ERR Missing library metadata");
+    }
+    Shebang shebang = Shebang.of(code, INVALID, INVALID);
+    String name = null;
+    for (String option : shebang.options()) {
+      if (!option.regionMatches(true, 0, NAME, 0, NAME.length())) {
+        throw new CommandException("ERR Invalid metadata value given: " + option);
+      }
+      if (name != null) {
+        throw new CommandException(
+            "ERR Invalid metadata value, name argument was given multiple times");
+      }
+      name = option.substring(NAME.length());
+    }
+    if (name == null) {
+      throw new CommandException("ERR Library name was not given");
+    }
+    if (!Script.isName(name)) {
+      throw new CommandException(
+          "ERR Library names can only contain letters, numbers, or underscores(_) and must be at"
+              + " least one character long");
+    }
+    if (!shebang.engine().equalsIgnoreCase("lua")) {
+      throw new CommandException("ERR Engine '" + shebang.engine() + "' not found");
+    }
+    return name;
+  }
+
+  /** Runs the code, which registers the functions. */
+  static Library load(byte[] code, Interpreter interpreter, BooleanSupplier goesOn) {
+    String name = nameOf(code);
+    List<Script> functions = interpreter.load(Shebang.of(code, INVALID, INVALID).rest(), goesOn);
+    if (functions.isEmpty()) {
+      throw new CommandException("ERR No functions registered");
+    }
+    return new Library(name, code, functions);
+  }
+
+  void close() {
+    functions.forEach(function -> function.routine().close());
+  }
+}

@@ -1,0 +1,182 @@
+package dev.trimaran.cache.core.script;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.command.CommandTable;
+import dev.trimaran.cache.core.command.Flag;
+import dev.trimaran.cache.core.command.Group;
+import dev.trimaran.cache.core.command.KeySpec;
+import dev.trimaran.cache.core.command.KeyUse;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.cache.core.model.Word;
+
+import static dev.trimaran.cache.core.command.Flag.ALLOW_BUSY;
+import static dev.trimaran.cache.core.command.Flag.DENYOOM;
+import static dev.trimaran.cache.core.command.Flag.MOVABLEKEYS;
+import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
+import static dev.trimaran.cache.core.command.Flag.NO_MANDATORY_KEYS;
+import static dev.trimaran.cache.core.command.Flag.READONLY;
+import static dev.trimaran.cache.core.command.Flag.SKIP_MONITOR;
+import static dev.trimaran.cache.core.command.Flag.STALE;
+import static dev.trimaran.cache.core.command.Flag.WRITE;
+
+/** {@code EVAL}, {@code EVALSHA}, {@code FCALL}, their {@code _RO} forms, and {@code SCRIPT}. */
+public final class ScriptCommands {
+
+  private static final int DIGEST_LENGTH = 40;
+  private static final Word SYNC = Word.of("SYNC");
+  private static final Word ASYNC = Word.of("ASYNC");
+  private static final CommandException NO_SCRIPT =
+      new CommandException("NOSCRIPT No matching script. Please use EVAL.");
+  private static final CommandException NO_FUNCTION =
+      new CommandException("ERR Function not found");
+  private static final CommandException BAD_KEYS =
+      new CommandException("ERR Bad number of keys provided");
+
+  private final ScriptCache cache;
+  private final Libraries libraries;
+  private final ScriptRunner runner;
+
+  private ScriptCommands(ScriptCache cache, Libraries libraries, ScriptRunner runner) {
+    this.cache = cache;
+    this.libraries = libraries;
+    this.runner = runner;
+  }
+
+  /** Adds these commands, and {@code FUNCTION}. */
+  public static void register(
+      CommandTable table, ScriptCache cache, Libraries libraries, ScriptRunner runner) {
+    ScriptCommands all = new ScriptCommands(cache, libraries, runner);
+    for (boolean readOnly : new boolean[] {false, true}) {
+      String how = readOnly ? " that does not write." : ".";
+      String rest = " numkeys [key [key ...]] [arg [arg ...]]";
+      table.add(
+          running("eval", "2.6.0", readOnly)
+              .does("Runs a script" + how, "script" + rest)
+              .runs(call -> all.eval(call, readOnly)));
+      table.add(
+          running("evalsha", "2.6.0", readOnly)
+              .does("Runs a known script" + how, "sha1" + rest)
+              .runs(call -> all.evalKnown(call, readOnly)));
+      table.add(
+          running("fcall", "7.0.0", readOnly)
+              .does("Runs a function" + how, "function" + rest)
+              .runs(call -> all.callFunction(call, readOnly)));
+    }
+    table.add(all.script());
+    table.add(new FunctionCommands(libraries, runner).container());
+  }
+
+  private static CommandSpec.Draft running(String name, String since, boolean readOnly) {
+    CommandSpec.Draft draft =
+        spec(readOnly ? name + "_ro" : name, -3, readOnly ? "7.0.0" : since)
+            .flags(NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, MOVABLEKEYS)
+            .keys(KeySpec.counted(2, readOnly ? KeyUse.READ : KeyUse.READ_AND_UPDATE));
+    return readOnly ? draft.flags(READONLY) : draft;
+  }
+
+  static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+    return CommandSpec.named(name).arity(arity).flags(flags).group(Group.SCRIPTING, since);
+  }
+
+  private CommandSpec script() {
+    return spec("script", -2, "2.6.0")
+        .does("Keeps and ends scripts.", "")
+        .with(
+            spec("script|load", 3, "2.6.0", NOSCRIPT, STALE)
+                .does("Keeps a script, and returns its SHA-1.", "script")
+                .runs(call -> call.reply().bulk(cache.load(call.arguments(), 2).name())))
+        .with(
+            spec("script|exists", -3, "2.6.0", NOSCRIPT)
+                .does("Returns which scripts are known.", "sha1 [sha1 ...]")
+                .runs(this::exists))
+        .with(
+            spec("script|flush", -2, "2.6.0", NOSCRIPT)
+                .does("Forgets all scripts.", "[ASYNC|SYNC]")
+                .runs(this::flush))
+        .with(
+            spec("script|kill", 2, "2.6.0", NOSCRIPT, ALLOW_BUSY)
+                .does("Ends the running script, unless it has written.", "")
+                .runs(call -> {
+                  runner.kill(false);
+                  call.reply().ok();
+                }))
+        .with(
+            spec("script|debug", 3, "3.2.0", NOSCRIPT)
+                .does("Is refused, but for NO: there is no debugger.", "YES|SYNC|NO")
+                .runs(ScriptCommands::debug))
+        .contains();
+  }
+
+  private void eval(Call call, boolean readOnly) {
+    int keys = keys(call, CommandErrors.NOT_AN_INTEGER);
+    runner.run(call, cache.evaluate(call.arguments(), 1), keys, readOnly);
+  }
+
+  private void evalKnown(Call call, boolean readOnly) {
+    if (call.arguments().length(1) != DIGEST_LENGTH) {
+      throw NO_SCRIPT;
+    }
+    int keys = keys(call, CommandErrors.NOT_AN_INTEGER);
+    Script script = find(call, 1);
+    if (script == null) {
+      throw NO_SCRIPT;
+    }
+    runner.run(call, script, keys, readOnly);
+  }
+
+  private @Nullable Script find(Call call, int index) {
+    return cache.find(call.arguments().text(index).toLowerCase(Locale.ROOT));
+  }
+
+  private void callFunction(Call call, boolean readOnly) {
+    Script function = libraries.function(call.arguments().text(1));
+    if (function == null) {
+      throw NO_FUNCTION;
+    }
+    runner.run(call, function, keys(call, BAD_KEYS), readOnly);
+  }
+
+  private static int keys(Call call, CommandException otherwise) {
+    long keys = call.integer(2, otherwise);
+    if (keys > call.count() - 3) {
+      throw new CommandException("ERR Number of keys can't be greater than number of args");
+    }
+    if (keys < 0) {
+      throw new CommandException("ERR Number of keys can't be negative");
+    }
+    return (int) keys;
+  }
+
+  private void exists(Call call) {
+    call.reply().array(call.count() - 2);
+    for (int i = 2; i < call.count(); i++) {
+      call.reply().integer(find(call, i) == null ? 0 : 1);
+    }
+  }
+
+  private void flush(Call call) {
+    if (call.count() > 3 || !hasFlushMode(call)) {
+      throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+    }
+    cache.flush();
+    call.reply().ok();
+  }
+
+  /** Whether the option of a {@code FLUSH} is a known one, if there is one. */
+  static boolean hasFlushMode(Call call) {
+    return call.count() == 2 || call.arguments().is(2, SYNC) || call.arguments().is(2, ASYNC);
+  }
+
+  private static void debug(Call call) {
+    switch (call.arguments().text(2).toLowerCase(Locale.ROOT)) {
+      case "no" -> call.reply().ok();
+      case "yes", "sync" ->
+          throw new CommandException("ERR this server has no debugger of scripts; use redis.log");
+      default -> throw new CommandException("ERR Use SCRIPT DEBUG YES/SYNC/NO");
+    }
+  }
+}

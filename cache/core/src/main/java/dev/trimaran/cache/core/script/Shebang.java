@@ -1,0 +1,51 @@
+package dev.trimaran.cache.core.script;
+
+import dev.trimaran.cache.core.model.Arguments;
+import java.util.Arrays;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.resp.InlineCommand;
+import java.util.stream.IntStream;
+import java.util.List;
+
+/**
+ * The first line of code that begins with {@code #!}.
+ *
+ * @param words the engine with its {@code #!}, then the options
+ * @param rest the code from the line's end on, so that its lines keep their numbers
+ */
+record Shebang(List<String> words, byte[] rest) {
+
+  static boolean begins(byte[] code) {
+    return code.length >= 2 && code[0] == '#' && code[1] == '!';
+  }
+
+  /**
+   * @param noEnd the error for code of a single line
+   * @param unbalanced the error for a quote without its end
+   */
+  static Shebang of(byte[] code, String noEnd, String unbalanced) {
+    int end = 0;
+    while (end < code.length && code[end] != '\n') {
+      end++;
+    }
+    if (end == code.length) {
+      throw new CommandException(noEnd);
+    }
+    Arguments line = new Arguments();
+    line.begin(Arrays.copyOf(code, end));
+    if (!InlineCommand.split(line.array(), 0, end, line)) {
+      throw new CommandException(unbalanced);
+    }
+    return new Shebang(
+        IntStream.range(0, line.count()).mapToObj(line::text).toList(),
+        Arrays.copyOfRange(code, end, code.length));
+  }
+
+  String engine() {
+    return words.getFirst().substring(2);
+  }
+
+  List<String> options() {
+    return words.subList(1, words.size());
+  }
+}

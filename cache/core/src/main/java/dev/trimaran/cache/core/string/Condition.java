@@ -1,0 +1,66 @@
+package dev.trimaran.cache.core.string;
+
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.model.Word;
+
+/** A comparison with the string that a key holds, for {@code SET} and {@code DELEX}. */
+enum Condition {
+  IFEQ(false, true),
+  IFNE(false, false),
+  IFDEQ(true, true),
+  IFDNE(true, false);
+
+  private static final List<Condition> ALL = List.of(values());
+  private static final int DIGEST_LENGTH = 16;
+
+  private final boolean byDigest;
+  private final boolean wantsEqual;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Nothing changes a word.
+  private final Word word = Word.of(name());
+
+  Condition(boolean byDigest, boolean wantsEqual) {
+    this.byDigest = byDigest;
+    this.wantsEqual = wantsEqual;
+  }
+
+  /** The condition that an argument names, or null. */
+  static @Nullable Condition at(Arguments all, int index) {
+    for (Condition each : ALL) {
+      if (all.is(index, each.word)) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  /** Whether it holds for a string, or for an absent key, which is equal to nothing. */
+  boolean holds(Call call, long place, int operand) {
+    if (place == Keyspace.ABSENT) {
+      return !wantsEqual;
+    }
+    Keyspace keys = call.keys();
+    Arguments all = call.arguments();
+    if (!byDigest) {
+      View value = new View().of(keys.array(place), keys.offset(place), keys.length(place));
+      return value.same(new View().of(all, operand)) == wantsEqual;
+    }
+    if (all.length(operand) != DIGEST_LENGTH) {
+      throw new CommandException("ERR must be exactly 16 hexadecimal characters");
+    }
+    return digest(keys, place).equalsIgnoreCase(all.text(operand)) == wantsEqual;
+  }
+
+  /** The XXH3 hash of a string, as 16 hexadecimal digits. */
+  static String digest(Keyspace keys, long place) {
+    long hash = Xxh3.hash(keys.array(place), keys.offset(place), keys.length(place));
+    String digits = Long.toHexString(hash);
+    return "0".repeat(DIGEST_LENGTH - digits.length()) + digits;
+  }
+}

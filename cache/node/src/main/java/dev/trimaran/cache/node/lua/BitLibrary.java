@@ -1,0 +1,67 @@
+package dev.trimaran.cache.node.lua;
+
+import java.util.HexFormat;
+import java.util.function.IntBinaryOperator;
+import java.util.function.IntUnaryOperator;
+
+/** The table {@code bit}: operations on 32 bits, with the API of Lua BitOp 1.0. */
+final class BitLibrary {
+
+  /** Adding this leaves a number's rounded whole part in the lowest bits of the double. */
+  private static final double SHIFTER = 0x1.8p52;
+
+  private BitLibrary() {}
+
+  static void define(Lua lua) {
+    unary(lua, "tobit", value -> value);
+    unary(lua, "bnot", value -> ~value);
+    unary(lua, "bswap", Integer::reverseBytes);
+    folding(lua, "band", (one, other) -> one & other);
+    folding(lua, "bor", (one, other) -> one | other);
+    folding(lua, "bxor", (one, other) -> one ^ other);
+    binary(lua, "lshift", (value, by) -> value << by);
+    binary(lua, "rshift", (value, by) -> value >>> by);
+    binary(lua, "arshift", (value, by) -> value >> by);
+    binary(lua, "rol", Integer::rotateLeft);
+    binary(lua, "ror", Integer::rotateRight);
+    lua.define("tohex", BitLibrary::toHex);
+  }
+
+  private static int bits(Lua lua, int index) {
+    return (int) Double.doubleToRawLongBits(lua.numberArgument(index) + SHIFTER);
+  }
+
+  private static int answer(Lua lua, int value) {
+    lua.push(value);
+    return 1;
+  }
+
+  private static void unary(Lua table, String name, IntUnaryOperator operation) {
+    table.define(name, lua -> answer(lua, operation.applyAsInt(bits(lua, 1))));
+  }
+
+  private static void binary(Lua table, String name, IntBinaryOperator operation) {
+    table.define(name, lua -> answer(lua, operation.applyAsInt(bits(lua, 1), bits(lua, 2))));
+  }
+
+  private static void folding(Lua table, String name, IntBinaryOperator operation) {
+    table.define(
+        name,
+        lua -> {
+          int value = bits(lua, 1);
+          for (int i = lua.top(); i > 1; i--) {
+            value = operation.applyAsInt(value, bits(lua, i));
+          }
+          return answer(lua, value);
+        });
+  }
+
+  /** A negative number of digits asks for capitals. */
+  private static int toHex(Lua lua) {
+    int value = bits(lua, 1);
+    long digits = lua.type(2) == Lua.NONE ? 8 : bits(lua, 2);
+    HexFormat format = digits < 0 ? HexFormat.of().withUpperCase() : HexFormat.of();
+    lua.push(format.toHexDigits(value, (int) Math.min(8, Math.abs(digits))));
+    return 1;
+  }
+}

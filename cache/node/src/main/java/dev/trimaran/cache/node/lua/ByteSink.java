@@ -1,0 +1,89 @@
+package dev.trimaran.cache.node.lua;
+
+import java.util.Arrays;
+import dev.trimaran.cache.core.text.Numbers;
+
+/** Bytes that a function in Java collects; they count for the script's memory and time. */
+final class ByteSink {
+
+  private static final int FIRST_BYTES = 256;
+  private static final int KEPT_BYTES = 64 << 10;
+
+  private final Lua lua;
+  private byte[] array = new byte[FIRST_BYTES];
+  private int length;
+
+  ByteSink(Lua lua) {
+    this.lua = lua;
+  }
+
+  byte[] array() {
+    return array;
+  }
+
+  int length() {
+    return length;
+  }
+
+  /** Forgets all bytes, and frees a large array. */
+  ByteSink clear() {
+    length = 0;
+    if (array.length > KEPT_BYTES) {
+      array = new byte[FIRST_BYTES];
+    }
+    return this;
+  }
+
+  void add(int one) {
+    reserve(1);
+    array[length++] = (byte) one;
+  }
+
+  void add(String ascii) {
+    reserve(ascii.length());
+    for (int i = 0; i < ascii.length(); i++) {
+      array[length++] = (byte) ascii.charAt(i);
+    }
+  }
+
+  void add(byte[] bytes, int offset, int size) {
+    reserve(size);
+    System.arraycopy(bytes, offset, array, length, size);
+    length += size;
+  }
+
+  /** The lowest bytes of a number, the highest of them first. */
+  void addBigEndian(long value, int size) {
+    for (int shift = 8 * (size - 1); shift >= 0; shift -= 8) {
+      add((int) (value >>> shift));
+    }
+  }
+
+  void addDecimal(long value) {
+    reserve(Numbers.MAX_DIGITS);
+    length += Numbers.write(value, array, length);
+  }
+
+  /** The string at an index of the stack. */
+  void addString(int index) {
+    long address = lua.stringAt(index);
+    long size = lua.length();
+    reserve(size);
+    CApi.read(address, array, length, (int) size);
+    length += (int) size;
+  }
+
+  /** Pushes the bytes as a string, and forgets them. */
+  void push() {
+    lua.push(array, 0, length);
+    clear();
+  }
+
+  private void reserve(long more) {
+    if (array.length - length < more) {
+      long size = Math.max(2L * array.length, length + more);
+      lua.worked(size);
+      array = Arrays.copyOf(array, lua.mayHold(size));
+    }
+  }
+}

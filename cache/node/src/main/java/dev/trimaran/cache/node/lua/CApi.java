@@ -1,0 +1,267 @@
+package dev.trimaran.cache.node.lua;
+
+import java.lang.foreign.Arena;
+import java.util.Arrays;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.foreign.SymbolLookup;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+/**
+ * Lua's C API (reference manual 5.1, section 3), and a few functions of the C library. A pointer is
+ * a {@code long}. Use it only after {@link NativeLibrary#load} has succeeded.
+ *
+ * <p>Each handle is a constant, and is called through the method of its signature. The compiler
+ * inlines both, so a call costs a few nanoseconds.
+ */
+final class CApi {
+
+  private static final Linker LINKER = Linker.nativeLinker();
+  private static final SymbolLookup SYMBOLS = NativeLibrary.load().or(LINKER.defaultLookup());
+
+  /** All memory of the process, by its addresses. */
+  static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
+
+  // These never allocate, so they never call back into Java.
+  static final MethodHandle GET_TOP = leaf("lua_gettop", "p>i");
+  static final MethodHandle SET_TOP = leaf("lua_settop", "pi>");
+  static final MethodHandle PUSH_VALUE = leaf("lua_pushvalue", "pi>");
+  static final MethodHandle INSERT = leaf("lua_insert", "pi>");
+  static final MethodHandle TYPE = leaf("lua_type", "pi>i");
+  static final MethodHandle IS_NUMBER = leaf("lua_isnumber", "pi>i");
+  static final MethodHandle TO_BOOLEAN = leaf("lua_toboolean", "pi>i");
+  static final MethodHandle TO_NUMBER = leaf("lua_tonumber", "pi>d");
+  static final MethodHandle STRING_AT = leaf("lua_tolstring", "pip>p");
+  static final MethodHandle PUSH_NIL = leaf("lua_pushnil", "p>");
+  static final MethodHandle PUSH_BOOLEAN = leaf("lua_pushboolean", "pi>");
+  static final MethodHandle PUSH_NUMBER = leaf("lua_pushnumber", "pd>");
+  static final MethodHandle PUSH_POINTER = leaf("lua_pushlightuserdata", "pp>");
+  static final MethodHandle RAW_GET = leaf("lua_rawget", "pi>");
+  static final MethodHandle RAW_GET_AT = leaf("lua_rawgeti", "pii>");
+  static final MethodHandle NEXT = leaf("lua_next", "pi>i");
+  static final MethodHandle SET_HOOK = leaf("lua_sethook", "ppii>i");
+  static final MethodHandle REALLOCATE = leaf("realloc", "pp>p");
+  static final MethodHandle FREE = leaf("free", "p>");
+
+  // These may allocate.
+  static final MethodHandle NEW_STATE = full("lua_newstate", "pp>p");
+  static final MethodHandle CLOSE = full("lua_close", "p>");
+  static final MethodHandle CHECK_STACK = full("lua_checkstack", "pi>i");
+  static final MethodHandle TO_STRING = full("lua_tolstring", "pip>p");
+  static final MethodHandle PUSH_STRING = full("lua_pushlstring", "ppp>");
+  static final MethodHandle PUSH_CLOSURE = full("lua_pushcclosure", "ppi>");
+  static final MethodHandle CREATE_TABLE = full("lua_createtable", "pii>");
+  static final MethodHandle RAW_SET = full("lua_rawset", "pi>");
+  static final MethodHandle RAW_SET_AT = full("lua_rawseti", "pii>");
+  static final MethodHandle WHERE = full("luaL_where", "pi>");
+  static final MethodHandle REFER = full("luaL_ref", "pi>i");
+  static final MethodHandle RELEASE = full("luaL_unref", "pii>");
+  static final MethodHandle LOAD = full("luaL_loadbuffer", "pppp>i");
+  static final MethodHandle PROTECTED_CALL = full("lua_pcall", "piii>i");
+  static final MethodHandle COLLECT = full("lua_gc", "pii>i");
+
+  private static final MethodHandle NEW_LOCALE = full("newlocale", "ipp>p");
+  private static final MethodHandle USE_LOCALE = full("uselocale", "p>p");
+
+  private CApi() {}
+
+  static long address(String symbol) {
+    return SYMBOLS.findOrThrow(symbol).address();
+  }
+
+  private static MethodHandle leaf(String name, String signature) {
+    return LINKER.downcallHandle(
+        SYMBOLS.findOrThrow(name), descriptor(signature), Linker.Option.critical(false));
+  }
+
+  private static MethodHandle full(String name, String signature) {
+    return LINKER.downcallHandle(SYMBOLS.findOrThrow(name), descriptor(signature));
+  }
+
+  /** Parameters, {@code >} and the result: {@code p} is a pointer or a size. */
+  private static FunctionDescriptor descriptor(String signature) {
+    MemoryLayout[] layouts =
+        signature
+            .replace(">", "")
+            .chars()
+            .mapToObj(letter -> letter == 'p' ? JAVA_LONG : letter == 'i' ? JAVA_INT : JAVA_DOUBLE)
+            .toArray(MemoryLayout[]::new);
+    int parameters = signature.indexOf('>');
+    return parameters == layouts.length
+        ? FunctionDescriptor.ofVoid(layouts)
+        : FunctionDescriptor.of(layouts[parameters], Arrays.copyOf(layouts, parameters));
+  }
+
+  /** A pointer by which C calls a method; valid as long as the arena. The method must not throw. */
+  static long callback(
+      MethodHandles.Lookup lookup, Object target, String method, String signature, Arena arena) {
+    FunctionDescriptor descriptor = descriptor(signature);
+    try {
+      MethodHandle handle = lookup.bind(target, method, descriptor.toMethodType());
+      return LINKER.upcallStub(handle, descriptor, arena).address();
+    } catch (ReflectiveOperationException e) {
+      throw failed(e);
+    }
+  }
+
+  /**
+   * Gives this thread the locale C for good. A JVM takes on the locale of its environment, and Lua
+   * would follow it: in the decimal point of numbers, and in the order of strings.
+   */
+  static void usePlainLocale(Arena arena) {
+    try {
+      long locale = (long) NEW_LOCALE.invokeExact(0, arena.allocateFrom("C").address(), 0L);
+      long _ = (long) USE_LOCALE.invokeExact(locale);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
+
+  static void read(long address, byte[] into, int offset, int length) {
+    MemorySegment.copy(MEMORY, JAVA_BYTE, address, into, offset, length);
+  }
+
+  static void write(byte[] from, int offset, int length, long address) {
+    MemorySegment.copy(from, offset, MEMORY, JAVA_BYTE, address, length);
+  }
+
+  static void run(MethodHandle function, long first) {
+ try {
+ function.invokeExact(first);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static void run(MethodHandle function, long first, int second) {
+ try {
+ function.invokeExact(first, second);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static void run(MethodHandle function, long first, double second) {
+ try {
+ function.invokeExact(first, second);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static void run(MethodHandle function, long first, long second) {
+ try {
+ function.invokeExact(first, second);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static void run(MethodHandle function, long first, int second, int third) {
+ try {
+ function.invokeExact(first, second, third);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static void run(MethodHandle function, long first, long second, int third) {
+ try {
+ function.invokeExact(first, second, third);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static void run(MethodHandle function, long first, long second, long third) {
+ try {
+ function.invokeExact(first, second, third);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static int integer(MethodHandle function, long first) {
+ try {
+ return (int) function.invokeExact(first);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static int integer(MethodHandle function, long first, int second) {
+ try {
+ return (int) function.invokeExact(first, second);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static int integer(MethodHandle function, long first, int second, int third) {
+ try {
+ return (int) function.invokeExact(first, second, third);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static int integer(MethodHandle function, long first, long second, int third, int fourth) {
+ try {
+ return (int) function.invokeExact(first, second, third, fourth);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static int integer(MethodHandle function, long first, int second, int third, int fourth) {
+ try {
+ return (int) function.invokeExact(first, second, third, fourth);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static int integer(MethodHandle function, long first, long second, long third, long fourth) {
+ try {
+ return (int) function.invokeExact(first, second, third, fourth);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static double number(MethodHandle function, long first, int second) {
+ try {
+ return (double) function.invokeExact(first, second);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static long pointer(MethodHandle function, long first, long second) {
+ try {
+ return (long) function.invokeExact(first, second);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  static long pointer(MethodHandle function, long first, int second, long third) {
+ try {
+ return (long) function.invokeExact(first, second, third);
+ } catch (Throwable e) {
+ throw failed(e);
+ }
+ }
+
+  private static RuntimeException failed(Throwable cause) {
+    return new IllegalStateException("a call of Lua's C API has failed", cause);
+  }
+}

@@ -1,0 +1,130 @@
+package dev.trimaran.cache.node.lua;
+
+import java.util.EnumSet;
+import dev.trimaran.cache.core.script.Interpreter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.cache.core.script.Script;
+import dev.trimaran.cache.core.script.ScriptFlag;
+import java.util.Set;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** {@code redis.register_function}: collects the functions of the library that is being loaded. */
+final class FunctionRegistry {
+
+  /** Makes the routine of a function, which Lua keeps under a number. */
+  interface Routines {
+    Interpreter.Routine of(String name, int reference);
+  }
+
+  private static final int NAME = 1;
+  private static final int CALLBACK = 2;
+
+  private final Map<String, Script> functions = new LinkedHashMap<>();
+  private @Nullable Routines routines;
+
+  void begin(Routines maker) {
+    routines = maker;
+  }
+
+  List<Script> end() {
+    List<Script> all = List.copyOf(functions.values());
+    functions.clear();
+    routines = null;
+    return all;
+  }
+
+  int register(Lua lua) {
+    Routines maker = routines;
+    if (maker == null) {
+      throw refused("redis.register_function can only be called on FUNCTION LOAD command");
+    }
+    Set<ScriptFlag> flags = EnumSet.noneOf(ScriptFlag.class);
+    String description = null;
+    switch (lua.top()) {
+      case 1 -> description = readNamed(lua, flags);
+      case 2 -> {
+        if (!lua.isString(NAME)) {
+          throw refused("first argument to redis.register_function must be a string");
+        }
+        if (lua.type(CALLBACK) != Lua.FUNCTION) {
+          throw refused("second argument to redis.register_function must be a function");
+        }
+      }
+      default -> throw refused("wrong number of arguments to redis.register_function");
+    }
+    String name = lua.text(NAME);
+    if (!Script.isName(name)) {
+      throw refused(
+          "Library names can only contain letters, numbers, or underscores(_) and must be at least"
+              + " one character long");
+    }
+    if (functions.containsKey(name)) {
+      throw refused("Function already exists in the library");
+    }
+    lua.pushValue(CALLBACK);
+    functions.put(
+        name, new Script(name, Script.Kind.FUNCTION, flags, description, maker.of(name, lua.keep())));
+    return 0;
+  }
+
+  /** Reads the table of arguments, leaves name and callback at 1 and 2, returns the description. */
+  private static @Nullable String readNamed(Lua lua, Set<ScriptFlag> flags) {
+    if (lua.type(1) != Lua.TABLE) {
+      throw refused(
+          "calling redis.register_function with a single argument is only applicable to Lua table"
+              + " (representing named arguments).");
+    }
+    String description = null;
+    for (lua.pushNil(); lua.next(1); lua.pop()) {
+      switch (lua.type(-2) == Lua.STRING ? lua.text(-2) : "") {
+        case "function_name" -> expect(lua.isString(-1), "function_name", "a string");
+        case "callback" -> expect(lua.type(-1) == Lua.FUNCTION, "callback", "a function");
+        case "description" -> {
+          expect(lua.isString(-1), "description", "a string");
+          description = new String(lua.bytes(-1), UTF_8);
+        }
+        case "flags" -> readFlags(lua, flags);
+        default -> throw refused("unknown argument given to redis.register_function");
+      }
+    }
+    if (lua.field(1, "function_name") == Lua.NIL) {
+      throw refused("redis.register_function must get a function name argument");
+    }
+    if (lua.field(1, "callback") == Lua.NIL) {
+      throw refused("redis.register_function must get a callback argument");
+    }
+    lua.insert(1);
+    lua.insert(1);
+    return description;
+  }
+
+  private static void readFlags(Lua lua, Set<ScriptFlag> flags) {
+    if (lua.type(-1) != Lua.TABLE) {
+      throw refused(
+          "flags argument to redis.register_function must be a table representing function flags");
+    }
+    for (int i = 1; lua.element(-1, i) != Lua.NIL; i++) {
+      ScriptFlag flag = ScriptFlag.named(lua.text(-1).toLowerCase(Locale.ROOT));
+      if (flag == null) {
+        throw refused("unknown flag given");
+      }
+      flags.add(flag);
+      lua.pop();
+    }
+    lua.pop();
+  }
+
+  private static void expect(boolean holds, String argument, String what) {
+    if (!holds) {
+      throw refused(argument + " argument given to redis.register_function must be " + what);
+    }
+  }
+
+  private static LuaError refused(String why) {
+    return LuaError.reply("ERR " + why);
+  }
+}

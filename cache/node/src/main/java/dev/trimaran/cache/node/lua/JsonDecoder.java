@@ -1,0 +1,262 @@
+package dev.trimaran.cache.node.lua;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * {@code cjson.decode}. Scripts pass its errors on, so they name tokens as Lua CJSON does; and
+ * strings are bytes, not Unicode. A JSON library would do neither.
+ */
+final class JsonDecoder {
+
+  /** The letters after a backslash, and the bytes that they stand for. */
+  static final String ESCAPES = "\"\\/bfnrt";
+
+  static final String ESCAPED = "\"\\/\b\f\n\r\t";
+
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?");
+
+  /** What C's {@code strtod} reads beside that, and JSON forbids. */
+  private static final Pattern INVALID =
+      Pattern.compile(
+          "[+-]?(?:(?<hex>0x\\p{XDigit}++)|(?<inf>inf(?:inity)?)|(?<nan>nan))|\\+(?=[\\d.])|-?(?=0\\d)",
+          Pattern.CASE_INSENSITIVE);
+
+  private enum Token {
+    T_OBJ_BEGIN,
+    T_OBJ_END,
+    T_ARR_BEGIN,
+    T_ARR_END,
+    T_COLON,
+    T_COMMA,
+    T_STRING,
+    T_NUMBER,
+    T_BOOLEAN,
+    T_NULL,
+    T_END
+  }
+
+  private static final String PUNCTUATION = "{}[]:,";
+  private static final List<Token> TOKENS = List.of(Token.values());
+
+  private final Lua lua;
+  private final JsonSettings settings;
+  private final ByteSink string;
+  private String text = "";
+  private int at;
+
+  // Of the last token.
+  private int begin;
+  private String expected = "";
+
+  JsonDecoder(Lua lua, JsonSettings settings) {
+    this.lua = lua;
+    this.settings = settings;
+    string = new ByteSink(lua);
+  }
+
+  int decode() {
+    if (lua.top() != 1) {
+      throw lua.badArgument(1, "expected 1 argument");
+    }
+    text = new String(lua.stringArgument(1), ISO_8859_1);
+    at = 0;
+    if (text.length() >= 2 && (text.charAt(0) == 0 || text.charAt(1) == 0)) {
+      throw LuaError.of("JSON parser does not support UTF-16 or UTF-32");
+    }
+    lua.worked(text.length());
+    value(next("value"), 0);
+    expect(Token.T_END, next("the end"));
+    text = "";
+    return 1;
+  }
+
+  /** Leaves the value at the top; {@link #next} has pushed a simple one already. */
+  private void value(Token token, int depth) {
+    switch (token) {
+      case T_OBJ_BEGIN -> object(descend(depth));
+      case T_ARR_BEGIN -> array(descend(depth));
+      case T_STRING, T_NUMBER, T_BOOLEAN, T_NULL -> {}
+      case T_OBJ_END, T_ARR_END, T_COLON, T_COMMA, T_END -> throw found(token.name());
+    }
+  }
+
+  private int descend(int depth) {
+    if (depth >= settings.decodeDepth || !lua.reserve(4)) {
+      throw LuaError.of(
+          "Found too many nested data structures (" + (depth + 1) + ") at character " + at);
+    }
+    lua.newTable(0, 0);
+    return depth + 1;
+  }
+
+  private void object(int depth) {
+    Token token = next("object key string");
+    if (token == Token.T_OBJ_END) {
+      return;
+    }
+    while (true) {
+      expect(Token.T_STRING, token);
+      expect(Token.T_COLON, next("colon"));
+      value(next("value"), depth);
+      lua.set(-3);
+      token = next("comma or object end");
+      if (token == Token.T_OBJ_END) {
+        return;
+      }
+      expect(Token.T_COMMA, token);
+      token = next("object key string");
+    }
+  }
+
+  private void array(int depth) {
+    Token token = next("value");
+    if (token == Token.T_ARR_END) {
+      return;
+    }
+    for (int i = 1; ; i++) {
+      value(token, depth);
+      lua.checkRoom(0);
+      lua.setElement(-2, i);
+      token = next("comma or array end");
+      if (token == Token.T_ARR_END) {
+        return;
+      }
+      expect(Token.T_COMMA, token);
+      token = next("value");
+    }
+  }
+
+  private void expect(Token wanted, Token token) {
+    if (token != wanted) {
+      throw found(token.name());
+    }
+  }
+
+  private LuaError found(String what) {
+    return LuaError.of("Expected " + expected + " but found " + what + " at character " + (begin + 1));
+  }
+
+  /** Reads a token, and pushes it if it is a value. */
+  private Token next(String expectation) {
+    expected = expectation;
+    while (" \t\n\r".indexOf(peek()) >= 0) {
+      at++;
+    }
+    begin = at;
+    int punctuation = PUNCTUATION.indexOf(peek());
+    if (punctuation >= 0) {
+      at++;
+      return TOKENS.get(punctuation);
+    }
+    if (peek() == 0) {
+      return Token.T_END;
+    }
+    if (peek() == '"') {
+      string();
+      return Token.T_STRING;
+    }
+    if (skip("true") || skip("false")) {
+      lua.push(text.charAt(begin) == 't');
+      return Token.T_BOOLEAN;
+    }
+    if (skip("null")) {
+      lua.pushNull();
+      return Token.T_NULL;
+    }
+    lua.push(number());
+    return Token.T_NUMBER;
+  }
+
+  private char peek() {
+    return at < text.length() ? text.charAt(at) : 0;
+  }
+
+  private boolean skip(String word) {
+    boolean there = text.startsWith(word, at);
+    at += there ? word.length() : 0;
+    return there;
+  }
+
+  private double number() {
+    boolean numeric = peek() == '-' || (peek() >= '0' && peek() <= '9');
+    Matcher invalid = INVALID.matcher(text).region(at, text.length());
+    if (invalid.lookingAt()) {
+      if (settings.decodesInvalid != JsonSettings.ON) {
+        throw found(numeric ? "invalid number" : "invalid token");
+      }
+      double sign = peek() == '-' ? -1 : 1;
+      if (invalid.group("hex") != null || invalid.group("inf") != null || invalid.group("nan") != null) {
+        at = invalid.end();
+        return invalid.group("hex") != null
+            ? Double.parseDouble(invalid.group() + "p0")
+            : invalid.group("inf") != null ? sign * Double.POSITIVE_INFINITY : Double.NaN;
+      }
+      at += peek() == '+' ? 1 : 0;
+    } else if (!numeric) {
+      throw found("invalid token");
+    }
+    Matcher number = NUMBER.matcher(text).region(at, text.length());
+    if (!number.lookingAt()) {
+      throw found("invalid number");
+    }
+    at = number.end();
+    return Double.parseDouble(number.group());
+  }
+
+  private void string() {
+    string.clear();
+    for (at++; peek() != '"'; ) {
+      if (peek() == 0) {
+        begin = at;
+        throw found("unexpected end of string");
+      }
+      if (peek() == '\\') {
+        escape();
+      } else {
+        string.add(text.charAt(at++));
+      }
+    }
+    at++;
+    string.push();
+  }
+
+  private void escape() {
+    if (text.startsWith("\\u", at)) {
+      int first = unit(at);
+      int second = first >= 0 && Character.isHighSurrogate((char) first) ? unit(at + 6) : -1;
+      boolean pair = second >= 0 && Character.isLowSurrogate((char) second);
+      if (first < 0 || (Character.isSurrogate((char) first) && !pair)) {
+        begin = at;
+        throw found("invalid unicode escape code");
+      }
+      byte[] bytes =
+          Character.toString(pair ? Character.toCodePoint((char) first, (char) second) : first)
+              .getBytes(UTF_8);
+      string.add(bytes, 0, bytes.length);
+      at += pair ? 12 : 6;
+      return;
+    }
+    int escape = at + 1 < text.length() ? ESCAPES.indexOf(text.charAt(at + 1)) : -1;
+    if (escape < 0) {
+      begin = at;
+      throw found("invalid escape code");
+    }
+    string.add(ESCAPED.charAt(escape));
+    at += 2;
+  }
+
+  /** The UTF-16 unit that is escaped at an index; -1 where there is none. */
+  private int unit(int index) {
+    boolean there =
+        index + 6 <= text.length()
+            && text.startsWith("\\u", index)
+            && text.substring(index + 2, index + 6).chars().allMatch(HexFormat::isHexDigit);
+    return there ? HexFormat.fromHexDigits(text, index + 2, index + 6) : -1;
+  }
+}

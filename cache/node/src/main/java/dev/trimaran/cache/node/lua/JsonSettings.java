@@ -1,0 +1,109 @@
+package dev.trimaran.cache.node.lua;
+
+import java.util.function.Consumer;
+import java.util.List;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * The settings of {@code cjson}, and the functions that read and change them. Each script begins
+ * with the usual ones, so that no script changes what another writes.
+ */
+final class JsonSettings {
+
+  static final int ON = 1;
+  static final int AS_NULL = 2;
+
+  private static final List<String> SWITCH = List.of("off", "on");
+  private static final List<String> SWITCH_OR_NULL = List.of("off", "on", "null");
+  private static final int MOST_DIGITS = 14;
+  private static final int USUAL_DEPTH = 1000;
+
+  int convertsSparse;
+  int sparseRatio;
+  int sparseSafe;
+  int encodeDepth;
+  int decodeDepth;
+  int precision;
+  int encodesInvalid;
+  int decodesInvalid;
+  private int keepsBuffer;
+
+  JsonSettings() {
+    reset();
+  }
+
+  void reset() {
+    convertsSparse = 0;
+    sparseRatio = 2;
+    sparseSafe = 10;
+    encodeDepth = USUAL_DEPTH;
+    decodeDepth = USUAL_DEPTH;
+    precision = MOST_DIGITS;
+    encodesInvalid = 0;
+    decodesInvalid = ON;
+    keepsBuffer = ON;
+  }
+
+  /** Fills the table {@code cjson}, with the API of Lua CJSON 2.1. */
+  void define(Lua table) {
+    JsonEncoder encoder = new JsonEncoder(table, this);
+    JsonDecoder decoder = new JsonDecoder(table, this);
+    table.define("encode", _ -> encoder.encode());
+    table.define("decode", _ -> decoder.decode());
+    table.pushNull();
+    table.setField("null");
+    setting(table, "encode_sparse_array", 3, lua -> {
+      convertsSparse = choice(lua, 1, convertsSparse, SWITCH);
+      sparseRatio = integer(lua, 2, sparseRatio, 0, Integer.MAX_VALUE);
+      sparseSafe = integer(lua, 3, sparseSafe, 0, Integer.MAX_VALUE);
+    });
+    setting(table, "encode_max_depth", 1, lua -> encodeDepth = integer(lua, 1, encodeDepth, 1, Integer.MAX_VALUE));
+    setting(table, "decode_max_depth", 1, lua -> decodeDepth = integer(lua, 1, decodeDepth, 1, Integer.MAX_VALUE));
+    setting(table, "encode_number_precision", 1, lua -> precision = integer(lua, 1, precision, 1, MOST_DIGITS));
+    setting(table, "encode_keep_buffer", 1, lua -> keepsBuffer = choice(lua, 1, keepsBuffer, SWITCH));
+    setting(table, "encode_invalid_numbers", 1, lua -> encodesInvalid = choice(lua, 1, encodesInvalid, SWITCH_OR_NULL));
+    setting(table, "decode_invalid_numbers", 1, lua -> decodesInvalid = choice(lua, 1, decodesInvalid, SWITCH));
+  }
+
+  /** A function that changes each of its values whose argument is not nil, and returns all. */
+  private static void setting(Lua table, String name, int values, Consumer<Lua> change) {
+    table.define(
+        name,
+        lua -> {
+          if (lua.top() > values) {
+            throw lua.badArgument(values + 1, "found too many arguments");
+          }
+          lua.top(values);
+          change.accept(lua);
+          return values;
+        });
+  }
+
+  private static int integer(Lua lua, int index, int before, int least, int most) {
+    long value = lua.integerArgument(index, before);
+    if (value < least || value > most) {
+      throw lua.badArgument(1, "expected integer between " + least + " and " + most);
+    }
+    lua.push((double) value);
+    return (int) value;
+  }
+
+  private static int choice(Lua lua, int index, int before, List<String> words) {
+    int value = before;
+    if (lua.type(index) == Lua.BOOLEAN) {
+      value = lua.bool(index) ? ON : 0;
+    } else if (lua.type(index) != Lua.NIL) {
+      String word = new String(lua.stringArgument(index), ISO_8859_1);
+      value = words.indexOf(word);
+      if (value < 0) {
+        throw lua.badArgument(index, "invalid option '" + word + "'");
+      }
+    }
+    if (value == AS_NULL) {
+      lua.push(words.get(value));
+    } else {
+      lua.push(value == ON);
+    }
+    return value;
+  }
+}
