@@ -1,5 +1,7 @@
 package dev.trimaran.benchmarks;
 
+import java.util.stream.Stream;
+
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.Protocol;
 import dev.trimaran.benchmarks.cache.throughput.RedisBenchmark;
@@ -54,7 +56,7 @@ final class CacheThroughputCommand implements Callable<Integer> {
   @Option(
       names = "--rows",
       split = ",",
-      description = "Of SET GET INCR LPUSH HSET ZADD MSET (default: all, quick SET,GET).")
+      description = "Of SET GET INCR LPUSH HSET ZADD MSET SCRIPT (default: all, quick SET,GET).")
   List<ThroughputRow> rows = List.of();
 
   @Option(
@@ -117,11 +119,18 @@ final class CacheThroughputCommand implements Callable<Integer> {
             rows,
             quick
                 ? List.of(ThroughputRow.SET, ThroughputRow.GET)
-                : List.of(ThroughputRow.values())),
+                : allRows()),
         given(pipelines, quick ? List.of(1, 16) : List.of(1, 16, 64)),
         given(sizes, quick ? List.of(64) : List.of(64, 1024)),
         clients,
         keys);
+  }
+
+  /** An earlier release may run no scripts. */
+  private List<ThroughputRow> allRows() {
+    return Stream.of(ThroughputRow.values())
+        .filter(row -> row != ThroughputRow.SCRIPT || !options.rivals.contains("released"))
+        .toList();
   }
 
   private static <T> List<T> given(List<T> asked, List<T> shipped) {

@@ -1,5 +1,10 @@
 package dev.trimaran.benchmarks.cache.throughput;
 
+import java.util.HexFormat;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.benchmarks.process.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +108,6 @@ public final class RedisBenchmark {
       int port, ThroughputCell.Shape shape, ThroughputPlan plan, long requests) {
     List<String> line = new ArrayList<>(List.of(binary, "-h", "127.0.0.1"));
     line.addAll(List.of("-p", Integer.toString(port)));
-    line.addAll(List.of("-t", shape.row().name().toLowerCase(Locale.ROOT)));
     line.addAll(List.of("-c", Integer.toString(plan.connections())));
     line.addAll(List.of("-P", Integer.toString(shape.pipeline())));
     line.addAll(List.of("-r", Integer.toString(plan.keys())));
@@ -111,6 +115,19 @@ public final class RedisBenchmark {
     if (shape.valueBytes() > 0) {
       line.addAll(List.of("-d", Integer.toString(shape.valueBytes())));
     }
+    if (shape.row() == ThroughputRow.SCRIPT) {
+      line.addAll(List.of("evalsha", sha1(ThroughputRow.LIMITER), "1", "limit:__rand_int__", "100", "10"));
+    } else {
+      line.addAll(List.of("-t", shape.row().name().toLowerCase(Locale.ROOT)));
+    }
     return line;
+  }
+
+  private static String sha1(String script) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-1", e);
+    }
   }
 }

@@ -115,6 +115,9 @@ public final class ThroughputBenchmark {
   private void empty(RunningCache server, ThroughputCell.Shape shape) throws IOException {
     try (var client = new RespClient(server.address())) {
       client.call("FLUSHALL");
+      if (shape.row() == ThroughputRow.SCRIPT) {
+        client.call("SCRIPT", "LOAD", ThroughputRow.LIMITER);
+      }
       if (shape.row() == ThroughputRow.GET) {
         Loader.fill(
             server.address(), SetRequests.redis("key:%012d", shape.valueBytes(), 0), plan.keys());
