@@ -49,6 +49,8 @@
     <!-- -DskipTests skips both kinds of tests; -DskipITs those that start processes. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- Tests with this tag take a minute or so each; -Dlong runs them too. -->
+    <excludedGroups>long</excludedGroups>
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -634,6 +636,17 @@
       </build>
       <properties>
         <quick.skip>false</quick.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>no-such-tag</excludedGroups>
       </properties>
     </profile>
     <profile>

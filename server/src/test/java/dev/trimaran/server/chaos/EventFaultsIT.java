@@ -1,5 +1,7 @@
 package dev.trimaran.server.chaos;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.chaos.process.cluster.Program;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * group: every acknowledged event is on every node once and in order, and every subscriber is told
  * of it. What a failed run leaves is kept.
  */
+@Tag("long")
 class EventFaultsIT {
 
   private static final Duration DURATION =

@@ -1,5 +1,7 @@
 package dev.trimaran.server.chaos;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.chaos.process.cluster.Program;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * Nothing acknowledged is lost while leaders are killed, paused, and all nodes die at once. What a
  * failed run leaves is kept.
  */
+@Tag("long")
 class KillLeaderIT {
 
   private static final Duration KILLING =

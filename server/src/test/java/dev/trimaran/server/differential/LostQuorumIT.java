@@ -1,5 +1,7 @@
 package dev.trimaran.server.differential;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a node says that has lost the two others, and after how long; first of all, etcd itself. */
+@Tag("long")
 class LostQuorumIT {
 
   private static final ByteString KEY = ByteString.copyFromUtf8("a");

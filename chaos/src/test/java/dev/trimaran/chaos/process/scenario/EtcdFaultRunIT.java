@@ -1,5 +1,7 @@
 package dev.trimaran.chaos.process.scenario;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The canary: a cluster that loses everything turns a run red, one that keeps it does not. */
+@Tag("long")
 class EtcdFaultRunIT {
 
   @TempDir Path directory;

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.node;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,6 +89,7 @@ class LogRepairTest {
   }
 
   @Test
+  @Tag("long")
   void whatCannotBeReadIsAskedOfTheOthers() throws IOException {
     long lost = 0;
     for (int seed = 1; seed <= 15; seed++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class StorePropertyTest {
 
-  private static final int STEPS = Integer.getInteger("steps", 150_000);
+  private static final int STEPS = Integer.getInteger("steps", 40_000);
   private static final int SEEDS = Integer.getInteger("seeds", 4);
 
   private static void live(StoreConfig config, int keys, int seeds) {

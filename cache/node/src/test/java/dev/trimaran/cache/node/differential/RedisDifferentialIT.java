@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.differential;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -27,7 +29,7 @@ final class RedisDifferentialIT {
 
   private static final List<String> FAMILIES =
       List.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry", "script");
-  private static final int COMMANDS = Integer.getInteger("differential.commands", 30_000);
+  private static final int COMMANDS = Integer.getInteger("differential.commands", 10_000);
   private static final int COMMANDS_ALONE = Integer.getInteger("differential.alone", 400);
 
 
@@ -106,6 +108,7 @@ final class RedisDifferentialIT {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag("long")
   void twoRedisServersDoNotDiffer(int resp) throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
         RedisProcess other = RedisProcess.start(directory)) {

@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.simulation;
 
+import org.junit.jupiter.api.Tag;
+
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +61,7 @@ class EventClusterSimulationTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHECKPOINT_BEFORE_HANDLED")
+  @Tag("long")
   void eachPlantedBugIsFound(PlantedBug bug) {
     int found = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {

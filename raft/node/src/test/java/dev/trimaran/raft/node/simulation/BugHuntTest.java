@@ -1,5 +1,7 @@
 package dev.trimaran.raft.node.simulation;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.core.model.PlantedBug;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * about the sound code on the very same seeds. {@code -Dhunt.starts=N} hunts from more starts.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class BugHuntTest {
 
   private static final int STARTS = Integer.getInteger("hunt.starts", 1);
