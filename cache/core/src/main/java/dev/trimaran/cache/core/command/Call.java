@@ -16,6 +16,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.text.Doubles;
 import dev.trimaran.cache.core.text.Numbers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One command being run: its arguments, the session it came from, the keyspace it works on, the
@@ -43,6 +44,7 @@ public final class Call {
   private long blockedUntil;
   private boolean blocked;
   private Handler onTimeout = _ -> {};
+  private @Nullable Handler onChange;
 
   public Call(Databases databases, Randomness randomness, Effects effects) {
     this.databases = databases;
@@ -259,6 +261,16 @@ public final class Call {
     blocked = true;
     blockedUntil = deadlineMs;
     this.onTimeout = onTimeout;
+    onChange = null;
+  }
+
+  /**
+   * The same for a call that must remember what it found: once a key is modified, {@code onChange}
+   * runs in place of the command. It answers, or blocks again to wait on.
+   */
+  public void block(long deadlineMs, Handler onTimeout, Handler onChange) {
+    block(deadlineMs, onTimeout);
+    this.onChange = onChange;
   }
 
   public boolean blocked() {
@@ -271,5 +283,10 @@ public final class Call {
 
   public Handler onTimeout() {
     return onTimeout;
+  }
+
+  /** Null where the command itself runs again. */
+  public @Nullable Handler onChange() {
+    return onChange;
   }
 }

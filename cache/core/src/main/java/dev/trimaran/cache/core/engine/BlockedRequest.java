@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param order its number among all blocked requests; lower ones are served first
  * @param deadlineMs when {@code onTimeout} answers it; 0 for never
+ * @param onChange runs when one of its keys has changed
  */
 record BlockedRequest(
     Client client,
@@ -19,4 +20,5 @@ record BlockedRequest(
     List<DatabaseKey> keys,
     long order,
     long deadlineMs,
-    Handler onTimeout) {}
+    Handler onTimeout,
+    Handler onChange) {}

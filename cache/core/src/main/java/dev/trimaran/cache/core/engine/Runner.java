@@ -16,6 +16,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.tracking.Tracking;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Runs checked commands, journals their changes, and serves blocked requests. */
@@ -77,7 +78,8 @@ final class Runner {
               keys,
               blocking.nextOrder(),
               one.blockedUntil(),
-              one.onTimeout()));
+              one.onTimeout(),
+              Objects.requireNonNullElse(one.onChange(), spec.handler())));
     }
   }
 
@@ -158,7 +160,7 @@ final class Runner {
     Call again = new Call(databases, randomness, effects);
     journal.changing(waiting.spec(), client.session.database(), waiting.request());
     try {
-      Dispatcher.run(waiting.spec(), again.begin(client.session, waiting.request(), reply, true));
+      waiting.onChange().run(again.begin(client.session, waiting.request(), reply, true));
     } catch (CommandException refused) {
       reply.rewind(mark);
       if (refused == CommandErrors.WRONG_TYPE) {
