@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.rdb;
 
+import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -10,7 +11,6 @@ import java.util.function.Consumer;
 public final class CompactEncodings {
 
   private static final int END = 0xFF;
-  private static final int LISTPACK_HEAD = 6;
   private static final int ZIPLIST_HEAD = 10;
   private static final int BIG_PREVIOUS = 254;
 
@@ -24,12 +24,9 @@ public final class CompactEncodings {
 
   /** Hands on the elements of a listpack in their order. */
   public static void listpack(byte[] pack, Consumer<byte[]> element) {
-    check(pack.length > LISTPACK_HEAD && RdbInput.little(pack, 0, 4) == pack.length, "listpack");
-    CompactEncodings in = new CompactEncodings(pack, LISTPACK_HEAD);
-    while (in.peek() != END) {
-      int from = in.at;
-      element.accept(in.listpackElement());
-      in.skipBackLength(in.at - from);
+    View view = new View();
+    for (ListpackReader in = ListpackReader.of(pack); in.hasNext(); ) {
+      element.accept(in.string(view).copy());
     }
   }
 
@@ -53,41 +50,6 @@ public final class CompactEncodings {
     for (long i = 0; i < count; i++) {
       element.accept(RdbInput.digits(in.signed(width)));
     }
-  }
-
-  private byte[] listpackElement() {
-    int head = (int) number(1);
-    if (head < 0x80) {
-      return RdbInput.digits(head);
-    }
-    if (head < 0xC0) {
-      return take(head & 0x3F);
-    }
-    if (head < 0xE0) {
-      int value = (head & 0x1F) << 8 | (int) number(1);
-      return RdbInput.digits(value >= 1 << 12 ? value - (1 << 13) : value);
-    }
-    if (head < 0xF0) {
-      return take((head & 0x0F) << 8 | (int) number(1));
-    }
-    return switch (head) {
-      case 0xF0 -> take((int) number(4));
-      case 0xF1 -> RdbInput.digits(signed(2));
-      case 0xF2 -> RdbInput.digits(signed(3));
-      case 0xF3 -> RdbInput.digits(signed(4));
-      case 0xF4 -> RdbInput.digits(signed(8));
-      default -> throw new BadPayloadException("listpack");
-    };
-  }
-
-  /** An element is followed by its own length, 7 bits a byte, to be walked backwards. */
-  private void skipBackLength(int length) {
-    int bytes = 1;
-    // Redis takes a byte more for 2^14 - 1, 2^21 - 1 and 2^28 - 1 than they need.
-    for (int rest = length > 127 ? length + 1 >> 7 : 0; rest > 0; rest >>= 7) {
-      bytes++;
-    }
-    number(bytes);
   }
 
   private byte[] ziplistElement() {

@@ -62,13 +62,19 @@ public final class RdbInput {
     }
   }
 
-  /** A length of up to 64 bits. */
+  /** An unsigned length of up to 64 bits. */
   public long longLength() {
     check(at < end, "length");
-    if ((array[at] & 0xFF) != 0x81) {
+    int first = array[at] & 0xFF;
+    if (first != 0x80 && first != 0x81) {
       return length();
     }
     at++;
+    return first == 0x80 ? Long.reverseBytes(fixed(4)) >>> Integer.SIZE : bigEndian();
+  }
+
+  /** A number in its eight bytes, the highest first. */
+  public long bigEndian() {
     return Long.reverseBytes(fixed(8));
   }
 

@@ -38,12 +38,17 @@ public final class RdbOutput {
     return this;
   }
 
-  /** A length of up to 64 bits. */
+  /** An unsigned length of up to 64 bits. */
   public RdbOutput longLength(long value) {
-    if (value <= Integer.MAX_VALUE) {
+    if (value >= 0 && value <= Integer.MAX_VALUE) {
       return length((int) value);
     }
     one(0x81);
+    return bigEndian(value);
+  }
+
+  /** A number in its eight bytes, the highest first. */
+  public RdbOutput bigEndian(long value) {
     for (int shift = Long.SIZE - 8; shift >= 0; shift -= 8) {
       one((int) (value >> shift));
     }

@@ -1,0 +1,110 @@
+package dev.trimaran.cache.core.rdb;
+
+import dev.trimaran.cache.core.packed.View;
+
+/**
+ * Reads the elements of a listpack where they lie. An element is an integer or a string, followed
+ * by its own length. Bytes that are no element fail with {@link BadPayloadException}.
+ */
+public final class ListpackReader {
+
+  /** The bytes before the first element: the size in four, the number of elements in two. */
+  public static final int HEAD_BYTES = 6;
+
+  /** The byte behind the last element. */
+  static final int END = 0xFF;
+
+  private final byte[] array;
+  private final int end;
+  private int at;
+
+  /** Of the element that was read last; its length is negative if it is an integer. */
+  private int length;
+
+  private int offset;
+  private long integer;
+
+  /** Reads the elements from {@code at} to before {@code end}. */
+  public ListpackReader(byte[] array, int at, int end) {
+    this.array = array;
+    this.at = at;
+    this.end = end;
+  }
+
+  /** Reads a whole listpack, with its head and its end. */
+  public static ListpackReader of(byte[] pack) {
+    check(pack.length > HEAD_BYTES && RdbInput.little(pack, 0, 4) == pack.length);
+    check((pack[pack.length - 1] & 0xFF) == END);
+    return new ListpackReader(pack, HEAD_BYTES, pack.length - 1);
+  }
+
+  public boolean hasNext() {
+    return at < end;
+  }
+
+  /** The offset of the next element. */
+  public int position() {
+    return at;
+  }
+
+  public void position(int offsetOfElement) {
+    at = offsetOfElement;
+  }
+
+  /** The next element, which must be an integer. */
+  public long integer() {
+    skip();
+    check(length < 0);
+    return integer;
+  }
+
+  /** Lets a view show the next element; an integer as its digits. */
+  public View string(View view) {
+    skip();
+    return length < 0 ? view.ofInteger(integer) : view.of(array, offset, length);
+  }
+
+  /** Passes over the next element. */
+  public void skip() {
+    int from = at;
+    int head = (int) unsigned(1);
+    length = -1;
+    if (head < 0x80) {
+      integer = head;
+    } else if (head < 0xC0) {
+      take(head & 0x3F);
+    } else if (head < 0xE0) {
+      integer = (head << 8 | unsigned(1)) << 51 >> 51;
+    } else if (head < 0xF0) {
+      take((head & 0x0F) << 8 | unsigned(1));
+    } else if (head == 0xF0) {
+      take(unsigned(4));
+    } else {
+      check(head <= 0xF4);
+      int bytes = head == 0xF4 ? 8 : head - 0xF0 + 1;
+      int unused = Long.SIZE - 8 * bytes;
+      integer = unsigned(bytes) << unused >> unused;
+    }
+    at += ListpackWriter.backLengthBytes(at - from);
+    check(at <= end);
+  }
+
+  private void take(long bytes) {
+    check(bytes <= end - at);
+    offset = at;
+    length = (int) bytes;
+    at += length;
+  }
+
+  private long unsigned(int bytes) {
+    check(bytes <= end - at);
+    at += bytes;
+    return bytes == 1 ? array[at - 1] & 0xFF : RdbInput.little(array, at - bytes, bytes);
+  }
+
+  private static void check(boolean holds) {
+    if (!holds) {
+      throw new BadPayloadException("listpack");
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.trimaran.cache.core.rdb;
+
+import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.cache.core.packed.View;
+import java.util.Arrays;
+
+/**
+ * A growing row of the elements of a listpack, without its head and its end. Each element takes the
+ * shortest form, as in Redis, so both count the same bytes for the same elements.
+ */
+public final class ListpackWriter {
+
+  /** The most that an element takes beside the bytes of its string. */
+  private static final int MOST_OVERHEAD = 10;
+
+  /** Room for the short elements that follow a long one, so that they do not copy it. */
+  private static final int SPARE_BYTES = 32;
+
+  /** The head of a listpack has this for any larger number of elements. */
+  private static final int MANY_ELEMENTS = 0xFFFF;
+
+  private byte[] array;
+  private int length;
+  private int elements;
+
+  public ListpackWriter() {
+    this(new byte[0], 0);
+  }
+
+  /** Continues behind the elements that fill an array. */
+  public ListpackWriter(byte[] array, int elements) {
+    this.array = array;
+    this.length = array.length;
+    this.elements = elements;
+  }
+
+  /** The elements lie from 0 to {@link #length}; valid until the next is written. */
+  public byte[] array() {
+    return array;
+  }
+
+  public int length() {
+    return length;
+  }
+
+  public ListpackWriter copy() {
+    return new ListpackWriter(Arrays.copyOf(array, length), elements);
+  }
+
+  /** Frees the room for more elements. */
+  public void shrink() {
+    if (array.length - length > SPARE_BYTES + MOST_OVERHEAD) {
+      array = Arrays.copyOf(array, length);
+    }
+  }
+
+  /** Appends a string; one of digits as its integer. */
+  public void string(View string) {
+    if (string.isInteger()) {
+      integer(string.integer());
+      return;
+    }
+    int size = string.length();
+    int from = begin(size);
+    if (size < 1 << 6) {
+      little(0x80 | size, 1);
+    } else if (size < 1 << 12) {
+      little(0xE0 | size >> 8, 1);
+      little(size, 1);
+    } else {
+      little(0xF0, 1);
+      little(size, 4);
+    }
+    System.arraycopy(string.array(), string.offset(), array, length, size);
+    length += size;
+    end(from);
+  }
+
+  public void integer(long value) {
+    int from = begin(0);
+    int bytes = integerBytes(value) - 1;
+    if (bytes == 1) {
+      little(value, 1);
+    } else if (bytes == 2) {
+      little(0xC0 | (value >> 8 & 0x1F), 1);
+      little(value, 1);
+    } else {
+      little(bytes == 9 ? 0xF4 : 0xF0 + bytes - 2, 1);
+      little(value, bytes - 1);
+    }
+    end(from);
+  }
+
+  /** The bytes of the element for an integer. */
+  public static int integerBytes(long value) {
+    if (value >= 0 && value < 1 << 7) {
+      return 2;
+    }
+    int bits = Long.SIZE + 1 - Long.numberOfLeadingZeros(value < 0 ? ~value : value);
+    return bits <= 13 ? 3 : bits <= 16 ? 4 : bits <= 24 ? 5 : bits <= 32 ? 6 : 10;
+  }
+
+  /** A whole listpack: these elements, and then those of another. */
+  public byte[] pack(ListpackWriter rest) {
+    int size = ListpackReader.HEAD_BYTES + length + rest.length + 1;
+    byte[] pack = new byte[size];
+    LittleEndian.putInt(pack, 0, size);
+    int count = Math.min(MANY_ELEMENTS, elements + rest.elements);
+    pack[4] = (byte) count;
+    pack[5] = (byte) (count >> 8);
+    System.arraycopy(array, 0, pack, ListpackReader.HEAD_BYTES, length);
+    System.arraycopy(rest.array, 0, pack, ListpackReader.HEAD_BYTES + length, rest.length);
+    pack[size - 1] = (byte) ListpackReader.END;
+    return pack;
+  }
+
+  /**
+   * The bytes of the length behind an element, at 7 bits each. Redis takes a byte more for 2^14 -
+   * 1, 2^21 - 1 and 2^28 - 1 than they need.
+   */
+  static int backLengthBytes(int size) {
+    return size < 1 << 7 ? 1 : (Integer.SIZE - Integer.numberOfLeadingZeros(size + 1) + 6) / 7;
+  }
+
+  private int begin(int stringBytes) {
+    int needed = length + stringBytes + MOST_OVERHEAD;
+    if (needed > array.length) {
+      array = Arrays.copyOf(array, Math.max(needed + SPARE_BYTES, array.length + array.length / 2));
+    }
+    return length;
+  }
+
+  private void end(int from) {
+    int size = length - from;
+    int more = 0;
+    for (int shift = 7 * (backLengthBytes(size) - 1); shift >= 0; shift -= 7) {
+      array[length++] = (byte) (more | (size >> shift & 0x7F));
+      more = 0x80;
+    }
+    elements++;
+  }
+
+  private void little(long value, int bytes) {
+    for (int i = 0; i < bytes; i++) {
+      array[length++] = (byte) (value >> 8 * i);
+    }
+  }
+}
