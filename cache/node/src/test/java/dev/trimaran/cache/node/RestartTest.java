@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +34,8 @@ final class RestartTest {
 
   private static final String DUMP = "redis-7.0.15-dump.rdb";
 
-  /** The digest of redis-server 7.0.15 for the same keys, without the stream. */
-  private static final String DIGEST = "0a5c59c8727576d95bf239c30b13b99a7f559167";
+  /** The digest of redis-server 7.0.15 for the same keys. */
+  private static final String DIGEST = "32e15afb97c561b5109be5a98aa817794b21b25a";
 
   @TempDir Path directory;
 
@@ -189,6 +190,52 @@ final class RestartTest {
           assertThat(client.ask("DEL text")).isEqualTo(":1");
         });
     start(log, client -> assertThat(client.ask("EXISTS text number")).isEqualTo(":1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "true, true", "false, true"})
+  void aStreamIsThereAgainWithItsGroups(boolean log, boolean snapshot) throws IOException {
+    List<List<String>> states = new ArrayList<>();
+    start(
+        log,
+        client -> {
+          client.ask("CONFIG SET stream-node-max-entries 4");
+          client.ask("XGROUP CREATE s g $ MKSTREAM");
+          client.ask("XGROUP CREATE empty g $ MKSTREAM");
+          for (int i = 0; i < 30; i++) {
+            client.text("XADD s MAXLEN ~ 10 * n " + i);
+          }
+          lines(client, "XREADGROUP GROUP g ann COUNT 5 STREAMS s >");
+          if (snapshot) {
+            assertThat(client.ask("SAVE")).isEqualTo("+OK");
+          }
+          lines(client, "XREADGROUP GROUP g ann COUNT 3 STREAMS s 0");
+          lines(client, "XAUTOCLAIM s g bob 0 0 COUNT 2");
+          states.add(streams(client));
+        });
+    start(log, client -> states.add(streams(client)));
+    assertThat(states.getLast()).isEqualTo(states.getFirst()).contains("ann", "bob", ":3", "29");
+  }
+
+  /** Without what a replay may change: the borders of chunks, and when consumers were seen. */
+  private static List<String> streams(PlainClient client) throws IOException {
+    List<String> lines = lines(client, "XINFO STREAM s FULL COUNT 0");
+    lines.addAll(lines(client, "XINFO GROUPS empty"));
+    for (int i = 1; i < lines.size(); i++) {
+      if (lines.get(i - 1).matches("seen-time|radix-tree-.*")) {
+        lines.set(i, "");
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> lines(PlainClient client, String request) throws IOException {
+    List<String> lines = new ArrayList<>();
+    client.send(request);
+    for (String line = client.ask("PING"); !line.equals("+PONG"); line = client.line()) {
+      lines.add(line);
+    }
+    return lines;
   }
 
   /** What {@code redis-cli --rdb} asks for. */

@@ -207,7 +207,7 @@ public final class Call {
    * removes its key if it is empty. Call this after {@link #changed}.
    */
   public void settle(int key, long place, CollectionValue collection) {
-    if (collection.size() > 0) {
+    if (collection.keepsItsKey()) {
       keys.touch(place);
       return;
     }

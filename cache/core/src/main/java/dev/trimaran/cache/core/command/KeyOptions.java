@@ -15,6 +15,8 @@ final class KeyOptions {
   private static final Word BY = Word.of("BY");
   private static final Word LIMIT = Word.of("LIMIT");
   private static final Word STORE = Word.of("STORE");
+  private static final Word STREAMS = Word.of("STREAMS");
+  private static final Word GROUP = Word.of("GROUP");
 
   private KeyOptions() {}
 
@@ -23,6 +25,7 @@ final class KeyOptions {
       case "set" -> List.of(new KeyArgument(1, set(request)));
       case "bitfield" -> List.of(new KeyArgument(1, bitField(request)));
       case "sort" -> sort(request);
+      case "xread", "xreadgroup" -> streams(request);
       default -> List.of(new KeyArgument(1, KeyUse.READ));
     };
   }
@@ -48,6 +51,19 @@ final class KeyOptions {
       i += 1 + follow;
     }
     return KeyUse.READ;
+  }
+
+  /** The first half of what follows {@code STREAMS}; a group or a consumer may have that name. */
+  private static List<KeyArgument> streams(Arguments request) {
+    int at = 1;
+    while (at < request.count() && !request.is(at, STREAMS)) {
+      at += request.is(at, GROUP) ? 3 : 1;
+    }
+    List<KeyArgument> keys = new ArrayList<>();
+    for (int i = 1; i <= (request.count() - 1 - at) / 2; i++) {
+      keys.add(new KeyArgument(at + i, KeyUse.READ));
+    }
+    return keys;
   }
 
   /** The last {@code STORE} counts, unless the word is the argument of another option. */

@@ -2,7 +2,6 @@ package dev.trimaran.cache.core.digest;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.hash.HashValue;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
@@ -11,6 +10,7 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.set.SetValue;
 import dev.trimaran.cache.core.sortedset.SortedSetValue;
+import dev.trimaran.cache.core.stream.StreamValue;
 import dev.trimaran.cache.core.text.Numbers;
 import java.util.HexFormat;
 
@@ -65,7 +65,7 @@ public final class Digest {
               .forEach((member, _) -> add(member.array(), member.offset(), member.length()));
       case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(place));
       case HASH -> hash((HashValue) keys.collection(place));
-      case STREAM -> Checks.that(false, "there are no streams");
+      case STREAM -> stream((StreamValue) keys.collection(place));
     }
     if (keys.deadline(place) != Keyspace.NO_DEADLINE) {
       add(EXPIRES, 0, EXPIRES.length);
@@ -106,6 +106,13 @@ public final class Digest {
       }
       add(element);
     });
+  }
+
+  /** Only the entries count, as in Redis: neither the last id nor the groups. */
+  private void stream(StreamValue stream) {
+    View text = new View();
+    stream.forEach(
+        id -> mix(text.of(id.toString().replace('-', '.').getBytes(US_ASCII))), this::mix);
   }
 
   private void add(Digest other) {

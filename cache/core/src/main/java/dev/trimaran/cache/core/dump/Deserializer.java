@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.rdb.RdbInput;
 import dev.trimaran.cache.core.rdb.RdbType;
 import dev.trimaran.cache.core.set.SetValue;
 import dev.trimaran.cache.core.sortedset.SortedSetValue;
+import dev.trimaran.cache.core.stream.StreamPayload;
 import dev.trimaran.cache.core.text.Numbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,8 @@ final class Deserializer {
       case RdbType.SORTED_SET_TEXT -> sortedSet(in, true);
       case RdbType.SORTED_SET_ZIPLIST -> sortedSet(pack(in, CompactEncodings::ziplist));
       case RdbType.SORTED_SET_LISTPACK -> sortedSet(pack(in, CompactEncodings::listpack));
+      case RdbType.STREAM, RdbType.STREAM_WITH_COUNTS, RdbType.STREAM_WITH_ACTIVE_TIMES ->
+          StreamPayload.read(type, in);
       default -> throw new BadPayloadException("type");
     };
   }

@@ -87,7 +87,7 @@ final class Restore implements Handler {
           type == RdbType.STRING
               ? in.string()
               : new Deserializer(limits, call.randomness().nextLong()).collection(type, in);
-      if (!in.atEnd() || value instanceof CollectionValue collection && collection.size() == 0) {
+      if (!in.atEnd() || value instanceof CollectionValue collection && !collection.keepsItsKey()) {
         throw BAD_DATA;
       }
       return value;

@@ -1,6 +1,5 @@
 package dev.trimaran.cache.core.dump;
 
-import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.hash.HashValue;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.list.ListValue;
@@ -8,6 +7,8 @@ import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.rdb.RdbType;
 import dev.trimaran.cache.core.set.SetValue;
 import dev.trimaran.cache.core.sortedset.SortedSetValue;
+import dev.trimaran.cache.core.stream.StreamPayload;
+import dev.trimaran.cache.core.stream.StreamValue;
 
 /** Writes a value in the plain form of its type. */
 public final class Serializer {
@@ -24,7 +25,7 @@ public final class Serializer {
       case SET -> set((SetValue) keys.collection(place));
       case LIST -> list((ListValue) keys.collection(place));
       case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(place));
-      case STREAM -> Checks.that(false, "there are no streams");
+      case STREAM -> StreamPayload.write((StreamValue) keys.collection(place), out);
     }
     return out.finish();
   }

@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.set.SetCommands;
 import dev.trimaran.cache.core.sort.SortCommands;
 import dev.trimaran.cache.core.sortedset.SortedSetCommands;
+import dev.trimaran.cache.core.stream.StreamCommands;
 import dev.trimaran.cache.core.string.StringCommands;
 
 /** The commands of all families, in one table. */
@@ -29,6 +30,7 @@ public final class AllCommands {
     HashCommands.register(table, limits);
     SetCommands.register(table, limits);
     SortedSetCommands.register(table, limits);
+    StreamCommands.register(table, limits);
     DumpCommands.register(table, limits);
     SortCommands.register(table);
     return table;

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   Databases -> Keyspace -> place -> string:     array, offset, length
- *                                     collection: CollectionValue (list, set, hash, sorted set)
+ *                                     collection: CollectionValue (list, hash, stream ...)
  * </pre>
  *
  * <p>A command looks a key up and gets a place, a number that is valid until the next change. It

@@ -26,6 +26,8 @@ public final class ValueLimits {
   private long setIntegers = 512;
   private long sortedSetEntries = 128;
   private long sortedSetValue = 64;
+  private long streamChunkEntries = 100;
+  private long streamChunkBytes = 4096;
 
   /** The longest string, in bytes: {@code proto-max-bulk-len}, 512 MiB at most. */
   public long stringBytes() {
@@ -126,5 +128,23 @@ public final class ValueLimits {
 
   public void sortedSetValue(long bytes) {
     sortedSetValue = bytes;
+  }
+
+  /** {@code stream-node-max-entries}; 0 is no limit. */
+  public long streamChunkEntries() {
+    return streamChunkEntries;
+  }
+
+  public void streamChunkEntries(long entries) {
+    streamChunkEntries = entries;
+  }
+
+  /** {@code stream-node-max-bytes}; 0 is no limit. */
+  public long streamChunkBytes() {
+    return streamChunkBytes;
+  }
+
+  public void streamChunkBytes(long bytes) {
+    streamChunkBytes = bytes;
   }
 }

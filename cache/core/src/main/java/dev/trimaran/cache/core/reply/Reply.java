@@ -218,6 +218,28 @@ public final class Reply {
     header((byte) (resp3 ? '%' : '*'), resp3 ? entries : 2L * entries);
   }
 
+  /** Puts the head of an array before the elements that were written since {@code mark}. */
+  public void arrayFrom(int mark, int elements) {
+    int end = length;
+    array(elements);
+    moveHead(mark, end);
+  }
+
+  /** Puts the head of a map before the keys and values that were written since {@code mark}. */
+  public void mapFrom(int mark, int entries) {
+    int end = length;
+    map(entries);
+    moveHead(mark, end);
+  }
+
+  private void moveHead(int mark, int headAt) {
+    if (!spilled) {
+      byte[] head = Arrays.copyOfRange(array, headAt, length);
+      System.arraycopy(array, mark, array, mark + head.length, headAt - mark);
+      System.arraycopy(head, 0, array, mark, head.length);
+    }
+  }
+
   /** The head of a set; its members follow. */
   public void set(int members) {
     header((byte) (resp3 ? '~' : '*'), members);

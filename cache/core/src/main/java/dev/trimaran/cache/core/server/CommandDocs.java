@@ -48,7 +48,12 @@ final class CommandDocs {
       numbers("unknown", Map.of(), reply);
       return;
     }
-    numbers("index", Map.of("index", spec.at()), reply);
+    boolean afterKeyword = !spec.keyword().isEmpty();
+    if (afterKeyword) {
+      keyword(spec, reply);
+    } else {
+      numbers("index", Map.of("index", spec.at()), reply);
+    }
     reply.bulk("find_keys");
     Map<String, Integer> found = new LinkedHashMap<>();
     if (spec.counted()) {
@@ -58,17 +63,30 @@ final class CommandDocs {
     } else {
       found.put("lastkey", spec.last() < 0 ? spec.last() : spec.last() - spec.at());
       found.put("keystep", spec.step());
-      found.put("limit", 0);
+      found.put("limit", afterKeyword ? 2 : 0);
     }
     numbers(spec.counted() ? "keynum" : "range", found, reply);
   }
 
-  private static void numbers(String type, Map<String, Integer> numbers, Reply reply) {
+  private static void keyword(KeySpec spec, Reply reply) {
+    search("keyword", 2, reply);
+    reply.bulk("keyword");
+    reply.bulk(spec.keyword());
+    reply.bulk("startfrom");
+    reply.integer(spec.at());
+  }
+
+  /** Begins a step of the search for keys; so many names and values follow. */
+  private static void search(String type, int entries, Reply reply) {
     reply.map(2);
     reply.bulk("type");
     reply.bulk(type);
     reply.bulk("spec");
-    reply.map(numbers.size());
+    reply.map(entries);
+  }
+
+  private static void numbers(String type, Map<String, Integer> numbers, Reply reply) {
+    search(type, numbers.size(), reply);
     numbers.forEach((name, number) -> {
       reply.bulk(name);
       reply.integer(number);

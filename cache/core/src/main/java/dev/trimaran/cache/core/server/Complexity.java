@@ -63,6 +63,16 @@ final class Complexity {
       O(k log n): zadd zrem
       O(log n + r log r): zrangestore
       O(k n log n): zdiff zdiffstore zinter zinterstore zunion zunionstore
+      O(1): xlen xgroup|setid
+      O(log n): xsetid xgroup|create xgroup|createconsumer
+      O(log n + r): xrange xrevrange xtrim xinfo|groups xinfo|consumers
+      O(k + log n + r): xadd
+      O(k log n + r): xread
+      O(k log n): xdel xack xclaim
+      O(r log n): xautoclaim xgroup|delconsumer xinfo|stream
+      O(k log n + r log n): xreadgroup
+      O(n): xgroup|destroy
+      O(n log n): xpending
       O(N): sync keys flushall flushdb bgrewriteaof bgsave save shutdown
       O(c): client|kill client|list info publish spublish pubsub|channels
       O(c): pubsub|shardchannels

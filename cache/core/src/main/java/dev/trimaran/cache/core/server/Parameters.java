@@ -73,6 +73,8 @@ public final class Parameters {
     live("set-max-intset-entries", count, limits::setIntegers, limits::setIntegers);
     live("zset-max-listpack-entries", count, limits::sortedSetEntries, limits::sortedSetEntries);
     live("zset-max-listpack-value", size, limits::sortedSetValue, limits::sortedSetValue);
+    live("stream-node-max-entries", count, limits::streamChunkEntries, limits::streamChunkEntries);
+    live("stream-node-max-bytes", size, limits::streamChunkBytes, limits::streamChunkBytes);
     settings.alias("hash-max-ziplist-entries", "hash-max-listpack-entries");
     settings.alias("hash-max-ziplist-value", "hash-max-listpack-value");
     settings.alias("zset-max-ziplist-entries", "zset-max-listpack-entries");

@@ -62,6 +62,14 @@ public final class CommandHarness implements Databases, Effects {
   /** As {@link #run(String)}, with arguments that are no words. */
   public String run(Arguments arguments) {
     CommandSpec spec = table.find(arguments.array(), arguments.offset(0), arguments.length(0));
+    if (spec != null && !spec.subcommands().isEmpty()) {
+      String name = spec.name() + "|" + arguments.text(1);
+      spec =
+          spec.subcommands().stream()
+              .filter(each -> each.name().equalsIgnoreCase(name))
+              .findFirst()
+              .orElseThrow();
+    }
     reply.clear();
     try {
       if (spec == null || spec.handler() == null) {

@@ -33,9 +33,6 @@ final class RdbStream {
   /** Types of values that the cache does not have. */
   private static final int MODULE_VALUE = 7;
 
-  private static final int STREAM = 15;
-  private static final int STREAM_2 = 19;
-  private static final int STREAM_3 = 21;
   private static final int HASH_LISTPACK_WITH_DEADLINES = 25;
 
   private static final int WINDOW_BYTES = 1 << 20;
@@ -263,10 +260,8 @@ final class RdbStream {
         skipString();
         return false;
       }
-      case STREAM, STREAM_2, STREAM_3 -> {
-        skipStream(type);
-        return false;
-      }
+      case RdbType.STREAM, RdbType.STREAM_WITH_COUNTS, RdbType.STREAM_WITH_ACTIVE_TIMES ->
+          skipStream(type);
       case MODULE_VALUE -> {
         length();
         skipModule();
@@ -310,17 +305,17 @@ final class RdbStream {
 
   private void skipStream(int type) throws IOException {
     skipStrings(2 * length());
-    skipLengths(type == STREAM ? 3 : 8);
+    skipLengths(type == RdbType.STREAM ? 3 : 8);
     for (long groups = length(); groups > 0; groups--) {
       skipString();
-      skipLengths(type == STREAM ? 2 : 3);
+      skipLengths(type == RdbType.STREAM ? 2 : 3);
       for (long pending = length(); pending > 0; pending--) {
         skip(24);
         length();
       }
       for (long consumers = length(); consumers > 0; consumers--) {
         skipString();
-        skip(type == STREAM_3 ? 16 : 8);
+        skip(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? 16 : 8);
         skip(16 * length());
       }
     }

@@ -141,7 +141,7 @@ final class RedisFile {
     LOG.info("the cache begins with {} keys of Redis's {}/{}", keys, place, NAME);
     if (skipped > 0) {
       LOG.warn(
-          "not read from {}, for the cache has no values of their type (streams, modules): {} of"
+          "not read from {}, for the cache has no values of their type (such as modules): {} of"
               + " its keys, such as {}",
           NAME,
           skipped,

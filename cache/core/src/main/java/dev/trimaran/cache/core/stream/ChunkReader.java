@@ -1,0 +1,114 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.rdb.ListpackReader;
+import dev.trimaran.cache.core.rdb.ListpackWriter;
+import java.util.function.Consumer;
+
+/** Stands at one entry of a {@link StreamChunk}; valid until another is appended. */
+final class ChunkReader {
+
+  private final StreamChunk chunk;
+  private final ListpackReader in;
+  private final long names;
+  private final int namesAt;
+
+  private int entryAt;
+  private int fieldsAt;
+  private long flags;
+  private long ms;
+  private long sequence;
+  private long fields;
+  private long elements;
+
+  /** Stands before the first entry. */
+  ChunkReader(StreamChunk chunk) {
+    this.chunk = chunk;
+    in = chunk.elements(0);
+    names = in.integer();
+    namesAt = in.position();
+    in.position(chunk.headAt());
+  }
+
+  /** Moves to the next live entry; returns whether there is one. */
+  boolean next() {
+    while (nextOfAll()) {
+      if (!isDeleted()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Moves to the next entry, even a deleted one. */
+  boolean nextOfAll() {
+    if (!in.hasNext()) {
+      return false;
+    }
+    moveTo(in.position());
+    return true;
+  }
+
+  /** Moves to the entry at a {@link #position}. */
+  void moveTo(int position) {
+    entryAt = position;
+    in.position(position);
+    flags = in.integer();
+    ms = chunk.base().ms() + in.integer();
+    sequence = chunk.base().sequence() + in.integer();
+    fields = hasSameNames() ? names : in.integer();
+    fieldsAt = in.position();
+    for (long left = hasSameNames() ? fields : 2 * fields; left > 0; left--) {
+      in.skip();
+    }
+    elements = in.integer();
+  }
+
+  int position() {
+    return entryAt;
+  }
+
+  boolean isDeleted() {
+    return (flags & StreamChunk.DELETED) != 0;
+  }
+
+  private boolean hasSameNames() {
+    return (flags & StreamChunk.SAME_NAMES) != 0;
+  }
+
+  /** For an entry from outside: its counts agree, and its flags are one byte that can be set. */
+  boolean isWellFormed() {
+    ListpackReader first = chunk.elements(entryAt);
+    first.skip();
+    return first.position() == entryAt + ListpackWriter.integerBytes(0)
+        && fields == (int) fields
+        && fields > 0
+        && elements == StreamChunk.elementsOfEntry(fields, hasSameNames());
+  }
+
+  StreamId id() {
+    return new StreamId(ms, sequence);
+  }
+
+  boolean isBefore(StreamId id) {
+    return id.compareTo(ms, sequence) > 0;
+  }
+
+  boolean isAfter(StreamId id) {
+    return id.compareTo(ms, sequence) < 0;
+  }
+
+  int fields() {
+    return (int) fields;
+  }
+
+  /** Passes on the name and then the value of each field, through one view. */
+  void forEachString(View view, Consumer<View> visitor) {
+    ListpackReader values = chunk.elements(fieldsAt);
+    ListpackReader fieldNames = hasSameNames() ? chunk.elements(namesAt) : values;
+    for (int i = 0; i < fields; i++) {
+      visitor.accept(fieldNames.string(view));
+      visitor.accept(values.string(view));
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+
+/**
+ * The options of {@code XCLAIM}.
+ *
+ * <p>{@code DELIVEREDAT} is the journal's, and Redis lacks it. It is {@code TIME}, except that a
+ * time in the future stays: the clock of a replay may be behind that of the delivery.
+ *
+ * @param deliveries what the count becomes; negative where it is not given
+ * @param force whether an entry that is not pending becomes so
+ * @param lastId the group moves here if it is not further
+ */
+record ClaimOptions(
+    long deliveredMs, long deliveries, boolean force, boolean idsOnly, StreamId lastId) {
+
+  static final Word JUSTID = Word.of("JUSTID");
+  private static final Word FORCE = Word.of("FORCE");
+  private static final Word IDLE = Word.of("IDLE");
+  private static final Word TIME = Word.of("TIME");
+  private static final Word DELIVEREDAT = Word.of("DELIVEREDAT");
+  private static final Word RETRYCOUNT = Word.of("RETRYCOUNT");
+  private static final Word LASTID = Word.of("LASTID");
+
+  private static final CommandException BAD_IDLE = invalid(IDLE);
+  private static final CommandException BAD_TIME = invalid(TIME);
+  private static final CommandException BAD_DELIVEREDAT = invalid(DELIVEREDAT);
+  private static final CommandException BAD_RETRYCOUNT = invalid(RETRYCOUNT);
+
+  static ClaimOptions read(Call call, int first) {
+    Arguments all = call.arguments();
+    long deliveredMs = call.now();
+    long deliveries = -1;
+    boolean force = false;
+    boolean idsOnly = false;
+    StreamId lastId = StreamId.MIN;
+    for (int i = first; i < call.count(); i++) {
+      boolean hasValue = i + 1 < call.count();
+      if (all.is(i, FORCE)) {
+        force = true;
+      } else if (all.is(i, JUSTID)) {
+        idsOnly = true;
+      } else if (hasValue && all.is(i, IDLE)) {
+        deliveredMs = pastOrNow(call.now() - call.integer(++i, BAD_IDLE), call);
+      } else if (hasValue && all.is(i, TIME)) {
+        deliveredMs = pastOrNow(call.integer(++i, BAD_TIME), call);
+      } else if (hasValue && all.is(i, DELIVEREDAT)) {
+        deliveredMs = call.integer(++i, BAD_DELIVEREDAT);
+        if (deliveredMs < 0) {
+          throw BAD_DELIVEREDAT;
+        }
+      } else if (hasValue && all.is(i, RETRYCOUNT)) {
+        deliveries = call.integer(++i, BAD_RETRYCOUNT);
+      } else if (hasValue && all.is(i, LASTID)) {
+        lastId = IdArguments.id(call, ++i);
+      } else {
+        throw new CommandException(
+            "ERR Unrecognized XCLAIM option '" + Streams.shown(call, i) + "'");
+      }
+    }
+    return new ClaimOptions(deliveredMs, deliveries, force, idsOnly, lastId);
+  }
+
+  private static long pastOrNow(long ms, Call call) {
+    return ms < 0 || ms > call.now() ? call.now() : ms;
+  }
+
+  private static CommandException invalid(Word option) {
+    return new CommandException("ERR Invalid " + option + " option argument for XCLAIM");
+  }
+}

@@ -1,0 +1,145 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.keyspace.Access;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.model.Word;
+
+/** The subcommands of {@code XGROUP}. Each names a key, and then a group. */
+final class GroupCommands {
+
+  private static final int KEY = 2;
+  private static final int GROUP = 3;
+  private static final int ID = 4;
+  private static final int CONSUMER = 4;
+  private static final int FIRST_OPTION = 5;
+
+  private static final Word MKSTREAM = Word.of("MKSTREAM");
+  private static final Word ENTRIESREAD = Word.of("ENTRIESREAD");
+
+  private static final CommandException NO_STREAM =
+      new CommandException(
+          "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want"
+              + " to use the MKSTREAM option to create an empty stream automatically.");
+  private static final CommandException TAKEN =
+      new CommandException("BUSYGROUP Consumer Group name already exists");
+  private static final CommandException BAD_ENTRIES_READ =
+      new CommandException("ERR value for ENTRIESREAD must be positive or -1");
+
+  private final StreamJournal journal;
+
+  GroupCommands(StreamJournal journal) {
+    this.journal = journal;
+  }
+
+  void create(Call call) {
+    GroupOptions options = GroupOptions.read(call, true);
+    StreamValue stream =
+        options.makesStream() ? Streams.find(call, KEY, Access.WRITE) : stream(call);
+    if (call.count() > FIRST_OPTION + 3) {
+      throw Streams.badSubcommand(call, "XGROUP");
+    }
+    StreamId last = stream == null ? StreamId.MIN : stream.lastId();
+    StreamId id = IdArguments.is(call, ID, '$') ? last : IdArguments.id(call, ID);
+    Name name = Name.of(call.arguments(), GROUP);
+    if (stream == null) {
+      stream = Streams.create(call, KEY);
+      Arguments all = call.arguments();
+      call.effects().modified(call.keys(), all.array(), all.offset(KEY), all.length(KEY));
+    } else if (stream.group(name) != null) {
+      throw TAKEN;
+    }
+    ConsumerGroup group = stream.addGroup(name);
+    group.moveTo(id, options.entriesRead());
+    journal.position("CREATE", call, KEY, group).word("MKSTREAM").end(call);
+    call.reply().ok();
+    Streams.changedBesideEntries(call, KEY, "xgroup-create");
+  }
+
+  void setId(Call call) {
+    GroupOptions options = GroupOptions.read(call, false);
+    StreamValue stream = stream(call);
+    ConsumerGroup group = group(call, stream);
+    if (call.count() > FIRST_OPTION + 2) {
+      throw Streams.badSubcommand(call, "XGROUP");
+    }
+    boolean toEnd = IdArguments.is(call, ID, '$');
+    group.moveTo(
+        toEnd ? stream.lastId() : IdArguments.idOrEdge(call, ID, 0), options.entriesRead());
+    journal.position("SETID", call, KEY, group).end(call);
+    call.reply().ok();
+    Streams.changedBesideEntries(call, KEY, "xgroup-setid");
+  }
+
+  void destroy(Call call) {
+    StreamValue stream = stream(call);
+    ConsumerGroup group = stream.group(Name.of(call.arguments(), GROUP));
+    call.reply().integer(group == null ? 0 : 1);
+    if (group != null) {
+      stream.removeGroup(group);
+      Streams.changedBesideEntries(call, KEY, "xgroup-destroy");
+      Arguments all = call.arguments();
+      call.effects().wake(call.keys(), all.array(), all.offset(KEY), all.length(KEY));
+    }
+  }
+
+  void createConsumer(Call call) {
+    ConsumerGroup group = group(call, stream(call));
+    Name name = Name.of(call.arguments(), CONSUMER);
+    boolean isNew = group.consumer(name) == null;
+    call.reply().integer(isNew ? 1 : 0);
+    if (isNew) {
+      group.addConsumer(name, call.now());
+      Streams.changedBesideEntries(call, KEY, "xgroup-createconsumer");
+    }
+  }
+
+  void deleteConsumer(Call call) {
+    ConsumerGroup group = group(call, stream(call));
+    GroupConsumer consumer = group.consumer(Name.of(call.arguments(), CONSUMER));
+    call.reply().integer(consumer == null ? 0 : consumer.pending().size());
+    if (consumer != null) {
+      group.removeConsumer(consumer);
+      Streams.changedBesideEntries(call, KEY, "xgroup-delconsumer");
+    }
+  }
+
+  private static StreamValue stream(Call call) {
+    StreamValue stream = Streams.find(call, KEY, Access.WRITE);
+    if (stream == null) {
+      throw NO_STREAM;
+    }
+    return stream;
+  }
+
+  private static ConsumerGroup group(Call call, StreamValue stream) {
+    ConsumerGroup group = stream.group(Name.of(call.arguments(), GROUP));
+    if (group == null) {
+      throw Streams.noSuchGroup(call, KEY, GROUP);
+    }
+    return group;
+  }
+
+  private record GroupOptions(boolean makesStream, long entriesRead) {
+
+    static GroupOptions read(Call call, boolean creates) {
+      boolean makesStream = false;
+      long entriesRead = ConsumerGroup.UNKNOWN;
+      for (int i = FIRST_OPTION; i < call.count(); i++) {
+        if (creates && call.arguments().is(i, MKSTREAM)) {
+          makesStream = true;
+        } else if (i + 1 < call.count() && call.arguments().is(i, ENTRIESREAD)) {
+          entriesRead = call.integer(++i);
+          if (entriesRead < ConsumerGroup.UNKNOWN) {
+            throw BAD_ENTRIES_READ;
+          }
+        } else {
+          throw Streams.badSubcommand(call, "XGROUP");
+        }
+      }
+      return new GroupOptions(makesStream, entriesRead);
+    }
+  }
+}

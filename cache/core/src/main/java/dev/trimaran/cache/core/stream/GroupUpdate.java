@@ -1,0 +1,112 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.KeyEvent;
+import dev.trimaran.cache.core.model.Name;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one call changes in one group on behalf of one consumer. Reads and claims change a group
+ * only through this, so each change is journalled: entries that follow each other with the same
+ * time and count share a request.
+ */
+final class GroupUpdate {
+
+  /** The most ids in one request of the journal. */
+  private static final int MOST_IDS = 1000;
+
+  private final Call call;
+  private final StreamJournal journal;
+  private final int key;
+  private final ConsumerGroup group;
+  private final Name consumerName;
+  private final StreamId lastIdBefore;
+
+  /** Deliveries that are not journalled yet; they differ only in their ids. */
+  private final List<PendingEntry> delivered = new ArrayList<>();
+
+  private @Nullable GroupConsumer consumer;
+  private boolean createdConsumer;
+  private long changes;
+
+  GroupUpdate(Call call, StreamJournal journal, GroupAtKey found, Name consumerName) {
+    this.call = call;
+    this.journal = journal;
+    this.consumerName = consumerName;
+    key = found.key();
+    group = found.group();
+    lastIdBefore = group.lastId();
+  }
+
+  /** The consumer, which is seen now; creates it where the group has none of its name. */
+  GroupConsumer consumer() {
+    if (consumer == null) {
+      consumer = group.consumer(consumerName);
+    }
+    if (consumer == null) {
+      consumer = group.addConsumer(consumerName, call.now());
+      createdConsumer = true;
+      changes++;
+      journal.begin("XGROUP").word("CREATECONSUMER").argument(call, key);
+      journal.name(group.name()).name(consumerName).end(call);
+    }
+    consumer.seen(call.now());
+    return consumer;
+  }
+
+  /** Makes an entry that the stream has pending for the consumer. */
+  void deliver(StreamId id, long deliveredMs, long deliveries) {
+    PendingEntry entry = new PendingEntry(id, consumer(), deliveredMs, deliveries);
+    group.assign(entry);
+    changes++;
+    if (!delivered.isEmpty()
+        && (delivered.size() == MOST_IDS
+            || delivered.getFirst().deliveredMs() != deliveredMs
+            || delivered.getFirst().deliveries() != deliveries)) {
+      journalDeliveries();
+    }
+    delivered.add(entry);
+  }
+
+  /** Removes a pending entry that the stream no longer has. */
+  void forget(StreamId id) {
+    if (group.acknowledge(id)) {
+      changes++;
+      journal.begin("XACK").argument(call, key).name(group.name()).id(id).end(call);
+    }
+  }
+
+  /** Journals the rest, with the group's position if it has moved, and touches the key. */
+  void finish() {
+    journalDeliveries();
+    if (!group.lastId().equals(lastIdBefore)) {
+      changes++;
+      journal.position("SETID", call, key, group).end(call);
+    }
+    if (changes > 0) {
+      call.dirty(changes);
+      Streams.touch(call, key);
+    }
+  }
+
+  /** Reports the events. Call this once the reply is complete: its client may be a subscriber. */
+  void announce() {
+    if (createdConsumer) {
+      call.event(call.keys(), KeyEvent.STREAM, "xgroup-createconsumer", key);
+    }
+  }
+
+  private void journalDeliveries() {
+    if (delivered.isEmpty()) {
+      return;
+    }
+    journal.begin("XCLAIM").argument(call, key).name(group.name()).name(consumerName).number(0);
+    delivered.forEach(entry -> journal.id(entry.id()));
+    journal.word("DELIVEREDAT").number(delivered.getFirst().deliveredMs());
+    journal.word("RETRYCOUNT").number(delivered.getFirst().deliveries());
+    journal.word("FORCE").word("JUSTID").end(call);
+    delivered.clear();
+  }
+}

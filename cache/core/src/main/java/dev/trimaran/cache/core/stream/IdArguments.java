@@ -1,0 +1,146 @@
+package dev.trimaran.cache.core.stream;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads ids from the arguments of a call. Like Redis, it ignores what follows a zero byte. */
+final class IdArguments {
+
+  static final CommandException INVALID =
+      new CommandException("ERR Invalid stream ID specified as stream command argument");
+  private static final CommandException NO_START =
+      new CommandException("ERR invalid start ID for the interval");
+  private static final CommandException NO_END =
+      new CommandException("ERR invalid end ID for the interval");
+
+  private static final int LONGEST = 127;
+
+  private IdArguments() {}
+
+  /** Whether an argument is this one sign, such as {@code $}. */
+  static boolean is(Call call, int index, char sign) {
+    Arguments all = call.arguments();
+    int length = all.length(index);
+    int at = all.offset(index);
+    return length > 0 && all.array()[at] == sign && (length == 1 || all.array()[at + 1] == 0);
+  }
+
+  /** An id, whose sequence is 0 where it is left out; or the call is refused. */
+  static StreamId id(Call call, int index) {
+    return required(idOrNull(call, index));
+  }
+
+  static @Nullable StreamId idOrNull(Call call, int index) {
+    return parse(text(call, index, 0), 0);
+  }
+
+  /** The ids from one argument to the last. */
+  static List<StreamId> ids(Call call, int first) {
+    List<StreamId> ids = new ArrayList<>(call.count() - first);
+    for (int i = first; i < call.count(); i++) {
+      ids.add(id(call, i));
+    }
+    return ids;
+  }
+
+  /** For {@code 17-*} the id 17-0; null for an argument of another form. */
+  static @Nullable StreamId withOpenSequence(Call call, int index) {
+    String text = text(call, index, 0);
+    boolean isOpen = text.endsWith("-*") && text.indexOf('-') == text.length() - 2;
+    return isOpen ? required(parse(text.substring(0, text.length() - 2), 0)) : null;
+  }
+
+  /** An id, or {@code -} for the lowest, or {@code +} for the highest. */
+  static StreamId idOrEdge(Call call, int index, long missingSequence) {
+    String text = text(call, index, 0);
+    return switch (text) {
+      case "-" -> StreamId.MIN;
+      case "+" -> StreamId.MAX;
+      default -> required(parse(text, missingSequence));
+    };
+  }
+
+  /** The lowest id of a range; {@code (} before an id excludes it. */
+  static StreamId start(Call call, int index) {
+    if (!isExclusive(call, index)) {
+      return idOrEdge(call, index, 0);
+    }
+    StreamId before = required(parse(text(call, index, 1), 0));
+    if (before.equals(StreamId.MAX)) {
+      throw NO_START;
+    }
+    return before.next();
+  }
+
+  /** The highest id of a range; without a sequence it includes the whole millisecond. */
+  static StreamId end(Call call, int index) {
+    if (!isExclusive(call, index)) {
+      return idOrEdge(call, index, -1);
+    }
+    StreamId behind = required(parse(text(call, index, 1), -1));
+    if (behind.equals(StreamId.MIN)) {
+      throw NO_END;
+    }
+    return behind.previous();
+  }
+
+  private static boolean isExclusive(Call call, int index) {
+    Arguments all = call.arguments();
+    return all.length(index) > 1 && all.array()[all.offset(index)] == '(';
+  }
+
+  /** An argument without its first bytes; empty where it is too long for an id. */
+  private static String text(Call call, int index, int skipped) {
+    Arguments all = call.arguments();
+    int length = all.length(index) - skipped;
+    if (length > LONGEST) {
+      return "";
+    }
+    String text = new String(all.array(), all.offset(index) + skipped, length, ISO_8859_1);
+    int zero = text.indexOf(0);
+    return zero < 0 ? text : text.substring(0, zero);
+  }
+
+  private static StreamId required(@Nullable StreamId id) {
+    if (id == null) {
+      throw INVALID;
+    }
+    return id;
+  }
+
+  private static @Nullable StreamId parse(String text, long missingSequence) {
+    int dash = text.indexOf('-');
+    try {
+      return dash < 0
+          ? new StreamId(unsigned(text, 0, text.length()), missingSequence)
+          : new StreamId(unsigned(text, 0, dash), unsigned(text, dash + 1, text.length()));
+    } catch (NumberFormatException _) {
+      return null;
+    }
+  }
+
+  /**
+   * Reads as C's {@code strtoull} does: blanks, a sign and zeros may lead, and a minus counts back
+   * from 2^64. Only a negative number in its plain form is refused.
+   */
+  private static long unsigned(String text, int from, int end) {
+    int at = from;
+    while (at < end && " \t\n\013\f\r".indexOf(text.charAt(at)) >= 0) {
+      at++;
+    }
+    if (at + 1 >= end || text.charAt(at) != '-' || text.charAt(at + 1) == '+') {
+      return Long.parseUnsignedLong(text, at, end, 10);
+    }
+    long negated = -Long.parseUnsignedLong(text, at + 1, end, 10);
+    if (at == from && text.charAt(at + 1) != '0' && negated < 0) {
+      throw new NumberFormatException("negative");
+    }
+    return negated;
+  }
+}

@@ -1,0 +1,89 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.command.Timeout;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+
+/**
+ * The options of {@code XREAD} and {@code XREADGROUP}.
+ *
+ * @param count the most entries of each stream; 0 for all
+ * @param deadlineMs the end of the wait; 0 for none, {@link #NO_WAIT} without {@code BLOCK}
+ * @param groupAt the argument that names the group, followed by the consumer; 0 for {@code XREAD}
+ * @param firstKey the argument that is the first key; the ids follow the keys
+ * @param streams the number of keys
+ */
+record ReadOptions(
+    long count, long deadlineMs, int groupAt, boolean noAck, int firstKey, int streams) {
+
+  static final long NO_WAIT = -1;
+
+  private static final Word BLOCK = Word.of("BLOCK");
+  private static final Word COUNT = Word.of("COUNT");
+  private static final Word STREAMS = Word.of("STREAMS");
+  private static final Word GROUP = Word.of("GROUP");
+  private static final Word NOACK = Word.of("NOACK");
+
+  private static final CommandException UNBALANCED =
+      new CommandException(
+          "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be"
+              + " specified.");
+  private static final CommandException NO_GROUP =
+      new CommandException("ERR Missing GROUP option for XREADGROUP");
+
+  static ReadOptions read(Call call, boolean inGroup) {
+    Arguments all = call.arguments();
+    long count = 0;
+    long deadlineMs = NO_WAIT;
+    int groupAt = 0;
+    boolean noAck = false;
+    for (int i = 1; i < call.count(); i++) {
+      int more = call.count() - 1 - i;
+      if (more > 0 && all.is(i, BLOCK)) {
+        deadlineMs = Timeout.deadlineOfMilliseconds(call, ++i);
+      } else if (more > 0 && all.is(i, COUNT)) {
+        count = Math.max(0, call.integer(++i));
+      } else if (more > 1 && all.is(i, GROUP)) {
+        requireGroup(inGroup, GROUP);
+        groupAt = i + 1;
+        i += 2;
+      } else if (all.is(i, NOACK)) {
+        requireGroup(inGroup, NOACK);
+        noAck = true;
+      } else if (more == 0 || !all.is(i, STREAMS)) {
+        break;
+      } else if (more % 2 != 0) {
+        throw UNBALANCED;
+      } else if (inGroup && groupAt == 0) {
+        throw NO_GROUP;
+      } else {
+        return new ReadOptions(count, deadlineMs, groupAt, noAck, i + 1, more / 2);
+      }
+    }
+    throw CommandErrors.SYNTAX;
+  }
+
+  private static void requireGroup(boolean inGroup, Word option) {
+    if (!inGroup) {
+      throw new CommandException(
+          "ERR The %s option is only supported by XREADGROUP. You called XREAD instead."
+              .formatted(option));
+    }
+  }
+
+  boolean inGroup() {
+    return groupAt > 0;
+  }
+
+  /** The argument that is the key of a stream, counted from 0. */
+  int key(int stream) {
+    return firstKey + stream;
+  }
+
+  int id(int stream) {
+    return firstKey + streams + stream;
+  }
+}

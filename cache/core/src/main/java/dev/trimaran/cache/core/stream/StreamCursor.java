@@ -1,0 +1,96 @@
+package dev.trimaran.cache.core.stream;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Walks over the entries of a range of ids, in either direction, while none is changed. */
+final class StreamCursor {
+
+  private final TreeMap<StreamId, StreamChunk> chunks;
+  private final StreamId start;
+  private final StreamId end;
+  private final boolean reverse;
+
+  /** The chunk that {@link #entry} reads; null at the end. */
+  private @Nullable StreamChunk chunk;
+
+  private @Nullable ChunkReader entry;
+
+  /** In reverse: the positions of the chunk's entries that are still to come. */
+  private int[] positions = new int[0];
+
+  private int left;
+
+  StreamCursor(
+      TreeMap<StreamId, StreamChunk> chunks, StreamId start, StreamId end, boolean reverse) {
+    this.chunks = chunks;
+    this.start = start;
+    this.end = end;
+    this.reverse = reverse;
+    Map.Entry<StreamId, StreamChunk> floor = chunks.floorEntry(reverse ? end : start);
+    enter(floor == null && !reverse ? chunks.firstEntry() : floor);
+  }
+
+  /** Moves to the next entry; returns whether there is one. */
+  boolean next() {
+    while (chunk != null) {
+      StreamId base = chunk.base();
+      if (reverse ? stepBack() : step()) {
+        return true;
+      }
+      if (chunk == null || (reverse && !base.isAfter(start))) {
+        chunk = null;
+      } else {
+        enter(reverse ? chunks.lowerEntry(base) : chunks.higherEntry(base));
+      }
+    }
+    return false;
+  }
+
+  /** The entry that {@link #next} has found. */
+  ChunkReader entry() {
+    return Objects.requireNonNull(entry, "there is an entry");
+  }
+
+  private boolean step() {
+    ChunkReader reader = entry();
+    while (reader.next()) {
+      if (reader.isAfter(end)) {
+        chunk = null;
+        return false;
+      }
+      if (!reader.isBefore(start)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean stepBack() {
+    if (left == 0) {
+      return false;
+    }
+    entry().moveTo(positions[--left]);
+    return true;
+  }
+
+  private void enter(Map.@Nullable Entry<StreamId, StreamChunk> next) {
+    if (next == null) {
+      chunk = null;
+      return;
+    }
+    chunk = next.getValue();
+    ChunkReader reader = new ChunkReader(chunk);
+    entry = reader;
+    if (reverse) {
+      positions = positions.length < chunk.live() ? new int[chunk.live()] : positions;
+      while (reader.next() && !reader.isAfter(end)) {
+        if (!reader.isBefore(start)) {
+          positions[left++] = reader.position();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.packed.ValueLimits;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of a stream: a tree of chunks, in which an id is found in O(log n). */
+final class StreamEntries {
+
+  /** The most bytes of one entry, and the bytes at which a chunk ends whatever the limits say. */
+  static final long MOST_BYTES = 1 << 30;
+
+  private final TreeMap<StreamId, StreamChunk> chunks = new TreeMap<>();
+  private final Footprint footprint;
+  private long length;
+
+  /** The result of {@link #firstId}, until an entry is removed. */
+  private @Nullable StreamId firstId;
+
+  StreamEntries(Footprint footprint) {
+    this.footprint = footprint;
+  }
+
+  long length() {
+    return length;
+  }
+
+  /** In the order of their ids. */
+  Collection<StreamChunk> chunks() {
+    return chunks.values();
+  }
+
+  /** The id of the first entry; {@link StreamId#MIN} where there is none. */
+  StreamId firstId() {
+    if (length == 0) {
+      return StreamId.MIN;
+    }
+    if (firstId == null) {
+      firstId = edge(false);
+    }
+    return firstId;
+  }
+
+  /** The id of the last entry; {@link StreamId#MIN} where there is none. */
+  StreamId topId() {
+    return length == 0 ? StreamId.MIN : edge(true);
+  }
+
+  private StreamId edge(boolean last) {
+    StreamCursor cursor = range(StreamId.MIN, StreamId.MAX, last);
+    Checks.that(cursor.next(), "a stream with a length has an entry");
+    return cursor.entry().id();
+  }
+
+  /** The entries from one id to another, both included. */
+  StreamCursor range(StreamId start, StreamId end, boolean reverse) {
+    return new StreamCursor(chunks, start, end, reverse);
+  }
+
+  /** A reader that stands at the entry with that id, or null. */
+  @Nullable ChunkReader find(StreamId id) {
+    Map.Entry<StreamId, StreamChunk> floor = chunks.floorEntry(id);
+    if (floor == null) {
+      return null;
+    }
+    ChunkReader entry = new ChunkReader(floor.getValue());
+    while (entry.next()) {
+      if (!entry.isBefore(id)) {
+        return entry.isAfter(id) ? null : entry;
+      }
+    }
+    return null;
+  }
+
+  /** The bytes of the names and values from argument {@code first} on. */
+  static long bytesOf(Arguments fields, int first) {
+    long bytes = 0;
+    for (int i = first; i < fields.count(); i++) {
+      bytes += fields.length(i);
+    }
+    return bytes;
+  }
+
+  /** Appends an entry whose id is above those of all others. */
+  void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
+    StreamChunk tail = tail();
+    while (tail != null && !id.isAfter(tail.base())) {
+      remove(tail); // It has only deleted entries, and XSETID has gone back before them.
+      tail = tail();
+    }
+    if (tail == null || isFull(tail, bytesOf(fields, first), limits)) {
+      if (tail != null) {
+        footprint.add(-tail.bytes());
+        tail.seal();
+        footprint.add(tail.bytes());
+      }
+      tail = StreamChunk.startingWith(id, fields, first);
+      add(tail);
+    }
+    footprint.add(-tail.bytes());
+    tail.append(id, fields, first);
+    footprint.add(tail.bytes());
+    length++;
+  }
+
+  private @Nullable StreamChunk tail() {
+    return chunks.isEmpty() ? null : chunks.lastEntry().getValue();
+  }
+
+  private static boolean isFull(StreamChunk chunk, long moreBytes, ValueLimits limits) {
+    long bytes = limits.streamChunkBytes();
+    long entries = limits.streamChunkEntries();
+    return chunk.packBytes() + moreBytes >= (bytes > 0 ? Math.min(bytes, MOST_BYTES) : MOST_BYTES)
+        || (entries > 0 && chunk.written() >= entries);
+  }
+
+  /** Whether a chunk from outside may be {@link #add added} behind the others. */
+  boolean mayEndWith(StreamChunk chunk) {
+    StreamChunk tail = tail();
+    if (tail == null) {
+      return true;
+    }
+    ChunkReader entry = new ChunkReader(tail);
+    while (entry.next()) {
+      if (!entry.isBefore(chunk.base())) {
+        return false;
+      }
+    }
+    return chunk.base().isAfter(tail.base());
+  }
+
+  void add(StreamChunk chunk) {
+    chunks.put(chunk.base(), chunk);
+    footprint.add(chunk.bytes());
+    length += chunk.live();
+  }
+
+  private void remove(StreamChunk chunk) {
+    chunks.remove(chunk.base());
+    footprint.add(-chunk.bytes());
+    length -= chunk.live();
+    firstId = null;
+  }
+
+  /** Returns whether there was an entry with that id. */
+  boolean delete(StreamId id) {
+    ChunkReader entry = find(id);
+    if (entry == null) {
+      return false;
+    }
+    StreamChunk chunk = chunks.floorEntry(id).getValue();
+    if (chunk.live() == 1) {
+      remove(chunk);
+    } else {
+      chunk.delete(entry);
+      length--;
+      firstId = null;
+    }
+    return true;
+  }
+
+  /**
+   * Removes entries from the beginning. As in Redis, a chunk whose last entry is deleted and not
+   * below the trim's id stays, even without a live entry.
+   *
+   * @return whether an entry or a chunk was removed
+   */
+  boolean trim(Trim trim) {
+    long before = length;
+    int chunksBefore = chunks.size();
+    while (!chunks.isEmpty()) {
+      StreamChunk chunk = chunks.firstEntry().getValue();
+      if (trim.limit() > 0 && before - length + chunk.live() > trim.limit()) {
+        break;
+      }
+      if (trim.removes(chunk, length)) {
+        remove(chunk);
+      } else if (trim.approximate() || !empties(chunk, trim)) {
+        break;
+      }
+    }
+    return length < before || chunks.size() < chunksBefore;
+  }
+
+  /** Trims within the first chunk; removes it if that has emptied it and the next must go on. */
+  private boolean empties(StreamChunk chunk, Trim trim) {
+    ChunkReader entry = new ChunkReader(chunk);
+    while (entry.next() && trim.removes(entry, length)) {
+      chunk.deleteFirst(entry);
+      length--;
+      firstId = null;
+    }
+    StreamId next = chunk.live() == 0 ? chunks.higherKey(chunk.base()) : null;
+    if (next == null || chunk.lastId().compareTo(next) < 0) {
+      return false;
+    }
+    // XSETID has gone back, so the deleted entries here say nothing about the next chunk.
+    remove(chunk);
+    return true;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.trimaran.cache.core.stream;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cache.core.text.Numbers;
+
+/** The id of an entry: two unsigned numbers, written as {@code 1700000000000-0}. */
+public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
+
+  /** No entry has it. */
+  static final StreamId MIN = new StreamId(0, 0);
+
+  static final StreamId MAX = new StreamId(-1, -1);
+
+  /** The next higher id; {@link #MAX} has none. */
+  StreamId next() {
+    Checks.that(!equals(MAX), "an id follows");
+    return new StreamId(sequence == -1 ? ms + 1 : ms, sequence + 1);
+  }
+
+  /** The next lower id; {@link #MIN} has none. */
+  StreamId previous() {
+    Checks.that(!equals(MIN), "an id precedes");
+    return new StreamId(sequence == 0 ? ms - 1 : ms, sequence - 1);
+  }
+
+  boolean isAfter(StreamId other) {
+    return compareTo(other) > 0;
+  }
+
+  @Override
+  public int compareTo(StreamId other) {
+    return compareTo(other.ms, other.sequence);
+  }
+
+  int compareTo(long otherMs, long otherSequence) {
+    return ms == otherMs
+        ? Long.compareUnsigned(sequence, otherSequence)
+        : Long.compareUnsigned(ms, otherMs);
+  }
+
+  /** As clients see it, in ASCII. */
+  byte[] text() {
+    if (ms < 0 || sequence < 0) {
+      return toString().getBytes(US_ASCII);
+    }
+    byte[] text = new byte[Numbers.digits(ms) + 1 + Numbers.digits(sequence)];
+    int dash = Numbers.write(ms, text, 0);
+    text[dash] = '-';
+    Numbers.write(sequence, text, dash + 1);
+    return text;
+  }
+
+  @Override
+  public String toString() {
+    return Long.toUnsignedString(ms) + "-" + Long.toUnsignedString(sequence);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.text.Numbers;
+import java.util.Arrays;
+
+/**
+ * Writes the effects of stream commands as requests, in memory that it uses again.
+ *
+ * <pre>
+ *   XADD key [trim] id name value ...       the id is explicit, the trim exact
+ *   XTRIM key trim
+ *   XGROUP CREATE key group id ENTRIESREAD n MKSTREAM
+ *   XGROUP SETID key group id ENTRIESREAD n
+ *   XGROUP CREATECONSUMER key group consumer
+ *   XCLAIM key group consumer 0 id ... DELIVEREDAT ms RETRYCOUNT n FORCE JUSTID
+ *   XACK key group id ...
+ * </pre>
+ *
+ * <p>The other commands that write are journalled as they came.
+ */
+final class StreamJournal {
+
+  private static final int KEPT_BYTES = 16 << 10;
+
+  private Arguments request = new Arguments();
+  private byte[] array = new byte[0];
+  private int length;
+
+  /** Begins a request. */
+  StreamJournal begin(String command) {
+    length = 0;
+    request.begin(array);
+    return word(command);
+  }
+
+  /** Adds a word in ASCII. */
+  StreamJournal word(String word) {
+    reserve(word.length());
+    for (int i = 0; i < word.length(); i++) {
+      array[length + i] = (byte) word.charAt(i);
+    }
+    return added(word.length());
+  }
+
+  StreamJournal number(long number) {
+    reserve(Numbers.MAX_DIGITS);
+    return added(Numbers.write(number, array, length));
+  }
+
+  StreamJournal id(StreamId id) {
+    byte[] text = id.text();
+    return bytes(text, 0, text.length);
+  }
+
+  StreamJournal name(Name name) {
+    return bytes(name.bytes(), 0, name.bytes().length);
+  }
+
+  StreamJournal argument(Call call, int index) {
+    Arguments all = call.arguments();
+    return bytes(all.array(), all.offset(index), all.length(index));
+  }
+
+  /** Adds the arguments of a call from one to the last. */
+  StreamJournal arguments(Call call, int first) {
+    reserve((int) StreamEntries.bytesOf(call.arguments(), first));
+    for (int i = first; i < call.count(); i++) {
+      argument(call, i);
+    }
+    return this;
+  }
+
+  /** Adds the exact trim that does what a trim has just done to these entries. */
+  StreamJournal trim(Trim trim, StreamEntries entries, long removed) {
+    StreamId minId = trim.minId();
+    if (minId != null && !trim.approximate()) {
+      return word("MINID").id(minId);
+    }
+    if (removed > 0) {
+      return word("MAXLEN").number(entries.length());
+    }
+    // Only a chunk of deleted entries went.
+    return word("MINID").id(entries.length() == 0 ? StreamId.MAX : entries.firstId());
+  }
+
+  /** Begins an {@code XGROUP} request that gives a group its position. */
+  StreamJournal position(String subcommand, Call call, int key, ConsumerGroup group) {
+    begin("XGROUP").word(subcommand).argument(call, key).name(group.name()).id(group.lastId());
+    return word("ENTRIESREAD").number(group.entriesRead());
+  }
+
+  /** Journals the request in place of the call's own. */
+  void end(Call call) {
+    call.journal(request);
+    if (array.length > KEPT_BYTES) {
+      array = new byte[0];
+      request = new Arguments();
+    }
+  }
+
+  private StreamJournal bytes(byte[] bytes, int offset, int size) {
+    reserve(size);
+    System.arraycopy(bytes, offset, array, length, size);
+    return added(size);
+  }
+
+  private StreamJournal added(int size) {
+    request.add(length, size);
+    length += size;
+    return this;
+  }
+
+  private void reserve(int more) {
+    if (array.length - length < more) {
+      array = Arrays.copyOf(array, Math.max(length + more, 2 * array.length));
+      request.moved(array, 0);
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.rdb.BadPayloadException;
+import dev.trimaran.cache.core.rdb.RdbInput;
+import dev.trimaran.cache.core.rdb.RdbOutput;
+import dev.trimaran.cache.core.rdb.RdbType;
+
+/**
+ * A stream in the bytes of Redis's snapshots and of {@code DUMP}.
+ *
+ * <pre>
+ *   stream    chunks: (id, listpack) ... | length | last id
+ *             | 7.0: first id, highest deleted id, entries added | groups ...
+ *   group     name | last id | 7.0: entries read | pending: (id, time, deliveries) ...
+ *             | consumers: (name, time seen, 7.2: time active, ids ...) ...
+ * </pre>
+ *
+ * <p>A count precedes each list. An id within a list takes 16 bytes, big-endian; any other is two
+ * lengths.
+ */
+public final class StreamPayload {
+
+  private static final int ID_BYTES = 16;
+
+  private StreamPayload() {}
+
+  /** Writes the form of Redis 7.0, with its type. */
+  public static void write(StreamValue stream, RdbOutput out) {
+    StreamEntries entries = stream.entries();
+    out.type(RdbType.STREAM_WITH_COUNTS).length(entries.chunks().size());
+    for (StreamChunk chunk : entries.chunks()) {
+      writeFixed(chunk.base(), out.length(ID_BYTES));
+      writeString(chunk.pack(), out);
+    }
+    out.longLength(entries.length());
+    writeId(stream.lastId(), out);
+    writeId(entries.firstId(), out);
+    writeId(stream.maxDeletedId(), out);
+    out.longLength(stream.entriesAdded()).length(stream.groups().size());
+    stream.groups().forEach(group -> writeGroup(group, out));
+  }
+
+  private static void writeGroup(ConsumerGroup group, RdbOutput out) {
+    writeString(group.name().bytes(), out);
+    writeId(group.lastId(), out);
+    out.longLength(group.entriesRead()).length(group.pendingCount());
+    group.walk(
+        null,
+        StreamId.MIN,
+        entry -> {
+          writeFixed(entry.id(), out);
+          out.time(entry.deliveredMs()).longLength(entry.deliveries());
+          return true;
+        });
+    out.length(group.consumers().size());
+    for (GroupConsumer consumer : group.consumers()) {
+      writeString(consumer.name().bytes(), out);
+      IdTable ids = consumer.pending();
+      out.time(consumer.seenMs()).length(ids.size());
+      ids.walk(
+          StreamId.MIN,
+          (rows, at) -> {
+            writeFixed(IdTable.id(rows, at), out);
+            return true;
+          });
+    }
+  }
+
+  private static void writeString(byte[] bytes, RdbOutput out) {
+    out.string(bytes, 0, bytes.length);
+  }
+
+  private static void writeId(StreamId id, RdbOutput out) {
+    out.longLength(id.ms()).longLength(id.sequence());
+  }
+
+  private static void writeFixed(StreamId id, RdbOutput out) {
+    out.bigEndian(id.ms()).bigEndian(id.sequence());
+  }
+
+  /**
+   * Reads a stream of Redis 5 to 7.2, whose type was read already.
+   *
+   * @throws BadPayloadException where the bytes are none, or contradict each other
+   */
+  public static StreamValue read(int type, RdbInput in) {
+    StreamValue stream = new StreamValue();
+    StreamEntries entries = stream.entries();
+    for (int chunks = in.length(); chunks > 0; chunks--) {
+      StreamChunk chunk = StreamChunk.of(base(in.string()), in.string());
+      check(entries.mayEndWith(chunk), "the order of chunks");
+      entries.add(chunk);
+    }
+    check(in.longLength() == entries.length(), "the length of a stream");
+    StreamId lastId = readId(in);
+    check(!entries.topId().isAfter(lastId), "the last id");
+    if (type == RdbType.STREAM) {
+      stream.history(lastId, StreamId.MIN, entries.length());
+    } else {
+      readId(in); // The entries show their first id.
+      stream.history(lastId, readId(in), in.longLength());
+    }
+    for (int groups = in.length(); groups > 0; groups--) {
+      Name name = new Name(in.string());
+      check(stream.group(name) == null, "a group twice");
+      StreamId id = readId(in);
+      ConsumerGroup group = stream.addGroup(name);
+      group.moveTo(id, type == RdbType.STREAM ? stream.addedUpTo(id) : in.longLength());
+      readConsumers(group, readPending(in), type, in);
+    }
+    return stream;
+  }
+
+  /** For each id the time and the deliveries; their consumers follow later. */
+  private static IdTable readPending(RdbInput in) {
+    IdTable pending = new IdTable(2, new Footprint());
+    int count = in.length();
+    for (int i = 0; i < count; i++) {
+      StreamId id = readFixed(in);
+      long deliveredMs = in.time();
+      long deliveries = in.longLength();
+      pending.put(id, deliveredMs, deliveries < 0 ? Long.MAX_VALUE : deliveries);
+    }
+    check(pending.size() == count, "a pending entry twice");
+    return pending;
+  }
+
+  private static void readConsumers(ConsumerGroup group, IdTable unowned, int type, RdbInput in) {
+    for (int consumers = in.length(); consumers > 0; consumers--) {
+      Name name = new Name(in.string());
+      check(group.consumer(name) == null, "a consumer twice");
+      GroupConsumer consumer = group.addConsumer(name, in.time());
+      if (type == RdbType.STREAM_WITH_ACTIVE_TIMES) {
+        in.time();
+      }
+      for (int ids = in.length(); ids > 0; ids--) {
+        StreamId id = readFixed(in);
+        long[] row = unowned.get(id);
+        if (row == null) {
+          throw new BadPayloadException("a consumer's entry that is not pending");
+        }
+        unowned.remove(id);
+        group.assign(new PendingEntry(id, consumer, row[IdTable.ID], row[IdTable.ID + 1]));
+      }
+    }
+    check(unowned.size() == 0, "a pending entry without a consumer");
+  }
+
+  private static StreamId base(byte[] bytes) {
+    check(bytes.length == ID_BYTES, "the id of a chunk");
+    return new StreamId(
+        Long.reverseBytes(LittleEndian.getLong(bytes, 0)),
+        Long.reverseBytes(LittleEndian.getLong(bytes, Long.BYTES)));
+  }
+
+  private static StreamId readId(RdbInput in) {
+    return new StreamId(in.longLength(), in.longLength());
+  }
+
+  private static StreamId readFixed(RdbInput in) {
+    return new StreamId(in.bigEndian(), in.bigEndian());
+  }
+
+  static void check(boolean holds, String what) {
+    if (!holds) {
+      throw new BadPayloadException(what);
+    }
+  }
+}

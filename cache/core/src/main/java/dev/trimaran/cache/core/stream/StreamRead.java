@@ -1,0 +1,237 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.keyspace.Access;
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.reply.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One {@code XREAD} or {@code XREADGROUP}. It outlives its call where that blocks, because {@code
+ * $} means the last id at the moment of the request.
+ */
+final class StreamRead {
+
+  /** In a group this id stands for {@code >}, the entries that the group has not delivered. */
+  private static final StreamId NEW_ENTRIES = StreamId.MAX;
+
+  /** The most entries for a request that has waited, unless it has a count. */
+  private static final long COUNT_AFTER_WAIT = 1000;
+
+  private static final CommandException LAST_IN_GROUP =
+      new CommandException(
+          "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history"
+              + " of this consumer by specifying a proper ID, or use the > ID to get new messages."
+              + " The $ ID would just return an empty result set.");
+  private static final CommandException NEW_WITHOUT_GROUP =
+      new CommandException(
+          "ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group>"
+              + " <consumer> option.");
+  private static final CommandException STREAM_GONE =
+      new CommandException("UNBLOCKED the stream key no longer exists");
+  private static final CommandException GROUP_GONE =
+      new CommandException(
+          "NOGROUP the consumer group this client was blocked on no longer exists");
+
+  private final StreamJournal journal;
+  private final ReadOptions options;
+
+  /** For each stream, the id above which entries are wanted. */
+  private final StreamId[] ids;
+
+  private final List<GroupUpdate> updates = new ArrayList<>();
+
+  private StreamRead(StreamJournal journal, ReadOptions options) {
+    this.journal = journal;
+    this.options = options;
+    ids = new StreamId[options.streams()];
+  }
+
+  static void run(Call call, StreamJournal journal, boolean inGroup) {
+    StreamRead read = new StreamRead(journal, ReadOptions.read(call, inGroup));
+    for (int i = 0; i < read.ids.length; i++) {
+      read.ids[i] = read.id(call, i);
+    }
+    read.first(call);
+  }
+
+  /** Checks a stream's key and group, and reads its id. */
+  private StreamId id(Call call, int index) {
+    int key = options.key(index);
+    int id = options.id(index);
+    if (options.inGroup()) {
+      GroupAtKey.require(call, key, options.groupAt(), " in XREADGROUP with GROUP option");
+      if (IdArguments.is(call, id, '$')) {
+        throw LAST_IN_GROUP;
+      }
+      return IdArguments.is(call, id, '>') ? NEW_ENTRIES : IdArguments.id(call, id);
+    }
+    StreamValue stream = Streams.find(call, key, Access.READ);
+    if (IdArguments.is(call, id, '>')) {
+      throw NEW_WITHOUT_GROUP;
+    }
+    if (IdArguments.is(call, id, '$')) {
+      return stream == null ? StreamId.MIN : stream.lastId();
+    }
+    return IdArguments.id(call, id);
+  }
+
+  /** Replies with all streams that have something, or begins to wait. */
+  private void first(Call call) {
+    int mark = call.reply().length();
+    long most = options.count() == 0 ? Long.MAX_VALUE : options.count();
+    int served = 0;
+    for (int i = 0; i < ids.length; i++) {
+      StreamValue stream = Streams.find(call, options.key(i), Access.PEEK);
+      if (stream != null && serve(call, i, stream, most)) {
+        served++;
+      }
+    }
+    if (served > 0) {
+      end(call, mark, served);
+    } else if (options.deadlineMs() != ReadOptions.NO_WAIT && call.mayBlock()) {
+      block(call);
+    } else {
+      call.reply().nilArray();
+    }
+  }
+
+  private void block(Call call) {
+    call.block(options.deadlineMs(), late -> late.reply().nilArray(), this::again);
+  }
+
+  /**
+   * After a change of a key. Like Redis it replies with one stream only: of several, the one whose
+   * last change is the oldest.
+   */
+  private void again(Call call) {
+    int chosen = -1;
+    StreamValue stream = null;
+    long oldest = Long.MAX_VALUE;
+    for (int i = 0; i < ids.length; i++) {
+      long place = call.find(options.key(i), Access.PEEK);
+      if (place == Keyspace.ABSENT || call.keys().type(place) != ValueType.STREAM) {
+        if (options.inGroup()) {
+          throw STREAM_GONE;
+        }
+        continue;
+      }
+      StreamValue each = (StreamValue) call.keys().collection(place);
+      StreamCursor entries = each.after(options.inGroup() ? group(call, each).lastId() : ids[i]);
+      if (entries != null && entries.next() && call.keys().version(place) < oldest) {
+        chosen = i;
+        stream = each;
+        oldest = call.keys().version(place);
+      }
+    }
+    if (stream == null) {
+      block(call);
+      return;
+    }
+    int mark = call.reply().length();
+    serve(call, chosen, stream, options.count() == 0 ? COUNT_AFTER_WAIT : options.count());
+    end(call, mark, 1);
+  }
+
+  private ConsumerGroup group(Call call, StreamValue stream) {
+    ConsumerGroup group = stream.group(Name.of(call.arguments(), options.groupAt()));
+    if (group == null) {
+      throw GROUP_GONE;
+    }
+    return group;
+  }
+
+  private void end(Call call, int mark, int streams) {
+    if (call.reply().resp3()) {
+      call.reply().mapFrom(mark, streams);
+    } else {
+      call.reply().arrayFrom(mark, streams);
+    }
+    updates.forEach(GroupUpdate::announce);
+  }
+
+  /** Writes a stream's key and entries; returns false where it has nothing for the reply. */
+  private boolean serve(Call call, int index, StreamValue stream, long most) {
+    ConsumerGroup group = options.inGroup() ? group(call, stream) : null;
+    if (group != null && !ids[index].equals(NEW_ENTRIES)) {
+      GroupAtKey found = new GroupAtKey(options.key(index), stream, group);
+      replyKey(call, index);
+      history(call, found, ids[index].next(), most);
+      return true;
+    }
+    StreamCursor entries = stream.after(group == null ? ids[index] : group.lastId());
+    if (entries == null || !entries.next()) {
+      return false;
+    }
+    replyKey(call, index);
+    if (group == null) {
+      replyEntries(call.reply(), entries, most, _ -> {});
+      return true;
+    }
+    GroupUpdate update = update(call, new GroupAtKey(options.key(index), stream, group));
+    replyEntries(
+        call.reply(),
+        entries,
+        most,
+        id -> {
+          stream.advance(group, id);
+          if (!options.noAck()) {
+            update.deliver(id, call.now(), 1);
+          }
+        });
+    update.finish();
+    return true;
+  }
+
+  private void replyKey(Call call, int index) {
+    if (!call.reply().resp3()) {
+      call.reply().array(2);
+    }
+    call.reply().bulk(call.arguments().copy(options.key(index)));
+  }
+
+  /** Writes the entry at which a cursor stands, and those behind it. */
+  private static void replyEntries(
+      Reply reply, StreamCursor entries, long most, Consumer<StreamId> written) {
+    int mark = reply.length();
+    int count = 0;
+    do {
+      Streams.reply(reply, entries.entry());
+      written.accept(entries.entry().id());
+    } while (++count < most && entries.next());
+    reply.arrayFrom(mark, count);
+  }
+
+  /** Delivers the consumer's pending entries again; one that was deleted comes without fields. */
+  private void history(Call call, GroupAtKey found, StreamId from, long most) {
+    GroupUpdate update = update(call, found);
+    List<PendingEntry> pending = found.group().pending(update.consumer(), from, most);
+    Reply reply = call.reply();
+    reply.array(pending.size());
+    for (PendingEntry each : pending) {
+      ChunkReader entry = found.stream().entries().find(each.id());
+      if (entry == null) {
+        reply.array(2);
+        Streams.reply(reply, each.id());
+        reply.nilArray();
+      } else {
+        Streams.reply(reply, entry);
+        update.deliver(each.id(), call.now(), each.oneMoreDelivery());
+      }
+    }
+    update.finish();
+  }
+
+  private GroupUpdate update(Call call, GroupAtKey found) {
+    Name consumer = Name.of(call.arguments(), options.groupAt() + 1);
+    GroupUpdate update = new GroupUpdate(call, journal, found, consumer);
+    update.consumer();
+    updates.add(update);
+    return update;
+  }
+}

@@ -1,0 +1,108 @@
+package dev.trimaran.cache.core.stream;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.packed.ValueLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of {@code XTRIM}, and those of {@code XADD} with its id.
+ *
+ * @param trim null where none is asked for
+ * @param creates false with {@code NOMKSTREAM}
+ * @param idAt the argument that follows the options
+ * @param id null for {@code *}
+ * @param isSequenceOpen whether the id was given as {@code 17-*}
+ */
+record TrimOptions(
+    @Nullable Trim trim, boolean creates, int idAt, @Nullable StreamId id, boolean isSequenceOpen) {
+
+  private static final Word MAXLEN = Word.of("MAXLEN");
+  private static final Word MINID = Word.of("MINID");
+  private static final Word LIMIT = Word.of("LIMIT");
+  private static final Word NOMKSTREAM = Word.of("NOMKSTREAM");
+
+  private static final CommandException TWO_TRIMS =
+      new CommandException(
+          "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
+  private static final CommandException NEGATIVE_LENGTH =
+      new CommandException("ERR The MAXLEN argument must be >= 0.");
+  private static final CommandException NEGATIVE_LIMIT =
+      new CommandException("ERR The LIMIT argument must be >= 0.");
+  private static final CommandException LIMIT_ALONE =
+      new CommandException(
+          "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
+  private static final CommandException NO_TRIM =
+      new CommandException("ERR syntax error, XTRIM must be called with a trimming strategy");
+  private static final CommandException LIMIT_OF_EXACT =
+      new CommandException("ERR syntax error, LIMIT cannot be used without the special ~ option");
+
+  private static final long NO_LIMIT_GIVEN = -1;
+
+  /** Without {@code LIMIT} one approximate trim removes the entries of so many full chunks. */
+  private static final long USUAL_CHUNKS = 100;
+
+  private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;
+  private static final long MOST_USUAL_LIMIT = 1_000_000;
+
+  /** Reads from the second argument on; {@code adds} for {@code XADD}. */
+  static TrimOptions read(Call call, boolean adds, ValueLimits limits) {
+    Arguments all = call.arguments();
+    Trim trim = null;
+    boolean approximate = false;
+    boolean creates = true;
+    long limit = NO_LIMIT_GIVEN;
+    int i = 2;
+    for (; i < call.count(); i++) {
+      int more = call.count() - 1 - i;
+      boolean byLength = all.is(i, MAXLEN);
+      if (more > 0 && (byLength || all.is(i, MINID))) {
+        if (trim != null) {
+          throw TWO_TRIMS;
+        }
+        approximate = more > 1 && IdArguments.is(call, i + 1, '~');
+        i += approximate || (more > 1 && IdArguments.is(call, i + 1, '=')) ? 2 : 1;
+        trim =
+            byLength
+                ? Trim.toLength(natural(call, i, NEGATIVE_LENGTH))
+                : Trim.below(IdArguments.id(call, i));
+      } else if (more > 0 && all.is(i, LIMIT)) {
+        limit = natural(call, ++i, NEGATIVE_LIMIT);
+      } else if (!adds) {
+        throw CommandErrors.SYNTAX;
+      } else if (all.is(i, NOMKSTREAM)) {
+        creates = false;
+      } else {
+        break;
+      }
+    }
+    boolean hasId = i < call.count() && !IdArguments.is(call, i, '*');
+    StreamId open = hasId ? IdArguments.withOpenSequence(call, i) : null;
+    StreamId id = hasId && open == null ? IdArguments.id(call, i) : open;
+    if (trim == null && (limit > 0 || !adds)) {
+      throw limit > 0 ? LIMIT_ALONE : NO_TRIM;
+    }
+    if (trim != null && approximate) {
+      trim = trim.byWholeChunks(limit == NO_LIMIT_GIVEN ? usualLimit(limits) : limit);
+    } else if (limit != NO_LIMIT_GIVEN) {
+      throw LIMIT_OF_EXACT;
+    }
+    return new TrimOptions(trim, creates, i, id, open != null);
+  }
+
+  private static long natural(Call call, int index, CommandException negative) {
+    long number = call.integer(index);
+    if (number < 0) {
+      throw negative;
+    }
+    return number;
+  }
+
+  private static long usualLimit(ValueLimits limits) {
+    long entries = Math.min(limits.streamChunkEntries(), MOST_USUAL_LIMIT / USUAL_CHUNKS);
+    return entries == 0 ? LIMIT_FOR_ANY_CHUNKS : USUAL_CHUNKS * entries;
+  }
+}
