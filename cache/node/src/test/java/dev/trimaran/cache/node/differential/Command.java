@@ -15,8 +15,15 @@ import java.util.stream.Collectors;
 record Command(List<byte[]> words, ComparisonRule judgement, Route route) {
 
   /** How a command is sent. Connection 1 is the sequence's own; others live as long as a step. */
-  record Route(int connection, Mode mode, String store, boolean leftsOnly) {
-    static final Route PLAIN = new Route(1, Mode.CALL, "", false);
+  record Route(int connection, Mode mode, String store, Kept kept) {
+    static final Route PLAIN = new Route(1, Mode.CALL, "", Kept.OWN);
+  }
+
+  /** Whose answer a server gets where a later command names what was stored. */
+  enum Kept {
+    OWN,
+    LEFT,
+    RIGHT
   }
 
   enum Mode {

@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
  * The commands of one family, read from {@code differential/<family>.txt}. A line is a step, its
  * commands parted by {@code ;}. A line begins with its weight (a number, else 1) and {@code !} if
  * no argument may be spoiled. A command begins with its judgement ({@code @set}), the name that its
- * answer is kept under ({@code =x}, or {@code =<x} to give both servers the left one's) and its
- * route: {@code 2>} over a second connection, {@code 2>>} sent only, {@code 2<} answered, {@code
- * 2~} as a stream, {@code %} a loop over a cursor, {@code 2raw} bytes as they are.
+ * answer is kept under ({@code =x}, or {@code =<x} to give both servers the left one's, {@code =>x}
+ * the right one's) and its route: {@code 2>} over a second connection, {@code 2>>} sent only,
+ * {@code 2<} answered, {@code 2~} as a stream, {@code %} a loop over a cursor, {@code 2raw} bytes
+ * as they are.
  */
 record CommandGrammar(String family, List<Line> lines, Pools pools) {
 
@@ -32,6 +33,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
           "list",
           "set",
           "zset",
+          "stream",
           "keys",
           "sort",
           "tx",
@@ -45,7 +47,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
           "protocol");
 
   private static final Pattern PREFIX =
-      Pattern.compile("(@[a-z]+|=<?[a-z]+|%|\\d?(?:>>|>|<|~|raw)) *(.*)", Pattern.DOTALL);
+      Pattern.compile("(@[a-z]+|=[<>]?[a-z]+|%|\\d?(?:>>|>|<|~|raw)) *(.*)", Pattern.DOTALL);
 
   record Line(int weight, boolean spoilable, List<Part> parts) {}
 
@@ -81,7 +83,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
     int connection = 1;
     Command.Mode mode = Command.Mode.CALL;
     String store = "";
-    boolean leftsOnly = false;
+    Command.Kept kept = Command.Kept.OWN;
     String rest = text;
     for (Matcher m = PREFIX.matcher(rest); m.matches(); m = PREFIX.matcher(rest)) {
       String prefix = m.group(1);
@@ -89,8 +91,8 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
       if (prefix.startsWith("@")) {
         judgement = ComparisonRule.named(prefix.substring(1));
       } else if (prefix.startsWith("=")) {
-        leftsOnly = prefix.startsWith("=<");
-        store = prefix.substring(leftsOnly ? 2 : 1);
+        kept = kept(prefix.charAt(1));
+        store = prefix.substring(kept == Command.Kept.OWN ? 1 : 2);
       } else {
         boolean numbered = Character.isDigit(prefix.charAt(0));
         connection = numbered ? prefix.charAt(0) - '0' : 1;
@@ -98,7 +100,15 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
       }
     }
     return new Part(
-        judgement, new Command.Route(connection, mode, store, leftsOnly), Template.of(rest, pools));
+        judgement, new Command.Route(connection, mode, store, kept), Template.of(rest, pools));
+  }
+
+  private static Command.Kept kept(char sign) {
+    return switch (sign) {
+      case '<' -> Command.Kept.LEFT;
+      case '>' -> Command.Kept.RIGHT;
+      default -> Command.Kept.OWN;
+    };
   }
 
   private static Command.Mode mode(String sign) {

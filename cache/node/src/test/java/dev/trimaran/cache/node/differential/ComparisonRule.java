@@ -28,6 +28,8 @@ enum ComparisonRule {
   FOUND,
   /** An integer near the other; negative ones are answers in themselves. */
   TIME,
+  /** The same bytes, except that times of a stream are near, and its tree's nodes do not count. */
+  STREAM,
   /** Chance chose: the same shape, with elements from the answer to the command before. */
   RANDOM,
   /** What chance left: what was there before the command before, without what that took. */
@@ -59,6 +61,9 @@ enum ComparisonRule {
     if (this == TIME) {
       return near(left, right);
     }
+    if (this == STREAM) {
+      return sameButForTimes(left, right);
+    }
     return form(left).equals(form(right));
   }
 
@@ -71,13 +76,33 @@ enum ComparisonRule {
     return a == b || (a >= 0 && b >= 0 && Math.abs(a - b) <= TOLERANCE);
   }
 
+  /** A time follows its name, or is the last number but one of a pending entry. */
+  private static boolean sameButForTimes(Answer left, Answer right) {
+    List<Answer> items = left.items();
+    if (items.isEmpty() || left.type() != right.type() || items.size() != right.items().size()) {
+      return left.rawText().equals(right.rawText());
+    }
+    boolean isPending = items.getFirst().string().matches("\\d+-\\d+");
+    for (int i = 0; i < items.size(); i++) {
+      String name = i == 0 ? "" : items.get(i - 1).string();
+      Answer one = items.get(i);
+      Answer other = right.items().get(i);
+      boolean isTime = name.matches("idle|seen-time") || (isPending && i == items.size() - 2);
+      if (!name.equals("radix-tree-nodes")
+          && !(isTime ? near(one, other) : sameButForTimes(one, other))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** The form in which two agreeing answers are the same text. */
   String form(Answer answer) {
     if (!answer.aggregate()) {
       return this == RANDOM || this == SHAPE ? shape(answer) : answer.rawText();
     }
     return switch (this) {
-      case EXACT, TIME, CLOSED, ANY -> answer.rawText();
+      case EXACT, TIME, STREAM, CLOSED, ANY -> answer.rawText();
       case SET -> answer.type() + sorted(raws(answer));
       case PAIRS -> answer.type() + sorted(pairs(answer));
       case DEEP -> deep(answer);

@@ -14,6 +14,9 @@ import java.util.Random;
  */
 final class Pools {
 
+  /** {@code OLD_ID} is one of the last so many of {@code NEW_ID}. */
+  private static final int RECENT_IDS = 20;
+
   private record Pool(List<String> often, List<String> seldom) {}
 
   private final Map<String, Pool> pools = new HashMap<>();
@@ -59,6 +62,8 @@ final class Pools {
       case "''" -> new byte[0];
       case "UNIQUE_S" -> Answer.latin(String.valueOf(unique(draw)));
       case "UNIQUE_MS" -> Answer.latin(unique(draw) + "000");
+      case "NEW_ID" -> streamId(draw.count().incrementAndGet());
+      case "OLD_ID" -> streamId(Math.max(1, draw.count().get() - random.nextInt(RECENT_IDS)));
       default -> word.startsWith("TIMES") ? times(word) : Words.unescape(word);
     };
   }
@@ -70,6 +75,11 @@ final class Pools {
   private static long unique(DrawContext draw) {
     int n = draw.count().getAndIncrement();
     return n % 2 == 0 ? 10_000_000L + n * 100L : 9_000_000L - n * 100L;
+  }
+
+  /** The n-th id of a stream's entry; three of them share a millisecond. */
+  private static byte[] streamId(int n) {
+    return Answer.latin(n / 3 + "-" + n % 3);
   }
 
   private static byte[] times(String word) {

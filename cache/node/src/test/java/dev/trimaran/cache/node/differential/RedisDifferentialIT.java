@@ -32,6 +32,8 @@ final class RedisDifferentialIT {
   private static final int COMMANDS = Integer.getInteger("differential.commands", 10_000);
   private static final int COMMANDS_ALONE = Integer.getInteger("differential.alone", 400);
 
+  /** Streams seldom wait, and have more states to reach. */
+  private static final int COMMANDS_ON_STREAMS = 10 * COMMANDS_ALONE;
 
   private static final long SEED = Long.getLong("differential.seed", 1);
 
@@ -102,7 +104,8 @@ final class RedisDifferentialIT {
   private Run alone(String family, int resp) throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
         NodeUnderTest node = NodeUnderTest.start(0)) {
-      return run(redis.address(), node.address(), resp, List.of(family), COMMANDS_ALONE);
+      int commands = family.equals("stream") ? COMMANDS_ON_STREAMS : COMMANDS_ALONE;
+      return run(redis.address(), node.address(), resp, List.of(family), commands);
     }
   }
 

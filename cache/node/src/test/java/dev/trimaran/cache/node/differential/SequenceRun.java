@@ -99,9 +99,9 @@ final class SequenceRun {
         Answer a = ours.receive(command);
         Answer b = theirs.receive(command);
         if (!command.route().store().isEmpty()) {
-          ours.stored.put(command.route().store(), a.text());
-          theirs.stored.put(
-              command.route().store(), command.route().leftsOnly() ? a.text() : b.text());
+          Command.Kept kept = command.route().kept();
+          ours.stored.put(command.route().store(), (kept == Command.Kept.RIGHT ? b : a).text());
+          theirs.stored.put(command.route().store(), (kept == Command.Kept.LEFT ? a : b).text());
         }
         Optional<Difference> difference = comparison.judge(index, command, a, b);
         if (difference.isPresent()) {

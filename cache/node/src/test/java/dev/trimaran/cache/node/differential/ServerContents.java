@@ -46,6 +46,8 @@ record ServerContents(List<Entry> entries) {
           case "list" -> question(ComparisonRule.EXACT, "LRANGE", key, "0", "-1");
           case "set" -> question(ComparisonRule.SET, "SMEMBERS", key);
           case "zset" -> question(ComparisonRule.EXACT, "ZRANGE", key, "0", "-1", "WITHSCORES");
+          case "stream" ->
+              question(ComparisonRule.STREAM, "XINFO", "STREAM", key, "FULL", "COUNT", "0");
           default -> question(ComparisonRule.EXACT, "EXISTS", key);
         });
     questions.forEach(question -> connection.request(question.words()));
