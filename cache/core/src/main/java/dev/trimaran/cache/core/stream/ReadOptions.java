@@ -43,6 +43,7 @@ record ReadOptions(
     for (int i = 1; i < call.count(); i++) {
       int more = call.count() - 1 - i;
       if (more > 0 && all.is(i, BLOCK)) {
+        refuseInScript(call);
         deadlineMs = Timeout.deadlineOfMilliseconds(call, ++i);
       } else if (more > 0 && all.is(i, COUNT)) {
         count = Math.max(0, call.integer(++i));
@@ -64,6 +65,14 @@ record ReadOptions(
       }
     }
     throw CommandErrors.SYNTAX;
+  }
+
+  private static void refuseInScript(Call call) {
+    if (call.session().inScript()) {
+      throw new CommandException(
+          "ERR %s command is not allowed with BLOCK option from scripts"
+              .formatted(call.arguments().text(0)));
+    }
   }
 
   private static void requireGroup(boolean inGroup, Word option) {
