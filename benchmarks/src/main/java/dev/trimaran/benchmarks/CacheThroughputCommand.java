@@ -1,7 +1,5 @@
 package dev.trimaran.benchmarks;
 
-import java.util.stream.Stream;
-
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.Protocol;
 import dev.trimaran.benchmarks.cache.throughput.RedisBenchmark;
@@ -15,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -115,11 +114,7 @@ final class CacheThroughputCommand implements Callable<Integer> {
         seconds,
         quick ? QUICK_START_SECONDS : START_SECONDS,
         warmUp == null ? shortly : warmUp,
-        given(
-            rows,
-            quick
-                ? List.of(ThroughputRow.SET, ThroughputRow.GET)
-                : allRows()),
+        given(rows, quick ? List.of(ThroughputRow.SET, ThroughputRow.GET) : allRows()),
         given(pipelines, quick ? List.of(1, 16) : List.of(1, 16, 64)),
         given(sizes, quick ? List.of(64) : List.of(64, 1024)),
         clients,

@@ -1,15 +1,15 @@
 package dev.trimaran.benchmarks.cache.throughput;
 
-import java.util.HexFormat;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.benchmarks.process.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -116,7 +116,8 @@ public final class RedisBenchmark {
       line.addAll(List.of("-d", Integer.toString(shape.valueBytes())));
     }
     if (shape.row() == ThroughputRow.SCRIPT) {
-      line.addAll(List.of("evalsha", sha1(ThroughputRow.LIMITER), "1", "limit:__rand_int__", "100", "10"));
+      line.addAll(
+          List.of("evalsha", sha1(ThroughputRow.LIMITER), "1", "limit:__rand_int__", "100", "10"));
     } else {
       line.addAll(List.of("-t", shape.row().name().toLowerCase(Locale.ROOT)));
     }
@@ -125,7 +126,8 @@ public final class RedisBenchmark {
 
   private static String sha1(String script) {
     try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(UTF_8)));
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(UTF_8)));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-1", e);
     }

@@ -1,7 +1,5 @@
 package dev.trimaran.cache.node;
 
-import dev.trimaran.cache.node.listener.SocketLoop;
-
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
@@ -11,12 +9,11 @@ import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.ClientLimits;
 import dev.trimaran.cache.node.listener.HeapShare;
+import dev.trimaran.cache.node.listener.SocketLoop;
 import dev.trimaran.cache.node.listener.TlsContexts;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;

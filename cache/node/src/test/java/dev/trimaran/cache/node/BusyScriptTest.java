@@ -1,20 +1,20 @@
 package dev.trimaran.cache.node;
 
-import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.node.model.CacheConfig;
-import dev.trimaran.io.disk.FileDisk;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
+import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.SyncPolicy;
-import org.junit.jupiter.api.io.TempDir;
+import dev.trimaran.io.disk.FileDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A script that does not end: others get answers, it can be killed, and no log has half of it. */
 @Timeout(120)
@@ -139,7 +139,12 @@ final class BusyScriptTest {
         PlainClient running = impatient(cache);
         PlainClient other = new PlainClient(cache.address())) {
       assertThat(running.ask(eval("return redis.call('incr', 'whole')"))).isEqualTo(":1");
-      running.send("MULTI", "SET first 1", eval("redis.call('set', 'half', 1) " + ENDLESS), "SET last 1", "EXEC");
+      running.send(
+          "MULTI",
+          "SET first 1",
+          eval("redis.call('set', 'half', 1) " + ENDLESS),
+          "SET last 1",
+          "EXEC");
       awaitBusy(other);
       assertThat(other.ask("SCRIPT KILL")).startsWith("-UNKILLABLE");
       if (byCommand) {

@@ -248,13 +248,22 @@ final class RestartTest {
         client -> {
           assertThat(client.ask("SYNC")).startsWith("-ERR replicas are not supported");
           assertThat(client.ask("REPLCONF capa eof")).startsWith("-ERR replicas");
+          client.send(
+              "FUNCTION LOAD \"#!lua name=lib\\nredis.register_function('one', function()"
+                  + " return 1 end)\"");
+          assertThat(client.bulk(client.line())).isEqualTo("lib");
           assertThat(client.ask("REPLCONF rdb-only 1")).isEqualTo("+OK");
           String length = client.ask("SYNC");
           client.send("PING");
           copy[0] = client.bulk(length).getBytes(ISO_8859_1);
         });
     Files.write(directory.resolve("dump.rdb"), copy[0]);
-    start(false, client -> assertThat(client.ask("DEBUG DIGEST")).isEqualTo("+" + DIGEST));
+    start(
+        false,
+        client -> {
+          assertThat(client.ask("DEBUG DIGEST")).isEqualTo("+" + DIGEST);
+          assertThat(client.ask("FCALL one 0")).isEqualTo(":1");
+        });
   }
 
   @Test

@@ -1,24 +1,24 @@
 package dev.trimaran.cache.node;
 
-import org.junit.jupiter.api.Timeout;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.IOException;
-import redis.clients.jedis.Jedis;
-import java.util.List;
-import java.util.Locale;
-import org.junit.jupiter.params.ParameterizedTest;
-import redis.clients.jedis.Pipeline;
-import dev.trimaran.cache.node.clients.RunningCache;
-import dev.trimaran.cache.core.script.ScriptCache;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.cache.core.script.ScriptCache;
+import dev.trimaran.cache.node.clients.RunningCache;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
 
 /** What a script cannot reach, and what it cannot use up. After each, the cache serves on. */
 @Timeout(120)
@@ -48,8 +48,19 @@ final class ScriptSandboxTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "io", "os", "java", "require", "package", "module", "dofile", "loadfile", "debug", "print",
-        "getfenv", "setfenv", "newproxy"
+        "io",
+        "os",
+        "java",
+        "require",
+        "package",
+        "module",
+        "dofile",
+        "loadfile",
+        "debug",
+        "print",
+        "getfenv",
+        "setfenv",
+        "newproxy"
       })
   void filesProcessesAndClassesHaveNoName(String name) {
     for (String way : List.of("return %s", "return _G.%s", "return loadstring('return %s')()")) {

@@ -91,9 +91,16 @@ final class ClientCommands {
         spec("no-evict", 3, ADMIN)
             .does("Is spared when clients are ended for memory.", "ON|OFF")
             .runs(call -> {
- call.session().noEvict(isOn(call)); call.reply().ok(); }));
-    client.with(spec("no-touch", 3).does("Reads keys without counting as their use.", "ON|OFF").runs(call -> {
- call.session().noTouch(isOn(call)); call.reply().ok(); }));
+              call.session().noEvict(isOn(call));
+              call.reply().ok();
+            }));
+    client.with(
+        spec("no-touch", 3)
+            .does("Reads keys without counting as their use.", "ON|OFF")
+            .runs(call -> {
+              call.session().noTouch(isOn(call));
+              call.reply().ok();
+            }));
   }
 
   private void control(CommandSpec.Draft client) {

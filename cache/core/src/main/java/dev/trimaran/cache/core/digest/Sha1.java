@@ -1,8 +1,7 @@
 package dev.trimaran.cache.core.digest;
 
-import java.util.HexFormat;
-
 import java.util.Arrays;
+import java.util.HexFormat;
 
 /**
  * SHA-1 (FIPS 180-4), written out since the core uses no provider of the platform. For comparing

@@ -1,10 +1,5 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.script.Libraries;
-import dev.trimaran.cache.core.script.ScriptCache;
-import dev.trimaran.cache.core.script.ScriptCommands;
-import dev.trimaran.cache.core.model.Word;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.acl.AclCommands;
@@ -22,6 +17,7 @@ import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
+import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.notification.KeyChanges;
 import dev.trimaran.cache.core.notification.KeyspaceEvents;
 import dev.trimaran.cache.core.packed.ValueLimits;
@@ -29,6 +25,9 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.pubsub.PubSub;
 import dev.trimaran.cache.core.pubsub.PubSubCommands;
 import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.script.Libraries;
+import dev.trimaran.cache.core.script.ScriptCache;
+import dev.trimaran.cache.core.script.ScriptCommands;
 import dev.trimaran.cache.core.server.Counters;
 import dev.trimaran.cache.core.server.ObservationCommands;
 import dev.trimaran.cache.core.server.Parameters;
@@ -113,7 +112,9 @@ public final class CacheEngine implements Effects, StoreListener {
             pubSub,
             tracking,
             observer.counters,
-            context.process(), new ServerContext.Scripts(new ScriptCache(context.interpreter()), libraries, context.interpreter()));
+            context.process(),
+            new ServerContext.Scripts(
+                new ScriptCache(context.interpreter()), libraries, context.interpreter()));
     register(table, server);
   }
 

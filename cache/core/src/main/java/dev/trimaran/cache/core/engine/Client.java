@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.engine;
 
-import java.util.function.Predicate;
-
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.model.Arguments;
@@ -15,6 +13,7 @@ import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.tracking.ClientTracking;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A client: its session, its transaction, and the request that it waits for. */
@@ -125,7 +124,9 @@ public final class Client implements Subscriber, ClientState {
     if (kind.test(spec)) {
       return true;
     }
-    return queueing && spec.name().equals("exec") && queue.stream().map(Queued::spec).anyMatch(kind);
+    return queueing
+        && spec.name().equals("exec")
+        && queue.stream().map(Queued::spec).anyMatch(kind);
   }
 
   /** Bytes of a queued request. */

@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.server.Shutdown;
-
 import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
@@ -13,6 +11,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.server.HostProcess;
+import dev.trimaran.cache.core.server.Shutdown;
 import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.settings.Settings;
 import java.util.Set;
@@ -68,7 +67,12 @@ final class CommandChecks {
    *
    * @param busy the error while a script is busy; else null
    */
-  void check(Client client, CommandSpec spec, Arguments request, Reply reply, @Nullable CommandException busy) {
+  void check(
+      Client client,
+      CommandSpec spec,
+      Arguments request,
+      Reply reply,
+      @Nullable CommandException busy) {
     Session session = client.session;
     if (!session.authenticated() && !spec.is(Flag.NO_AUTH)) {
       throw NOT_AUTHENTICATED;
@@ -96,7 +100,8 @@ final class CommandChecks {
       throw TOO_MUCH_QUEUED;
     }
     CommandException obstacle = obstacleToWrites();
-    if (obstacle != null && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
+    if (obstacle != null
+        && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
       throw obstacle;
     }
     if (SubscribedMode.limits(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
@@ -111,7 +116,9 @@ final class CommandChecks {
   }
 
   private static boolean isAllowedWhileBusy(CommandSpec spec, Arguments request) {
-    return spec.name().equals("shutdown") ? Shutdown.isWithoutSave(request) : spec.is(Flag.ALLOW_BUSY);
+    return spec.name().equals("shutdown")
+        ? Shutdown.isWithoutSave(request)
+        : spec.is(Flag.ALLOW_BUSY);
   }
 
   /** Whether there was no room at the last check of a script; eviction waits for its end. */

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.server.HostProcess;
-import dev.trimaran.cache.core.script.Interpreter;
-import java.util.function.LongSupplier;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.server.HostProcess;
+import java.util.function.LongSupplier;
 
 /**
  * The dependencies of the engine, which its shell provides.

@@ -1,11 +1,10 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.script.Interpreter;
-
 import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.notification.EventClasses;
 import dev.trimaran.cache.core.notification.KeyspaceEvents;
+import dev.trimaran.cache.core.script.Interpreter;
 import dev.trimaran.cache.core.settings.ParameterType;
 import dev.trimaran.cache.core.settings.Settings;
 import dev.trimaran.cache.core.topkeys.HotKeys;
@@ -49,7 +48,11 @@ final class EngineParameters {
     settings.add("busy-reply-threshold", ParameterType.integer(0, Long.MAX_VALUE), "5000", _ -> {});
     settings.alias("lua-time-limit", "busy-reply-threshold");
     settings.watch("busy-reply-threshold", text -> scripts.threshold(Long.parseLong(text)));
-    settings.add("script-max-memory", ParameterType.memory(LEAST_SCRIPT_BYTES), Long.toString(USUAL_SCRIPT_BYTES), _ -> {});
+    settings.add(
+        "script-max-memory",
+        ParameterType.memory(LEAST_SCRIPT_BYTES),
+        Long.toString(USUAL_SCRIPT_BYTES),
+        _ -> {});
     settings.watch("script-max-memory", text -> interpreter.maxBytes(Long.parseLong(text)));
   }
 

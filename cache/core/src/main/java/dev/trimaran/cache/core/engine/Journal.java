@@ -10,7 +10,10 @@ public interface Journal {
   /** Appends a request, which is valid until this returns. */
   void append(int database, Arguments request);
 
-  /** Begins a transaction or a script: the requests up to {@link #end} are kept together or not at all. A script in a transaction begins and ends within it. */
+  /**
+   * Begins a transaction or a script: the requests up to {@link #end} are kept together or not at
+   * all. A script in a transaction begins and ends within it.
+   */
   void begin();
 
   void end();

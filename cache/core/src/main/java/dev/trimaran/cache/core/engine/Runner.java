@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.engine;
 
-import java.util.Arrays;
-
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.command.CommandSpec;
@@ -15,6 +13,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.tracking.Tracking;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,23 +1,24 @@
 package dev.trimaran.cache.core.engine;
 
-import dev.trimaran.cache.core.model.Arguments;
-import java.util.function.BooleanSupplier;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.command.Flag;
+import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.keyspace.Databases;
-import dev.trimaran.cache.core.command.Flag;
-import org.jspecify.annotations.Nullable;
+import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.script.Script;
 import dev.trimaran.cache.core.script.ScriptFlag;
 import dev.trimaran.cache.core.script.ScriptHost;
 import dev.trimaran.cache.core.script.ScriptRunner;
 import dev.trimaran.cache.core.session.Session;
-import dev.trimaran.cache.core.packed.ValueLimits;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The script that is running: checks and runs its requests, and watches its time. A script is one

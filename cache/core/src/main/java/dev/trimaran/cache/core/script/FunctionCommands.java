@@ -1,32 +1,27 @@
 package dev.trimaran.cache.core.script;
 
-import dev.trimaran.cache.core.model.Arguments;
-import java.util.ArrayList;
-import dev.trimaran.cache.core.rdb.BadPayloadException;
+import static dev.trimaran.cache.core.command.Flag.ALLOW_BUSY;
+import static dev.trimaran.cache.core.command.Flag.DENYOOM;
+import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
+import static dev.trimaran.cache.core.command.Flag.WRITE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.model.CommandErrors;
-import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
-import java.util.List;
-import java.util.Locale;
-import dev.trimaran.cache.core.scan.Pattern;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.rdb.BadPayloadException;
 import dev.trimaran.cache.core.rdb.RdbInput;
 import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.reply.Reply;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.model.Word;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import static dev.trimaran.cache.core.command.Flag.ALLOW_BUSY;
-import static dev.trimaran.cache.core.command.Flag.DENYOOM;
-import static dev.trimaran.cache.core.command.Flag.MOVABLEKEYS;
-import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
-import static dev.trimaran.cache.core.command.Flag.NO_MANDATORY_KEYS;
-import static dev.trimaran.cache.core.command.Flag.READONLY;
-import static dev.trimaran.cache.core.command.Flag.SKIP_MONITOR;
-import static dev.trimaran.cache.core.command.Flag.STALE;
-import static dev.trimaran.cache.core.command.Flag.WRITE;
+import dev.trimaran.cache.core.scan.Pattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 
 /** {@code FUNCTION} with its subcommands. */
 final class FunctionCommands {
@@ -51,7 +46,8 @@ final class FunctionCommands {
             spec("load", -3, WRITE, DENYOOM)
                 .does("Loads a library.", "[REPLACE] function-code")
                 .runs(this::load))
-        .with(spec("delete", 3, WRITE).does("Removes a library.", "library-name").runs(this::delete))
+        .with(
+            spec("delete", 3, WRITE).does("Removes a library.", "library-name").runs(this::delete))
         .with(
             spec("flush", -2, WRITE)
                 .does("Removes all libraries.", "[ASYNC|SYNC]")

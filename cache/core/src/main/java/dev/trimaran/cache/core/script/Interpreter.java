@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.script;
 
 import dev.trimaran.cache.core.model.Arguments;
-import java.util.function.BooleanSupplier;
 import dev.trimaran.cache.core.model.CommandException;
-import java.util.List;
 import dev.trimaran.cache.core.reply.Reply;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** The port to the language of scripts. Code that it refuses is a {@link CommandException}. */
 public interface Interpreter {

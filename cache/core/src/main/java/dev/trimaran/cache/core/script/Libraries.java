@@ -1,16 +1,16 @@
 package dev.trimaran.cache.core.script;
 
+import dev.trimaran.cache.core.model.CommandException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import dev.trimaran.cache.core.model.CommandException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The libraries of functions. They are data: the journal and snapshots keep them. The name of a

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.script;
 
-import java.util.function.BooleanSupplier;
 import dev.trimaran.cache.core.model.CommandException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Functions that were loaded together.

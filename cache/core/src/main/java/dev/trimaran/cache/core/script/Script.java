@@ -1,7 +1,7 @@
 package dev.trimaran.cache.core.script;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A script or a function.

@@ -1,5 +1,8 @@
 package dev.trimaran.cache.core.script;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.core.digest.Sha1;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import java.util.EnumSet;
@@ -7,10 +10,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
-import dev.trimaran.cache.core.digest.Sha1;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The compiled scripts, by their SHA-1. Those that only {@code EVAL} has brought are forgotten when

@@ -1,27 +1,25 @@
 package dev.trimaran.cache.core.script;
 
-import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.model.CommandErrors;
-import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.command.CommandSpec;
-import dev.trimaran.cache.core.command.CommandTable;
-import dev.trimaran.cache.core.command.Flag;
-import dev.trimaran.cache.core.command.Group;
-import dev.trimaran.cache.core.command.KeySpec;
-import dev.trimaran.cache.core.command.KeyUse;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import dev.trimaran.cache.core.model.Word;
-
 import static dev.trimaran.cache.core.command.Flag.ALLOW_BUSY;
-import static dev.trimaran.cache.core.command.Flag.DENYOOM;
 import static dev.trimaran.cache.core.command.Flag.MOVABLEKEYS;
 import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
 import static dev.trimaran.cache.core.command.Flag.NO_MANDATORY_KEYS;
 import static dev.trimaran.cache.core.command.Flag.READONLY;
 import static dev.trimaran.cache.core.command.Flag.SKIP_MONITOR;
 import static dev.trimaran.cache.core.command.Flag.STALE;
-import static dev.trimaran.cache.core.command.Flag.WRITE;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.command.CommandTable;
+import dev.trimaran.cache.core.command.Flag;
+import dev.trimaran.cache.core.command.Group;
+import dev.trimaran.cache.core.command.KeySpec;
+import dev.trimaran.cache.core.command.KeyUse;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** {@code EVAL}, {@code EVALSHA}, {@code FCALL}, their {@code _RO} forms, and {@code SCRIPT}. */
 public final class ScriptCommands {

@@ -17,7 +17,7 @@ public interface ScriptHost {
   /**
    * Whether the client's user may make a request.
    *
-   * @throws CommandException where there is no such command
+   * @throws dev.trimaran.cache.core.model.CommandException where there is no such command
    */
   boolean permits(Arguments request);
 

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.script;
 
+import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.model.Arguments;
 import java.util.function.BooleanSupplier;
-import dev.trimaran.cache.core.command.Call;
 import org.jspecify.annotations.Nullable;
 
 /** Runs scripts, one at a time; the engine implements it. */

@@ -1,11 +1,11 @@
 package dev.trimaran.cache.core.script;
 
 import dev.trimaran.cache.core.model.Arguments;
-import java.util.Arrays;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.resp.InlineCommand;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The first line of code that begins with {@code #!}.

@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.server;
 
-import dev.trimaran.cache.core.command.Flag;
-
 import static dev.trimaran.cache.core.command.Flag.LOADING;
 import static dev.trimaran.cache.core.command.Flag.STALE;
 
@@ -9,6 +7,7 @@ import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.command.Categories;
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.CommandTable;
+import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.command.KeyArgument;
 import dev.trimaran.cache.core.command.KeyPositions;
 import dev.trimaran.cache.core.model.Arguments;

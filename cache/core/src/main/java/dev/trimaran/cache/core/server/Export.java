@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.server;
 
-import dev.trimaran.cache.core.script.Libraries;
-
 import static dev.trimaran.cache.core.command.Flag.ADMIN;
 import static dev.trimaran.cache.core.command.Flag.LOADING;
 import static dev.trimaran.cache.core.command.Flag.NOSCRIPT;
@@ -19,6 +17,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.rdb.Crc64;
 import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.script.Libraries;
 
 /**
  * All keys as a file that Redis reads ({@code redis-cli --rdb}): a client asks for it by {@code

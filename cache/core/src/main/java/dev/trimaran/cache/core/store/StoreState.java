@@ -119,7 +119,12 @@ final class StoreState {
 
   /** The use word of an entry after a use now. */
   int used(int use) {
-    return !countsUses ? use : Use.used(
-        use, policy.ranking(), clock, policy.ranking() == Policy.Ranking.FREQUENCY ? roll() : 0);
+    return !countsUses
+        ? use
+        : Use.used(
+            use,
+            policy.ranking(),
+            clock,
+            policy.ranking() == Policy.Ranking.FREQUENCY ? roll() : 0);
   }
 }

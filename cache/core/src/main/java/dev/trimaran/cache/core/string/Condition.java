@@ -1,13 +1,13 @@
 package dev.trimaran.cache.core.string;
 
-import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.packed.View;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.model.Word;
 
 /** A comparison with the string that a key holds, for {@code SET} and {@code DELEX}. */
 enum Condition {

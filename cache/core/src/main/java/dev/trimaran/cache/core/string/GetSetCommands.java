@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.string;
 
-import dev.trimaran.cache.core.model.CommandException;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.command.Call;
@@ -9,6 +7,7 @@ import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 
@@ -45,9 +44,14 @@ final class GetSetCommands {
       return;
     }
     long place =
-        options.get || condition != null ? call.find(1, Access.READ, ValueType.STRING) : call.find(1, Access.WRITE);
+        options.get || condition != null
+            ? call.find(1, Access.READ, ValueType.STRING)
+            : call.find(1, Access.WRITE);
     boolean there = place != Keyspace.ABSENT;
-    boolean refused = condition != null ? !condition.holds(call, place, options.operand) : options.nx && there || options.xx && !there;
+    boolean refused =
+        condition != null
+            ? !condition.holds(call, place, options.operand)
+            : options.nx && there || options.xx && !there;
     if (options.get) {
       reply(call, place);
     } else if (refused) {

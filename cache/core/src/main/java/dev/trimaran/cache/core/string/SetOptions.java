@@ -1,7 +1,5 @@
 package dev.trimaran.cache.core.string;
 
-import org.jspecify.annotations.Nullable;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.command.Call;
@@ -9,6 +7,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
+import org.jspecify.annotations.Nullable;
 
 /** The options of {@code SET} and {@code GETEX}; reused from call to call. */
 final class SetOptions {

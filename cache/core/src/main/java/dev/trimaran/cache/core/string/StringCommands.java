@@ -38,7 +38,9 @@ public final class StringCommands {
     table.add(
         spec("delex", -2, "8.4.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes a key if its value is as expected.", "key [IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]")
+            .does(
+                "Removes a key if its value is as expected.",
+                "key [IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]")
             .runs(values::removeIf));
     table.add(
         spec("delifeq", 3, "9.0.0", WRITE, FAST)
@@ -60,7 +62,7 @@ public final class StringCommands {
             .does(
                 "Sets a value.",
                 "key value [NX|XX|IFEQ value|IFNE value|IFDEQ digest|IFDNE digest] [GET]"
- + " [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
+                    + " [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds|KEEPTTL]")
             .runs(values::set));
     table.add(

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.string;
 
-import java.util.HexFormat;
-import dev.trimaran.cache.core.model.LittleEndian;
-
 import static dev.trimaran.cache.core.model.LittleEndian.getLong;
+
+import dev.trimaran.cache.core.model.LittleEndian;
+import java.util.HexFormat;
 
 /**
  * The 64-bit hash XXH3 without a seed, after the xxHash specification 0.2.0. Clients compute it
@@ -105,7 +105,8 @@ final class Xxh3 {
     accumulate(sums, in, at + length - STRIPE, SECRET.length - STRIPE - 7);
     long hash = length * P64_1;
     for (int i = 0; i < sums.length; i += 2) {
-      hash += fold(sums[i] ^ getLong(SECRET, 11 + 8 * i), sums[i + 1] ^ getLong(SECRET, 19 + 8 * i));
+      hash +=
+          fold(sums[i] ^ getLong(SECRET, 11 + 8 * i), sums[i + 1] ^ getLong(SECRET, 19 + 8 * i));
     }
     return avalanche(hash);
   }

@@ -1,9 +1,10 @@
 package dev.trimaran.cache.core.engine;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What locks use in place of scripts; the replies are those of Redis 8.8, and of Valkey 9. */
 final class ConditionalWritesTest {

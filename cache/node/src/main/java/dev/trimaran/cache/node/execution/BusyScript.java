@@ -1,18 +1,18 @@
 package dev.trimaran.cache.node.execution;
 
-import org.slf4j.Logger;
-import java.util.SequencedSet;
+import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
-import java.util.function.Consumer;
-import java.util.concurrent.Executor;
 import java.util.LinkedHashSet;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
+import java.util.SequencedSet;
 import java.util.Set;
-import static java.util.Objects.requireNonNull;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the loop going while a script has run for too long. The script is still on the loop's

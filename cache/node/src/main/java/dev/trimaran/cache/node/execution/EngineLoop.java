@@ -1,10 +1,5 @@
 package dev.trimaran.cache.node.execution;
 
-import org.slf4j.Logger;
-
-import org.slf4j.LoggerFactory;
-import dev.trimaran.cache.node.lua.LuaInterpreter;
-
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
@@ -24,6 +19,7 @@ import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.RequestHandler;
+import dev.trimaran.cache.node.lua.LuaInterpreter;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.cache.node.persistence.Persistence;
@@ -38,6 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the engine on the event loop: for requests of connections and of this process, for replayed
@@ -109,7 +107,8 @@ public final class EngineLoop implements RequestHandler {
         new CacheProcess(
             saves,
             new ProcessInfo(clock::currentTimeMillis, context.randomness()),
-            new Microseconds(clock), script);
+            new Microseconds(clock),
+            script);
     CommandTable table = AllCommands.table(limits);
     saves.register(table);
     engine =
@@ -126,10 +125,12 @@ public final class EngineLoop implements RequestHandler {
             },
             table,
             limits,
-            new EngineContext(context.randomness(), journal, clock::nanoTime, process, interpreter));
+            new EngineContext(
+                context.randomness(), journal, clock::nanoTime, process, interpreter));
     parameters = new NodeParameters(engine.settings());
     memory = new EntryMemory(engine.databases(), heap);
-    source = new StoreSource(engine.databases(), engine.libraries(), () -> version, engine::changes);
+    source =
+        new StoreSource(engine.databases(), engine.libraries(), () -> version, engine::changes);
     alarm = new Alarm(loop, this::tick);
   }
 
@@ -143,8 +144,7 @@ public final class EngineLoop implements RequestHandler {
     script.serve(serving);
     if (disk != null) {
       Persistence.PersistenceContext context =
-          new Persistence.PersistenceContext(
-              script, clock, onFailure, this::moreIsDurable);
+          new Persistence.PersistenceContext(script, clock, onFailure, this::moreIsDurable);
       Persistence active = new Persistence(disk, config.durability(), source, context);
       persistence = active;
       replay(active);
@@ -285,8 +285,9 @@ public final class EngineLoop implements RequestHandler {
   @Override
   public void closed(Connection connection) {
     attempt(() -> {
-    engine.close(client(connection));
-    saves.forget(connection);});
+      engine.close(client(connection));
+      saves.forget(connection);
+    });
   }
 
   /** The connection whose request is running; null for a client in this process. */
@@ -394,16 +395,16 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private void everySecond() {
-      if (persistence != null) {
-        persistence.everySecond();
-      }
-      saves.settle();
-      process.second(commands);
-      memory.watch();
-      settle();
-      if (store != null && listener != null) {
-        stats = Stats.of(store, listener, persistence, commands);
-      }
+    if (persistence != null) {
+      persistence.everySecond();
+    }
+    saves.settle();
+    process.second(commands);
+    memory.watch();
+    settle();
+    if (store != null && listener != null) {
+      stats = Stats.of(store, listener, persistence, commands);
+    }
   }
 
   private void moreIsDurable() {
@@ -431,7 +432,8 @@ public final class EngineLoop implements RequestHandler {
     if (script.isBusy()) {
       boolean isHalfWritten = engine.isHalfWritten();
       if (isHalfWritten) {
-        LOG.warn("the cache ends within a script: its writes are dropped, and no last snapshot is made");
+        LOG.warn(
+            "the cache ends within a script: its writes are dropped, and no last snapshot is made");
         journal.abandon();
       }
       script.cutShort(() -> close(sound && !isHalfWritten, done));

@@ -1,9 +1,5 @@
 package dev.trimaran.cache.node.execution;
 
-import dev.trimaran.cache.core.server.HostProcess;
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.node.lua.LuaInterpreter;
-
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.engine.AllCommands;
@@ -12,9 +8,12 @@ import dev.trimaran.cache.core.engine.EngineContext;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.packed.ValueLimits;
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.server.HostProcess;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.node.listener.HeapShare;
+import dev.trimaran.cache.node.lua.LuaInterpreter;
 import dev.trimaran.cache.node.persistence.Persistence;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -80,7 +79,8 @@ final class LogLoader {
             listener -> new Store(config, listener, versions::incrementAndGet, randomness),
             AllCommands.table(limits),
             limits,
-            new EngineContext(randomness, new PersistenceJournal(), () -> 0, HostProcess.NONE, interpreter));
+            new EngineContext(
+                randomness, new PersistenceJournal(), () -> 0, HostProcess.NONE, interpreter));
     EngineReplayer replayer = new EngineReplayer(engine, () -> check(engine));
     try {
       persistence.read(replayer);

@@ -1,9 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.cache.core.model.Arguments;
-import java.util.ArrayList;
-import java.util.List;
-
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.resp.Input;
 import dev.trimaran.cache.core.resp.RequestParser;
@@ -16,8 +13,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,10 @@ public interface RequestHandler {
    */
   boolean request(Connection connection, Arguments arguments);
 
-  /** Whether a request may take any time; it then runs where it can call {@link CacheListener#serveMeanwhile}. */
+  /**
+   * Whether a request may take any time; it then runs where it can call {@link
+   * CacheListener#serveMeanwhile}.
+   */
   default boolean mayTakeLong(Connection connection, Arguments arguments) {
     return false;
   }

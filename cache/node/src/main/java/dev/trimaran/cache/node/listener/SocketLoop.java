@@ -1,12 +1,11 @@
 package dev.trimaran.cache.node.listener;
 
-import io.netty.channel.SingleThreadIoEventLoop;
-import java.util.concurrent.ThreadFactory;
-
 import dev.trimaran.base.Checks;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
-import io.netty.channel.IoHandlerFactory;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * The thread of a cache: reads the sockets that are ready, then runs its tasks, and again. A task

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.lua;
 
-import java.util.Arrays;
 import dev.trimaran.cache.core.text.Numbers;
+import java.util.Arrays;
 
 /** Bytes that a function in Java collects; they count for the script's memory and time. */
 final class ByteSink {

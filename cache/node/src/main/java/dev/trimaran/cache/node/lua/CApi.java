@@ -1,19 +1,19 @@
 package dev.trimaran.cache.node.lua;
 
-import java.lang.foreign.Arena;
-import java.util.Arrays;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.foreign.SymbolLookup;
-
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.util.Arrays;
 
 /**
  * Lua's C API (reference manual 5.1, section 3), and a few functions of the C library. A pointer is
@@ -134,132 +134,132 @@ final class CApi {
   }
 
   static void run(MethodHandle function, long first) {
- try {
- function.invokeExact(first);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static void run(MethodHandle function, long first, int second) {
- try {
- function.invokeExact(first, second);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first, second);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static void run(MethodHandle function, long first, double second) {
- try {
- function.invokeExact(first, second);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first, second);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static void run(MethodHandle function, long first, long second) {
- try {
- function.invokeExact(first, second);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first, second);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static void run(MethodHandle function, long first, int second, int third) {
- try {
- function.invokeExact(first, second, third);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first, second, third);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static void run(MethodHandle function, long first, long second, int third) {
- try {
- function.invokeExact(first, second, third);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first, second, third);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static void run(MethodHandle function, long first, long second, long third) {
- try {
- function.invokeExact(first, second, third);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      function.invokeExact(first, second, third);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static int integer(MethodHandle function, long first) {
- try {
- return (int) function.invokeExact(first);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (int) function.invokeExact(first);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static int integer(MethodHandle function, long first, int second) {
- try {
- return (int) function.invokeExact(first, second);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (int) function.invokeExact(first, second);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static int integer(MethodHandle function, long first, int second, int third) {
- try {
- return (int) function.invokeExact(first, second, third);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (int) function.invokeExact(first, second, third);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static int integer(MethodHandle function, long first, long second, int third, int fourth) {
- try {
- return (int) function.invokeExact(first, second, third, fourth);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (int) function.invokeExact(first, second, third, fourth);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static int integer(MethodHandle function, long first, int second, int third, int fourth) {
- try {
- return (int) function.invokeExact(first, second, third, fourth);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (int) function.invokeExact(first, second, third, fourth);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static int integer(MethodHandle function, long first, long second, long third, long fourth) {
- try {
- return (int) function.invokeExact(first, second, third, fourth);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (int) function.invokeExact(first, second, third, fourth);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static double number(MethodHandle function, long first, int second) {
- try {
- return (double) function.invokeExact(first, second);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (double) function.invokeExact(first, second);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static long pointer(MethodHandle function, long first, long second) {
- try {
- return (long) function.invokeExact(first, second);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (long) function.invokeExact(first, second);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   static long pointer(MethodHandle function, long first, int second, long third) {
- try {
- return (long) function.invokeExact(first, second, third);
- } catch (Throwable e) {
- throw failed(e);
- }
- }
+    try {
+      return (long) function.invokeExact(first, second, third);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
 
   private static RuntimeException failed(Throwable cause) {
     return new IllegalStateException("a call of Lua's C API has failed", cause);

@@ -1,16 +1,17 @@
 package dev.trimaran.cache.node.lua;
 
-import java.util.EnumSet;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.script.Script;
+import dev.trimaran.cache.core.script.ScriptFlag;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.trimaran.cache.core.script.Script;
-import dev.trimaran.cache.core.script.ScriptFlag;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.jspecify.annotations.Nullable;
 
 /** {@code redis.register_function}: collects the functions of the library that is being loaded. */
 final class FunctionRegistry {
@@ -67,7 +68,8 @@ final class FunctionRegistry {
     }
     lua.pushValue(CALLBACK);
     functions.put(
-        name, new Script(name, Script.Kind.FUNCTION, flags, description, maker.of(name, lua.keep())));
+        name,
+        new Script(name, Script.Kind.FUNCTION, flags, description, maker.of(name, lua.keep())));
     return 0;
   }
 

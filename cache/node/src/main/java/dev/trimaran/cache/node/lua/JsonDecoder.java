@@ -1,11 +1,12 @@
 package dev.trimaran.cache.node.lua;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * {@code cjson.decode}. Scripts pass its errors on, so they name tokens as Lua CJSON does; and
@@ -139,7 +140,8 @@ final class JsonDecoder {
   }
 
   private LuaError found(String what) {
-    return LuaError.of("Expected " + expected + " but found " + what + " at character " + (begin + 1));
+    return LuaError.of(
+        "Expected " + expected + " but found " + what + " at character " + (begin + 1));
   }
 
   /** Reads a token, and pushes it if it is a value. */
@@ -191,7 +193,9 @@ final class JsonDecoder {
         throw found(numeric ? "invalid number" : "invalid token");
       }
       double sign = peek() == '-' ? -1 : 1;
-      if (invalid.group("hex") != null || invalid.group("inf") != null || invalid.group("nan") != null) {
+      if (invalid.group("hex") != null
+          || invalid.group("inf") != null
+          || invalid.group("nan") != null) {
         at = invalid.end();
         return invalid.group("hex") != null
             ? Double.parseDouble(invalid.group() + "p0")

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.lua;
 
-import java.util.HexFormat;
 import dev.trimaran.cache.core.text.Numbers;
+import java.util.HexFormat;
 
 /** {@code cjson.encode}. */
 final class JsonEncoder {

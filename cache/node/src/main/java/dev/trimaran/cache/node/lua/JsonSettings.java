@@ -1,8 +1,9 @@
 package dev.trimaran.cache.node.lua;
 
-import java.util.function.Consumer;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The settings of {@code cjson}, and the functions that read and change them. Each script begins
@@ -52,17 +53,42 @@ final class JsonSettings {
     table.define("decode", _ -> decoder.decode());
     table.pushNull();
     table.setField("null");
-    setting(table, "encode_sparse_array", 3, lua -> {
-      convertsSparse = choice(lua, 1, convertsSparse, SWITCH);
-      sparseRatio = integer(lua, 2, sparseRatio, 0, Integer.MAX_VALUE);
-      sparseSafe = integer(lua, 3, sparseSafe, 0, Integer.MAX_VALUE);
-    });
-    setting(table, "encode_max_depth", 1, lua -> encodeDepth = integer(lua, 1, encodeDepth, 1, Integer.MAX_VALUE));
-    setting(table, "decode_max_depth", 1, lua -> decodeDepth = integer(lua, 1, decodeDepth, 1, Integer.MAX_VALUE));
-    setting(table, "encode_number_precision", 1, lua -> precision = integer(lua, 1, precision, 1, MOST_DIGITS));
-    setting(table, "encode_keep_buffer", 1, lua -> keepsBuffer = choice(lua, 1, keepsBuffer, SWITCH));
-    setting(table, "encode_invalid_numbers", 1, lua -> encodesInvalid = choice(lua, 1, encodesInvalid, SWITCH_OR_NULL));
-    setting(table, "decode_invalid_numbers", 1, lua -> decodesInvalid = choice(lua, 1, decodesInvalid, SWITCH));
+    setting(
+        table,
+        "encode_sparse_array",
+        3,
+        lua -> {
+          convertsSparse = choice(lua, 1, convertsSparse, SWITCH);
+          sparseRatio = integer(lua, 2, sparseRatio, 0, Integer.MAX_VALUE);
+          sparseSafe = integer(lua, 3, sparseSafe, 0, Integer.MAX_VALUE);
+        });
+    setting(
+        table,
+        "encode_max_depth",
+        1,
+        lua -> encodeDepth = integer(lua, 1, encodeDepth, 1, Integer.MAX_VALUE));
+    setting(
+        table,
+        "decode_max_depth",
+        1,
+        lua -> decodeDepth = integer(lua, 1, decodeDepth, 1, Integer.MAX_VALUE));
+    setting(
+        table,
+        "encode_number_precision",
+        1,
+        lua -> precision = integer(lua, 1, precision, 1, MOST_DIGITS));
+    setting(
+        table, "encode_keep_buffer", 1, lua -> keepsBuffer = choice(lua, 1, keepsBuffer, SWITCH));
+    setting(
+        table,
+        "encode_invalid_numbers",
+        1,
+        lua -> encodesInvalid = choice(lua, 1, encodesInvalid, SWITCH_OR_NULL));
+    setting(
+        table,
+        "decode_invalid_numbers",
+        1,
+        lua -> decodesInvalid = choice(lua, 1, decodesInvalid, SWITCH));
   }
 
   /** A function that changes each of its values whose argument is not nil, and returns all. */

@@ -1,17 +1,17 @@
 package dev.trimaran.cache.node.lua;
 
-import java.lang.foreign.Arena;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.trimaran.base.Checks;
+import java.lang.foreign.Arena;
+import java.lang.invoke.MethodHandles;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.lang.invoke.MethodHandles;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 /**
  * One Lua state: its stack, its memory, and the calls from Lua to Java. Indexes are those of the C
@@ -40,7 +40,8 @@ final class Lua implements AutoCloseable {
   static final String NO_MEMORY = "not enough memory";
 
   private static final List<String> TYPES =
-      List.of("no value,nil,boolean,userdata,number,string,table,function,userdata,thread".split(","));
+      List.of(
+          "no value,nil,boolean,userdata,number,string,table,function,userdata,thread".split(","));
   private static final int REGISTRY = -10_000;
   private static final int FIRST_UPVALUE = -10_003;
   private static final int ON_RETURN = 1 << 1;
@@ -208,7 +209,8 @@ final class Lua implements AutoCloseable {
       long text = temporary.allocate(code.length + 1L).address();
       CApi.write(code, 0, code.length, text);
       begin(() -> true);
-      return end(CApi.integer(CApi.LOAD, main, text, code.length, temporary.allocateFrom(name).address()));
+      return end(
+          CApi.integer(CApi.LOAD, main, text, code.length, temporary.allocateFrom(name).address()));
     }
   }
 
@@ -307,7 +309,6 @@ final class Lua implements AutoCloseable {
   boolean isNumber(int index) {
     return CApi.integer(CApi.IS_NUMBER, thread, index) != 0;
   }
-
 
   boolean bool(int index) {
     return CApi.integer(CApi.TO_BOOLEAN, thread, index) != 0;

@@ -1,14 +1,14 @@
 package dev.trimaran.cache.node.lua;
 
-import java.util.function.BooleanSupplier;
-import dev.trimaran.cache.core.script.Interpreter;
-import java.util.List;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.core.script.Interpreter;
 import dev.trimaran.cache.core.script.Script;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The interpreter of one cache. Scripts and functions have a {@link Sandbox} each, so neither sees

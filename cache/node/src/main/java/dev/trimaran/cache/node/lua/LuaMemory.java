@@ -27,7 +27,6 @@ final class LuaMemory {
     maxBytes = bytes;
   }
 
-
   boolean hasRoom(long more) {
     return more <= maxBytes - usedBytes;
   }

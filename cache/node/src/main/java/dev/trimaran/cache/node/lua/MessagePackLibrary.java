@@ -108,7 +108,8 @@ final class MessagePackLibrary {
       out.add((int) value);
       return;
     }
-    int bits = value < 0 ? 65 - Long.numberOfLeadingZeros(~value) : 64 - Long.numberOfLeadingZeros(value);
+    int bits =
+        value < 0 ? 65 - Long.numberOfLeadingZeros(~value) : 64 - Long.numberOfLeadingZeros(value);
     int step = bits <= 8 ? 0 : bits <= 16 ? 1 : bits <= 32 ? 2 : 3;
     out.add((value < 0 ? SIGNED : UNSIGNED) + step);
     out.addBigEndian(value, 1 << step);
@@ -150,7 +151,11 @@ final class MessagePackLibrary {
     in = lua.stringArgument(1);
     if (limit < 0 || offset < 0) {
       throw LuaError.of(
-          "Invalid request to unpack with offset of " + offset + " and limit of " + in.length + ".");
+          "Invalid request to unpack with offset of "
+              + offset
+              + " and limit of "
+              + in.length
+              + ".");
     }
     if (offset > in.length) {
       throw LuaError.of("Start offset " + offset + " greater than input length " + in.length + ".");

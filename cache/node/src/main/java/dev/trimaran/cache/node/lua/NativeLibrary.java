@@ -1,13 +1,13 @@
 package dev.trimaran.cache.node.lua;
 
-import java.lang.foreign.Arena;
 import dev.trimaran.cache.core.model.CommandException;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
+import java.lang.foreign.Arena;
 import java.lang.foreign.SymbolLookup;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Loads Lua's native library from the class path, once for the process. */
 final class NativeLibrary {

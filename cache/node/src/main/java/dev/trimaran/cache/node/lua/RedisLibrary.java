@@ -1,18 +1,18 @@
 package dev.trimaran.cache.node.lua;
 
-import org.slf4j.Logger;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cache.core.digest.Sha1;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import dev.trimaran.cache.core.text.Numbers;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.script.ScriptHost;
-import dev.trimaran.cache.core.digest.Sha1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import dev.trimaran.cache.core.text.Numbers;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The table {@code redis}: a script's way to the cache. */
 final class RedisLibrary {
@@ -216,13 +216,16 @@ final class RedisLibrary {
     return 1;
   }
 
-  /** Checks its argument, and changes nothing: a log without some effects would give another state. */
+  /**
+   * Checks its argument, and changes nothing: a log without some effects would give another state.
+   */
   private static int setTargets(Lua lua) {
     if (lua.top() != 1) {
       throw refused("redis.set_repl() requires two arguments.");
     }
     if (((int) lua.number(1) & ~ALL_TARGETS) != 0) {
-      throw refused("Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
+      throw refused(
+          "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
     }
     return 0;
   }

@@ -1,10 +1,10 @@
 package dev.trimaran.cache.node.lua;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.cache.core.text.Doubles;
 import dev.trimaran.base.InvariantViolation;
-import dev.trimaran.cache.core.text.Numbers;
 import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.text.Doubles;
+import dev.trimaran.cache.core.text.Numbers;
 
 /** Turns the reply of a command into a Lua value, by the rules of Redis's scripting API. */
 final class ReplyPusher {

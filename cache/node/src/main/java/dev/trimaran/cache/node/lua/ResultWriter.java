@@ -1,7 +1,8 @@
 package dev.trimaran.cache.node.lua;
 
-import dev.trimaran.cache.core.reply.Reply;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.trimaran.cache.core.reply.Reply;
 
 /** Turns the value that a script returns into a reply, by the rules of Redis's scripting API. */
 final class ResultWriter {

@@ -1,21 +1,22 @@
 package dev.trimaran.cache.node.lua;
 
-import dev.trimaran.cache.core.model.Arguments;
-import java.util.function.BooleanSupplier;
-import dev.trimaran.cache.core.model.CommandException;
-import java.util.function.Consumer;
-import java.io.IOException;
-import java.io.InputStream;
-import dev.trimaran.cache.core.script.Interpreter;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.InvariantViolation;
-import java.util.List;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.script.Interpreter;
 import dev.trimaran.cache.core.script.Script;
 import dev.trimaran.cache.core.script.ScriptHost;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.Objects.requireNonNull;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A Lua state in which code of clients runs. It has no library for files, processes or other code;
@@ -211,9 +212,12 @@ final class Sandbox implements AutoCloseable {
     }
 
     private String failure(int status) {
-      String text =
-          lua.isEnded() ? "ERR Script killed by user with SCRIPT KILL..." : error(status);
-      return text + " script: " + name + (errorPosition.isEmpty() ? "" : ", on " + errorPosition) + ".";
+      String text = lua.isEnded() ? "ERR Script killed by user with SCRIPT KILL..." : error(status);
+      return text
+          + " script: "
+          + name
+          + (errorPosition.isEmpty() ? "" : ", on " + errorPosition)
+          + ".";
     }
 
     @Override
@@ -233,14 +237,14 @@ final class Sandbox implements AutoCloseable {
   /** The error reply for the error at the top. */
   private String error(int status) {
     try {
-    if (status == Lua.OUT_OF_MEMORY) {
-      return outOfMemory();
-    }
-    if (lua.type(-1) == Lua.TABLE) {
-      return lua.field(lua.top(), "err") == Lua.STRING ? lua.text(-1) : "ERR unknown error";
-    }
-    String text = lua.text(-1);
-    return text.endsWith(Lua.NO_MEMORY) ? outOfMemory() : "ERR " + text;
+      if (status == Lua.OUT_OF_MEMORY) {
+        return outOfMemory();
+      }
+      if (lua.type(-1) == Lua.TABLE) {
+        return lua.field(lua.top(), "err") == Lua.STRING ? lua.text(-1) : "ERR unknown error";
+      }
+      String text = lua.text(-1);
+      return text.endsWith(Lua.NO_MEMORY) ? outOfMemory() : "ERR " + text;
     } catch (LuaError _) {
       return outOfMemory(); // The error itself is too large.
     }

@@ -21,9 +21,10 @@ final class RdbStream {
   static final int DEADLINE_MS = 0xFC;
   static final int DEADLINE_S = 0xFD;
   static final int END = 0xFF;
+  static final int FUNCTION = 0xF5;
 
   private static final int SLOT = 0xF4;
-  private static final int FUNCTION = 0xF5;
+
   private static final int MODULE = 0xF7;
   private static final int IDLE = 0xF8;
   private static final int FREQUENCY = 0xF9;
@@ -209,7 +210,7 @@ final class RdbStream {
       case SLOT -> skipLengths(3);
       case IDLE -> length();
       case FREQUENCY -> one();
-      case FUNCTION -> skipString();
+
       case MODULE -> {
         skipLengths(3);
         skipModule();

@@ -94,6 +94,11 @@ final class RedisFile {
         case RdbStream.DATABASE -> database = (int) in.length();
         case RdbStream.DEADLINE_MS -> deadline = in.fixed(8);
         case RdbStream.DEADLINE_S -> deadline = in.fixed(4) * 1000;
+        case RdbStream.FUNCTION ->
+            target.replay(
+                nowMs,
+                0,
+                Arguments.of(word("FUNCTION"), word("LOAD"), word("REPLACE"), in.string()));
         case RdbStream.END -> {
           in.checkEnd();
           logResult(place);
@@ -128,13 +133,17 @@ final class RedisFile {
         nowMs,
         database,
         Arguments.of(
-            "RESTORE".getBytes(US_ASCII),
+            word("RESTORE"),
             key,
-            Long.toString(deadline).getBytes(US_ASCII),
+            word(Long.toString(deadline)),
             payload,
-            "REPLACE".getBytes(US_ASCII),
-            "ABSTTL".getBytes(US_ASCII)));
+            word("REPLACE"),
+            word("ABSTTL")));
     keys++;
+  }
+
+  private static byte[] word(String text) {
+    return text.getBytes(US_ASCII);
   }
 
   private void logResult(String place) {

@@ -1,14 +1,13 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.script.Libraries;
-import dev.trimaran.cache.core.script.Library;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.dump.Serializer;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.script.Libraries;
+import dev.trimaran.cache.core.script.Library;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,7 +33,8 @@ public final class StoreSource implements SnapshotSource {
    * @param version the stamp of the last change
    * @param changes the number of changes since the start
    */
-  public StoreSource(Databases databases, Libraries libraries, LongSupplier version, LongSupplier changes) {
+  public StoreSource(
+      Databases databases, Libraries libraries, LongSupplier version, LongSupplier changes) {
     this.databases = databases;
     this.libraries = libraries;
     this.version = version;

@@ -37,7 +37,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
           "keys",
           "sort",
           "tx",
-"script",
+          "script",
           "expiry",
           "blocking",
           "pubsub",

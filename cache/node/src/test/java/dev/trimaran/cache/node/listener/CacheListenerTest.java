@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.cache.core.resp.RequestLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -32,8 +30,7 @@ final class CacheListenerTest {
   private CacheListener listener = listener(Transport.AUTO);
 
   private CacheListener listener(Transport transport) {
-    return new CacheListener(
-        loop, transport, HeapShare.whole(), commands, failure::complete);
+    return new CacheListener(loop, transport, HeapShare.whole(), commands, failure::complete);
   }
 
   private ByteClient connect() throws IOException {

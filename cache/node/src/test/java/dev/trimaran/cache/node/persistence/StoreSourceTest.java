@@ -1,8 +1,5 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.script.Libraries;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +7,8 @@ import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import dev.trimaran.cache.core.keyspace.StringValue;
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.script.Libraries;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
 import java.util.ArrayList;
@@ -52,7 +51,8 @@ final class StoreSourceTest {
     byte[] text = "kv".getBytes(UTF_8);
     long place = keys.set(text, 0, 1, new StringValue().of(text, 1, 1), 5000);
     long soft = keys.soft().set(place, 3000);
-    StoreSource source = new StoreSource(store, new Libraries(Interpreter.NONE), () -> version[0], () -> 0);
+    StoreSource source =
+        new StoreSource(store, new Libraries(Interpreter.NONE), () -> version[0], () -> 0);
     Words words = new Words();
     source.describe(keys, soft, words);
     assertThat(words.requests)

@@ -1,8 +1,5 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.script.Interpreter;
-import dev.trimaran.cache.core.script.Libraries;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.base.random.SeededRandomness;
@@ -26,6 +23,8 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.script.Interpreter;
+import dev.trimaran.cache.core.script.Libraries;
 import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.set.SetCommands;
 import dev.trimaran.cache.core.set.SetValue;
