@@ -1,4 +1,4 @@
-# Sourced by the checks: say what is checked, compare, and find free ports.
+# Sourced by the checks: say what is checked, compare, find free ports, and install packages.
 
 fail() {
   echo "FAILED: $*" >&2
@@ -37,4 +37,21 @@ free_base() {
     [ -n "$taken" ] || break
   done
   echo "$base"
+}
+
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# Debian's servers start themselves when they are installed; a policy-rc.d that answers 101 forbids it.
+install_packages() {
+  local policy=/usr/sbin/policy-rc.d made=
+  if [ ! -e "$policy" ]; then
+    printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
+    as_root chmod +x "$policy"
+    made=yes
+  fi
+  as_root apt-get update -q
+  DEBIAN_FRONTEND=noninteractive as_root apt-get install -q -y --no-install-recommends "$@"
+  [ -z "$made" ] || as_root rm -f "$policy"
 }
