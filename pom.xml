@@ -330,6 +330,18 @@
         <artifactId>spring-session-data-redis</artifactId>
         <version>4.1.1</version>
       </dependency>
+      <!-- tests: locks kept in Redis -->
+      <dependency>
+        <groupId>org.springframework.integration</groupId>
+        <artifactId>spring-integration-redis</artifactId>
+        <version>7.2.0</version>
+      </dependency>
+      <!-- tests: rate limits kept in Redis; the newest that resolves -->
+      <dependency>
+        <groupId>com.bucket4j</groupId>
+        <artifactId>bucket4j_jdk17-lettuce</artifactId>
+        <version>8.19.0</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cache.Cache;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -26,6 +30,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.PatternTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.serializer.RedisSerializer;
+import org.springframework.integration.redis.util.RedisLockRegistry;
+import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 import org.springframework.session.data.redis.RedisIndexedSessionRepository;
@@ -33,7 +39,10 @@ import org.springframework.session.data.redis.config.ConfigureNotifyKeyspaceEven
 import org.springframework.session.events.SessionCreatedEvent;
 import org.springframework.session.events.SessionExpiredEvent;
 
-/** Spring Data Redis: its template, its caches, and the sessions of Spring Session. */
+/**
+ * Spring Data Redis: its template, its caches, the sessions of Spring Session, and the locks of
+ * Spring Integration.
+ */
 @Timeout(60)
 final class SpringIT {
 
@@ -99,6 +108,36 @@ final class SpringIT {
     assertThat(held.get(7)).isNull();
     held.invalidate();
     assertThat(new StringRedisTemplate(connections).keys(name + "*")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void lockRefusesASecondLockerUntilItIsReleased(RedisLockType type) throws Exception {
+    RedisLockRegistry one = locks(type);
+    RedisLockRegistry other = locks(type);
+    try {
+      Lock first = one.obtain("a");
+      Lock second = other.obtain("a");
+      assertThat(first.tryLock()).isTrue();
+      assertThat(second.tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
+      one.renewLock("a", Duration.ofHours(1));
+      assertThat(new StringRedisTemplate(connections).getExpire(type + ":a")).isGreaterThan(3_500);
+
+      FutureTask<Boolean> waiting = new FutureTask<>(() -> second.tryLock(20, TimeUnit.SECONDS));
+      Thread.ofVirtual().start(waiting);
+      first.unlock();
+      assertThat(waiting.get(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(first.tryLock()).isFalse();
+    } finally {
+      one.destroy();
+      other.destroy();
+    }
+  }
+
+  private static RedisLockRegistry locks(RedisLockType type) {
+    RedisLockRegistry registry = new RedisLockRegistry(connections, type.name());
+    registry.setRedisLockType(type);
+    return registry;
   }
 
   @Test
