@@ -1,0 +1,36 @@
+package dev.trimaran.cache.core.ring;
+
+import dev.trimaran.base.Checks;
+
+/**
+ * What a node says of itself when it joins. Addresses are {@code host:port}, as others reach it.
+ *
+ * @param name stays the same when the node starts again
+ * @param plain of the port for all clients
+ * @param cluster of the port for clients of Redis Cluster
+ * @param bus of the port for other nodes
+ * @param zone copies of a virtual node lie in different ones; empty for none
+ * @param weight scales its share of the ring
+ * @param voter whether it is a member of the table's Raft group
+ * @param release the version of the protocol between nodes that it speaks
+ */
+public record NodeFacts(
+    String name,
+    String plain,
+    String cluster,
+    String bus,
+    String zone,
+    int weight,
+    boolean voter,
+    int release) {
+
+  /** The version of the protocol between nodes that this release speaks. */
+  public static final int RELEASE = 1;
+
+  public static final int MOST_WEIGHT = 100;
+
+  public NodeFacts {
+    Checks.argument(!name.isEmpty(), "a node has a name");
+    Checks.argument(weight >= 1 && weight <= MOST_WEIGHT, "weight: 1 to 100, not " + weight);
+  }
+}

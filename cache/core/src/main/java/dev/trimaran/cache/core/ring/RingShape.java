@@ -1,0 +1,22 @@
+package dev.trimaran.cache.core.ring;
+
+import dev.trimaran.base.Checks;
+
+/**
+ * What a cluster is made with; all its nodes must agree on it.
+ *
+ * @param copies how many nodes hold a virtual node, its primary included
+ * @param founders how many nodes the cluster begins with: the voters of its table
+ */
+public record RingShape(Slots slots, int copies, int founders) {
+
+  public static final int MOST_COPIES = 7;
+
+  public RingShape {
+    Checks.argument(copies >= 1 && copies <= MOST_COPIES, "copies: 1 to 7, not " + copies);
+  }
+
+  public int vnodes() {
+    return slots.vnodes();
+  }
+}
