@@ -4,6 +4,10 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.notification.KeyListener;
+import dev.trimaran.cache.node.cluster.ClusterSetup;
+import dev.trimaran.cache.node.cluster.RefusedByClusterException;
+import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.execution.ClusterLoop;
 import dev.trimaran.cache.node.execution.EngineLoop;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.listener.CacheListener;
@@ -19,7 +23,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -45,10 +49,14 @@ public final class CacheNode implements AutoCloseable {
   private final List<InetSocketAddress> addresses = new ArrayList<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-  private CacheNode(CacheConfig config, Outside outside, HeapShare heap, boolean daemon)
+  private CacheNode(
+      CacheConfig config,
+      Outside outside,
+      HeapShare heap,
+      boolean daemon,
+      @Nullable ClusterSetup setup)
       throws IOException {
-    Transport transport =
-        Transport.valueOf(config.listeners().transport().toUpperCase(Locale.ROOT));
+    Transport transport = Transport.named(config.listeners().transport());
     if (!transport.obstacle().isEmpty()) {
       throw new IOException(
           "the transport %s cannot be used here: %s; leave it out to have the best that can"
@@ -60,15 +68,23 @@ public final class CacheNode implements AutoCloseable {
             loop,
             config,
             new EngineLoop.ProcessContext(
-                outside.clock(), outside.randomness(), heap, this::failed, this::endLater));
+                outside.clock(), outside.randomness(), heap, this::failed, this::endLater),
+            setup);
     listener = new CacheListener(loop, transport, heap, execution, this::failed);
     listener.limits(limits(config.listeners()));
+    ClusterLoop cluster = execution.cluster();
     try {
+      if (cluster != null) {
+        cluster.listen();
+      }
       onLoop(() -> execution.start(outside.disk(), listener));
       awaitLog();
       SslContext tls = tls(config);
       for (InetSocketAddress address : config.listeners().addresses()) {
         addresses.add(open(address, tls));
+      }
+      if (setup != null) {
+        open(setup.clusterListen(), tls);
       }
     } catch (IOException | RuntimeException e) {
       loop.execute(execution::release);
@@ -83,7 +99,7 @@ public final class CacheNode implements AutoCloseable {
    * @throws IOException when its files or addresses cannot be used; the message has the remedy
    */
   public static CacheNode start(CacheConfig config, Outside outside) throws IOException {
-    return new CacheNode(config, outside, HeapShare.whole(), false);
+    return new CacheNode(config, outside, HeapShare.whole(), false, null);
   }
 
   /**
@@ -94,12 +110,24 @@ public final class CacheNode implements AutoCloseable {
    */
   public static CacheNode start(CacheConfig config, Outside outside, long heapBytes)
       throws IOException {
-    return new CacheNode(config, outside, new HeapShare(heapBytes), false);
+    return new CacheNode(config, outside, new HeapShare(heapBytes), false, null);
+  }
+
+  /**
+   * Starts a node of a cluster; it has joined when {@link #ring} says so. If the cluster refuses
+   * it, {@link #stopped} fails with a {@link RefusedByClusterException}.
+   *
+   * @throws IOException as {@link #start(CacheConfig, Outside)}
+   */
+  public static CacheNode start(
+      CacheConfig config, Outside outside, long heapBytes, ClusterSetup cluster)
+      throws IOException {
+    return new CacheNode(config, outside, new HeapShare(heapBytes), false, cluster);
   }
 
   /** Starts a node that ends with its process, closed or not. */
   static CacheNode inside(CacheConfig config, Outside outside) throws IOException {
-    return new CacheNode(config, outside, HeapShare.whole(), true);
+    return new CacheNode(config, outside, HeapShare.whole(), true, null);
   }
 
   private static @Nullable SslContext tls(CacheConfig config) throws IOException {
@@ -197,6 +225,11 @@ public final class CacheNode implements AutoCloseable {
     return execution.stats();
   }
 
+  /** How the node stands in its cluster, a moment ago; empty for a node alone. */
+  public Optional<RingStatus> ring() {
+    return Optional.ofNullable(execution.cluster()).map(ClusterLoop::status);
+  }
+
   /** Completes when the node has stopped; exceptionally when a fault stopped it. */
   public CompletableFuture<Void> stopped() {
     return stopped;
@@ -210,14 +243,19 @@ public final class CacheNode implements AutoCloseable {
   /** Stops the node after a bug or a failure of the disk: its state may be wrong. */
   private void failed(Throwable cause) {
     if (stopped.completeExceptionally(cause)) {
-      LOG.error("the cache stops by a fault", cause);
+      if (cause instanceof RefusedByClusterException) {
+        LOG.error("the cache stops: {}", cause.getMessage());
+      } else {
+        LOG.error("the cache stops by a fault", cause);
+      }
       Thread.ofPlatform().name("cache-fault").start(() -> end(false));
     }
   }
 
   /**
-   * Closes all connections, then makes all changes durable: by the log, or by a last snapshot if
-   * there are save points and no log. Blocks for as long as that takes.
+   * In a cluster, first gives its virtual nodes to others. Closes all connections, then makes all
+   * changes durable: by the log, or by a last snapshot if there are save points and no log. Blocks
+   * for as long as that takes.
    */
   @Override
   public void close() {
@@ -235,6 +273,10 @@ public final class CacheNode implements AutoCloseable {
       return;
     }
     execution.ending();
+    ClusterLoop cluster = execution.cluster();
+    if (sound && cluster != null) {
+      cluster.leave();
+    }
     listener.close();
     CountDownLatch kept = new CountDownLatch(1);
     loop.execute(() -> execution.close(sound, kept::countDown));

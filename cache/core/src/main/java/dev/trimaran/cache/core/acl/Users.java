@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,13 @@ public final class Users {
     return user;
   }
 
+  /** The line of each user, by its name. */
+  public SortedMap<String, String> descriptions() {
+    SortedMap<String, String> lines = new TreeMap<>();
+    byName.forEach((name, user) -> lines.put(name, user.text()));
+    return lines;
+  }
+
   /** All of them, a line each, as {@link #load} takes them. */
   String lines() {
     StringBuilder lines = new StringBuilder();
@@ -57,7 +65,7 @@ public final class Users {
    *
    * @throws CommandException which names the line that is wrong
    */
-  void load(String lines, Revocation revocation) {
+  public void load(String lines, Revocation revocation) {
     Map<String, User> loaded = new TreeMap<>(Map.of(DEFAULT, almighty()));
     Set<String> named = new HashSet<>();
     int number = 0;

@@ -191,9 +191,7 @@ public final class Call {
   }
 
   public void changed(Keyspace where, KeyEvent kind, String event, int key) {
-    byte[] array = arguments.array();
-    effects.modified(where, array, arguments.offset(key), arguments.length(key));
-    event(where, kind, event, key);
+    effects.changed(where, kind, event, eventKey.of(arguments, key));
     dirty++;
   }
 

@@ -8,6 +8,12 @@ import dev.trimaran.cache.core.packed.View;
 /** Takes the reports of a command about its changes; the engine passes them on. */
 public interface Effects {
 
+  /** A key was changed, and has an event for it: {@link #modified} and {@link #event} in one. */
+  default void changed(Keyspace keys, KeyEvent kind, String event, View key) {
+    modified(keys, key.array(), key.offset(), key.length());
+    event(keys, kind, event, key);
+  }
+
   /**
    * A key was changed: transactions that watch it fail, clients that track it get a message,
    * clients that are blocked on it are woken once the call has ended.

@@ -10,6 +10,26 @@ public final class KeyPositions {
 
   private KeyPositions() {}
 
+  /** The index of the first key; 0 where there is none. Most commands need no list for this. */
+  public static int first(CommandSpec spec, Arguments request) {
+    if (spec.keys().isEmpty()) {
+      return 0;
+    }
+    KeySpec one = spec.keys().getFirst();
+    if (one.isRange() && one.use() != KeyUse.CHANNEL && one.at() < request.count()) {
+      return one.at();
+    }
+    List<KeyArgument> all = of(spec, request);
+    return all.isEmpty() ? 0 : all.getFirst().index();
+  }
+
+  /** Whether a command never names more than one key. */
+  public static boolean hasOne(CommandSpec spec) {
+    return spec.keys().size() == 1
+        && spec.keys().getFirst().isRange()
+        && spec.keys().getFirst().at() == spec.keys().getFirst().last();
+  }
+
   /** The keys in their order; none where the request is not well formed. */
   public static List<KeyArgument> of(CommandSpec spec, Arguments request) {
     List<KeyArgument> found = new ArrayList<>();

@@ -135,7 +135,7 @@ final class Authentication {
     reply.bulk("id");
     reply.integer(call.session().id());
     reply.bulk("mode");
-    reply.bulk("standalone");
+    reply.bulk(call.session().port() == Session.Port.CLUSTER ? "cluster" : "standalone");
     reply.bulk("role");
     reply.bulk("master");
     reply.bulk("modules");

@@ -12,10 +12,12 @@ import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.session.Consistency;
 import dev.trimaran.cache.core.session.ReplyMode;
 import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.session.Sessions;
 import java.util.List;
+import java.util.Locale;
 
 /** {@code CLIENT} with its subcommands, those of tracking excepted. */
 final class ClientCommands {
@@ -105,6 +107,12 @@ final class ClientCommands {
 
   private void control(CommandSpec.Draft client) {
     client.with(
+        spec("consistency", -2)
+            .does(
+                "Sets how many nodes its replies wait for, or returns that.",
+                "[WRITE ONE|QUORUM|ALL] [READ ONE|QUORUM]")
+            .runs(this::consistency));
+    client.with(
         spec("pause", -3, ADMIN)
             .does("Lets requests wait for some milliseconds.", "timeout [WRITE|ALL]")
             .runs(this::pause));
@@ -192,6 +200,37 @@ final class ClientCommands {
       throw CommandErrors.SYNTAX;
     }
     return on;
+  }
+
+  private void consistency(Call call) {
+    Consistency levels = call.session().consistency();
+    levels = levels == null ? clients.usualConsistency() : levels;
+    if (call.count() == 2) {
+      call.reply().map(2);
+      call.reply().bulk("write");
+      call.reply().bulk(levels.write().name());
+      call.reply().bulk("read");
+      call.reply().bulk(levels.read().name());
+      return;
+    }
+    for (int i = 2; i < call.count(); i += 2) {
+      String level = i + 1 < call.count() ? call.arguments().text(i + 1) : "";
+      levels =
+          switch ((call.arguments().text(i) + " " + level).toUpperCase(Locale.ROOT)) {
+            case "WRITE ONE", "WRITE QUORUM", "WRITE ALL" ->
+                new Consistency(level(level), levels.read());
+            case "READ ONE", "READ QUORUM" -> new Consistency(levels.write(), level(level));
+            default ->
+                throw new CommandException(
+                    "ERR the levels are WRITE ONE|QUORUM|ALL and READ ONE|QUORUM");
+          };
+    }
+    call.session().consistency(levels);
+    call.reply().ok();
+  }
+
+  private static Consistency.Level level(String name) {
+    return Consistency.Level.valueOf(name.toUpperCase(Locale.ROOT));
   }
 
   private void pause(Call call) {

@@ -84,7 +84,7 @@ final class ClientFilters {
     }
     List<Session> killed = new ArrayList<>();
     for (Session session : sessions.all()) {
-      if (meant.test(session) && !(spareMe && session == call.session())) {
+      if (meant.test(session) && !(spareMe && session.id() == call.session().id())) {
         killed.add(session);
       }
     }

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.connection;
 
+import dev.trimaran.cache.core.session.Consistency;
 import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Session;
 import org.jspecify.annotations.Nullable;
@@ -27,4 +28,7 @@ public interface Clients {
 
   /** Whether there is a user of that name. */
   boolean knowsUser(String name);
+
+  /** The levels of clients that have asked for none. */
+  Consistency usualConsistency();
 }

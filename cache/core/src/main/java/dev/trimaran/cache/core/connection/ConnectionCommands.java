@@ -76,20 +76,16 @@ public final class ConnectionCommands {
               .arity(1)
               .flags(LOADING, STALE, FAST)
               .group(Group.CLUSTER, "3.0.0")
-              .does("Belongs to clusters; refused outside them.", "")
-              .runs(_ -> {
-                throw NO_CLUSTER;
-              }));
+              .does("Changes nothing; only the cluster port accepts it.", "")
+              .runs(ConnectionCommands::ofClusterClients));
     }
     table.add(
         CommandSpec.named("asking")
             .arity(1)
             .flags(FAST)
             .group(Group.CLUSTER, "3.0.0")
-            .does("Belongs to clusters; refused outside them.", "")
-            .runs(_ -> {
-              throw NO_CLUSTER;
-            }));
+            .does("Changes nothing; only the cluster port accepts it.", "")
+            .runs(ConnectionCommands::ofClusterClients));
   }
 
   private static void argument(Call call, int index) {
@@ -131,10 +127,18 @@ public final class ConnectionCommands {
     session.name("");
     session.noEvict(false);
     session.noTouch(false);
+    session.consistency(null);
     session.replyMode(ReplyMode.ON);
     session.identity(clients.defaultUser());
     session.authenticated(clients.open());
     call.reply().resp3(false);
     call.reply().simple("RESET");
+  }
+
+  private static void ofClusterClients(Call call) {
+    if (call.session().port() != Session.Port.CLUSTER) {
+      throw NO_CLUSTER;
+    }
+    call.reply().ok();
   }
 }

@@ -21,4 +21,9 @@ record BlockedRequest(
     long order,
     long deadlineMs,
     Handler onTimeout,
-    Handler onChange) {}
+    Handler onChange) {
+
+  BlockedRequest until(long ms) {
+    return new BlockedRequest(client, spec, request, keys, order, ms, onTimeout, onChange);
+  }
+}

@@ -1,27 +1,22 @@
 package dev.trimaran.cache.core.engine;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.trimaran.cache.core.acl.AclCommands;
 import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.CommandTable;
-import dev.trimaran.cache.core.command.Effects;
+import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.command.PeriodicTask;
 import dev.trimaran.cache.core.connection.ConnectionCommands;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import dev.trimaran.cache.core.lease.LeaseCommands;
-import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.notification.KeyChanges;
 import dev.trimaran.cache.core.notification.KeyspaceEvents;
 import dev.trimaran.cache.core.packed.ValueLimits;
-import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.pubsub.PubSub;
 import dev.trimaran.cache.core.pubsub.PubSubCommands;
 import dev.trimaran.cache.core.reply.Reply;
@@ -49,23 +44,20 @@ import org.jspecify.annotations.Nullable;
  * time that it gets with each call. It has no socket, clock or file. Messages and late replies go
  * to an {@link Outbox}, changes to the {@link Journal}.
  */
-public final class CacheEngine implements Effects, StoreListener {
+public final class CacheEngine {
 
-  private static final byte[] DEL = "DEL".getBytes(US_ASCII);
   private static final int MOST_EXPIRED_AT_ONCE = 200;
 
   private final Databases databases;
   private final Journal journal;
   private final CommandTable table;
   private final Dispatcher dispatcher;
-  private final Watches watches = new Watches();
+  private final Changes changes;
+  private final Watches watches;
   private final PausedRequests pauses = new PausedRequests();
   private final PubSub pubSub = new PubSub();
-  private final KeyspaceEvents events = new KeyspaceEvents(pubSub);
-  private final KeyChanges keyChanges;
-  private final Leases leases = new Leases();
   private final Sessions sessions = new Sessions();
-  private final Tracking tracking = new Tracking(sessions);
+  private final Tracking tracking;
   private final Settings settings = new Settings();
   private final Users users;
   private final CommandObserver observer;
@@ -86,20 +78,23 @@ public final class CacheEngine implements Effects, StoreListener {
       CommandTable table,
       ValueLimits limits,
       EngineContext context) {
-    databases = store.apply(this);
-    keyChanges = new KeyChanges(databases);
     journal = context.journal();
+    changes = new Changes(store, table, journal, sessions, pubSub);
+    databases = changes.databases;
+    watches = changes.watches;
+    tracking = changes.tracking;
     this.table = table;
     dispatcher = new Dispatcher(table);
     users = new Users(table);
     checks = new CommandChecks(databases, limits, users, settings, context.process());
     Parameters.register(settings, databases, limits);
-    EngineParameters.register(settings, events, users);
+    EngineParameters.register(settings, changes.events, users);
     observer = new CommandObserver(context, settings, databases);
-    EngineParameters.register(settings, leases, tracking, observer.hotKeys);
-    LeaseInfo.register(observer.counters, leases);
+    EngineParameters.register(settings, changes.leases, tracking, observer.hotKeys);
+    LeaseInfo.register(observer.counters, changes.leases);
     HotKeyInfo.register(observer, databases);
-    runner = new Runner(databases, context, this, observer, tracking);
+    changes.observe(observer);
+    runner = new Runner(context, changes, observer);
     scriptRun = new ScriptRun(this, dispatcher, checks, context, limits);
     EngineParameters.register(settings, scriptRun, context.interpreter());
     libraries = new Libraries(context.interpreter());
@@ -130,7 +125,7 @@ public final class CacheEngine implements Effects, StoreListener {
     AclCommands.register(table, users, new Revocations(sessions, pubSub), server.process());
     PubSubCommands.register(table, pubSub, this::current);
     ScriptCommands.register(table, server.scripts().cache(), libraries, scriptRun);
-    LeaseCommands.register(table, leases);
+    LeaseCommands.register(table, changes.leases);
     TopKeyCommands.register(table, observer.hotKeys, observer.bigKeys);
   }
 
@@ -161,6 +156,16 @@ public final class CacheEngine implements Effects, StoreListener {
   /** Whether a script is running that has written: the state is then half of its work. */
   public boolean isHalfWritten() {
     return scriptRun.hasWritten();
+  }
+
+  /** The engine as a cluster uses it. */
+  public RoutedEngine routed() {
+    return new RoutedEngine(this, changes);
+  }
+
+  /** Fields and sections of {@code INFO}, to which the shell adds its own. */
+  public Counters counters() {
+    return observer.counters;
   }
 
   /** Changes since the start. */
@@ -240,7 +245,11 @@ public final class CacheEngine implements Effects, StoreListener {
       spec = dispatcher.find(request);
       Dispatcher.check(spec, request);
       client.session.heard(nowMs, spec.name());
-      checks.check(client, spec, request, reply, scriptRun.busyError());
+      checks.checkUser(client, spec, request, scriptRun.busyError());
+      if (!client.queuesForElsewhere(spec)) {
+        checks.checkNode(client, spec, request);
+      }
+      checks.checkConnection(client, spec, request, reply);
       if (pauses.stops(client, spec, nowMs)) {
         pauses.hold(client, request.detached());
         return spec;
@@ -261,6 +270,47 @@ public final class CacheEngine implements Effects, StoreListener {
     }
     client.answered(spec, reply, mark);
     return spec;
+  }
+
+  /** As {@link #request}, for one that is refused with {@code error}, or else runs elsewhere. */
+  boolean divert(
+      Client client,
+      CommandSpec spec,
+      Arguments request,
+      Reply reply,
+      long nowMs,
+      @Nullable CommandException error) {
+    int mark = reply.length();
+    boolean admitted = false;
+    tracking.begin(client.tracker);
+    try {
+      client.session.heard(nowMs, spec.name());
+      checks.checkUser(client, spec, request, null);
+      checks.checkConnection(client, spec, request, reply);
+      if (error != null) {
+        throw error;
+      }
+      admitted = true;
+      track(client, spec, request);
+      if (client.queueing) {
+        client.queue.forEach(queued -> track(client, queued.spec(), queued.request()));
+        Transactions.end(client, watches);
+      }
+    } catch (CommandException refused) {
+      CommandException aborted = rejected(client, spec, request, refused);
+      CommandException answer = refused == error ? refused : aborted; // Clients act on MOVED.
+      observer.counters.error(answer.text());
+      reply.refused(answer);
+    }
+    client.answered(spec, reply, mark);
+    tracking.end(client.tracker, client.queueing, spec);
+    return admitted;
+  }
+
+  private void track(Client client, CommandSpec spec, Arguments request) {
+    if (spec.is(Flag.READONLY) || spec.runsScript()) {
+      tracking.read(client.tracker, spec, request);
+    }
   }
 
   /**
@@ -301,7 +351,7 @@ public final class CacheEngine implements Effects, StoreListener {
     databases.now(nowMs);
     databases.expire(MOST_EXPIRED_AT_ONCE);
     for (PeriodicTask periodic : table.periodics()) {
-      periodic.run(databases, this, MOST_EXPIRED_AT_ONCE);
+      periodic.run(databases, changes, MOST_EXPIRED_AT_ONCE);
     }
     runner.timeOut(nowMs);
     runner.serveReady();
@@ -339,16 +389,40 @@ public final class CacheEngine implements Effects, StoreListener {
 
   /** Which events of keys are published. */
   public KeyspaceEvents events() {
-    return events;
+    return changes.events;
   }
 
   /** Passes changes of keys to a listener. */
   public KeyChanges keyChanges() {
-    return keyChanges;
+    return changes.keyChanges;
   }
 
-  Counters counters() {
-    return observer.counters;
+  void nextClient(long id) {
+    nextClient = id;
+  }
+
+  Dispatcher dispatcher() {
+    return dispatcher;
+  }
+
+  ScriptRun scriptRun() {
+    return scriptRun;
+  }
+
+  PausedRequests pauses() {
+    return pauses;
+  }
+
+  Sessions sessions() {
+    return sessions;
+  }
+
+  PubSub pubSub() {
+    return pubSub;
+  }
+
+  OtherNodes others() {
+    return changes.others;
   }
 
   CommandObserver observer() {
@@ -365,101 +439,5 @@ public final class CacheEngine implements Effects, StoreListener {
 
   Journal journal() {
     return journal;
-  }
-
-  // Reports of the commands.
-
-  @Override
-  public void changing(Keyspace keys, byte[] key, int offset, int length) {
-    journal.changing(keys, key, offset, length);
-  }
-
-  @Override
-  public void modified(Keyspace keys, byte[] key, int offset, int length) {
-    leases.overtake(keys, key, offset, length);
-    gone(keys, key, offset, length);
-  }
-
-  /**
-   * A key was changed, expired or evicted. Expiry and eviction say nothing about the source of a
-   * value, so leases stay valid here.
-   */
-  private void gone(Keyspace keys, byte[] key, int offset, int length) {
-    tracking.modified(key, offset, length);
-    watches.modified(keys, key, offset, length);
-    runner.blocking().modified(keys, key, offset, length);
-  }
-
-  @Override
-  public void missed(Keyspace keys, byte[] key, int offset, int length) {
-    leases.overtake(keys, key, offset, length);
-    runner.blocking().modified(keys, key, offset, length);
-  }
-
-  @Override
-  public void wake(Keyspace keys, byte[] key, int offset, int length) {
-    runner.blocking().modified(keys, key, offset, length);
-  }
-
-  @Override
-  public void event(Keyspace keys, KeyEvent kind, String event, View key) {
-    table.happened(keys, kind, event, key);
-    events.happened(keys.number(), kind, event, key);
-    keyChanges.happened(keys, kind, event, key);
-  }
-
-  @Override
-  public void emptied(Keyspace keys, Keyspace by) {
-    table.emptied(keys, by);
-    leases.overtakeAll(keys.number());
-    keyChanges.emptied(keys.number());
-    watches.emptied(keys, by);
-    runner.blocking().emptied(keys.number());
-    journal.emptied(keys.number());
-  }
-
-  @Override
-  public void flushed() {
-    tracking.flushed();
-  }
-
-  @Override
-  public void journal(int database, Arguments request) {
-    journal.append(database, request);
-  }
-
-  // Reports of the store.
-
-  @Override
-  public void expired(Keyspace keys, byte[] key, int offset, int length, long lateMs) {
-    observer.counters.expired(lateMs);
-    removed(keys, new View().of(key, offset, length), KeyEvent.EXPIRED, "expired");
-  }
-
-  @Override
-  public void evicted(Keyspace keys, byte[] key, int offset, int length) {
-    removed(keys, new View().of(key, offset, length), KeyEvent.EVICTED, "evicted");
-  }
-
-  @Override
-  public void created(Keyspace keys, long place) {
-    events.created(keys, place);
-    keyChanges.created(keys, place);
-  }
-
-  @Override
-  public void absent(Keyspace keys, byte[] key, int offset, int length) {
-    events.missed(keys, key, offset, length);
-  }
-
-  @Override
-  public void grew(Keyspace keys, long place) {
-    observer.bigKeys.grew(keys, place);
-  }
-
-  private void removed(Keyspace keys, View key, KeyEvent kind, String event) {
-    gone(keys, key.array(), key.offset(), key.length());
-    event(keys, kind, event, key);
-    journal.append(keys.number(), Arguments.of(DEL, key.copy()));
   }
 }

@@ -56,12 +56,7 @@ public final class Client implements Subscriber, ClientState {
 
   @Override
   public Reply reply() {
-    boolean dropped =
-        switch (session.replyMode()) {
-          case OFF, SKIPPING -> inRequest;
-          case ON, SKIP_NEXT -> false;
-        };
-    if (!dropped) {
+    if (!inRequest || !dropsReply()) {
       return outbox.reply();
     }
     Reply kept = pushes;
@@ -73,6 +68,18 @@ public final class Client implements Subscriber, ClientState {
     return kept;
   }
 
+  boolean dropsReply() {
+    return switch (session.replyMode()) {
+      case OFF, SKIPPING -> true;
+      case ON, SKIP_NEXT -> false;
+    };
+  }
+
+  /** Whether a request joins a transaction whose node is not known yet. */
+  boolean queuesForElsewhere(CommandSpec spec) {
+    return queueing && session.port() != Session.Port.ALONE && !Transactions.runsAtOnce(spec);
+  }
+
   /** One of its requests begins to run. */
   void beginRequest() {
     inRequest = true;
@@ -81,6 +88,11 @@ public final class Client implements Subscriber, ClientState {
   @Override
   public void wrote() {
     outbox.wrote();
+  }
+
+  @Override
+  public boolean hearsOtherNodes() {
+    return session.port() != Session.Port.CLUSTER;
   }
 
   @Override

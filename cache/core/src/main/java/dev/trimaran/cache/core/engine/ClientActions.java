@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.engine;
 
 import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.connection.Clients;
+import dev.trimaran.cache.core.session.Consistency;
 import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Session;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class ClientActions implements Clients {
   @Override
   public boolean unblock(Session session, boolean asError) {
     return session.clientState() instanceof Client client
-        && engine.runner().unblock(client, asError);
+        && (engine.runner().unblock(client, asError) || session.outbox().unblockElsewhere(asError));
   }
 
   @Override
@@ -59,5 +60,10 @@ final class ClientActions implements Clients {
   @Override
   public boolean knowsUser(String name) {
     return users.byName(name) != null;
+  }
+
+  @Override
+  public Consistency usualConsistency() {
+    return engine.others().usualConsistency();
   }
 }

@@ -63,16 +63,12 @@ final class CommandChecks {
   }
 
   /**
-   * Throws the error reply of a request that must not run.
+   * Throws the error reply of a request that its user must not make, or not now.
    *
    * @param busy the error while a script is busy; else null
    */
-  void check(
-      Client client,
-      CommandSpec spec,
-      Arguments request,
-      Reply reply,
-      @Nullable CommandException busy) {
+  void checkUser(
+      Client client, CommandSpec spec, Arguments request, @Nullable CommandException busy) {
     Session session = client.session;
     if (!session.authenticated() && !spec.is(Flag.NO_AUTH)) {
       throw NOT_AUTHENTICATED;
@@ -86,6 +82,10 @@ final class CommandChecks {
     if (busy != null && !isAllowedWhileBusy(spec, request)) {
       throw busy;
     }
+  }
+
+  /** Throws where this node has no room for a request, in memory or on disk. */
+  void checkNode(Client client, CommandSpec spec, Arguments request) {
     boolean stores = client.includes(spec, each -> each.is(Flag.DENYOOM));
     if (stores || client.includes(spec, CommandSpec::runsScript)) {
       wasFull = !databases.makeRoom(largeBytes(client, request));
@@ -93,16 +93,21 @@ final class CommandChecks {
         throw outOfMemory();
       }
     }
+    CommandException obstacle = obstacleToWrites();
+    if (obstacle != null
+        && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
+      throw obstacle;
+    }
+  }
+
+  /** Throws where the state of its connection does not allow a request. */
+  void checkConnection(Client client, CommandSpec spec, Arguments request, Reply reply) {
+    Session session = client.session;
     if (client.queueing
         && !Transactions.runsAtOnce(spec)
         && isTooMuch(client, Client.bytes(request))) {
       client.takeQueue(); // None of its requests will run.
       throw TOO_MUCH_QUEUED;
-    }
-    CommandException obstacle = obstacleToWrites();
-    if (obstacle != null
-        && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
-      throw obstacle;
     }
     if (SubscribedMode.limits(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
       throw new CommandException(

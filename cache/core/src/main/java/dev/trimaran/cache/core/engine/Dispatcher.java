@@ -10,6 +10,7 @@ import dev.trimaran.cache.core.model.Word;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the command of a request, and checks its number of arguments. */
 final class Dispatcher {
@@ -45,6 +46,16 @@ final class Dispatcher {
       spec = subcommand(spec, request);
     }
     return spec;
+  }
+
+  /** The command of a request that {@link #find} and {@link #check} accept; else null. */
+  @Nullable CommandSpec findValid(Arguments request) {
+    try {
+      CommandSpec spec = find(request);
+      return spec.takes(request.count()) && spec.handler() != null ? spec : null;
+    } catch (CommandException _) {
+      return null;
+    }
   }
 
   /** Refuses a request that has too few arguments, or too many. */

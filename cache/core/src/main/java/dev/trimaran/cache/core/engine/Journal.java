@@ -11,6 +11,13 @@ public interface Journal {
   void append(int database, Arguments request);
 
   /**
+   * Appends the {@code DEL} of a key that has expired or given way, whatever request is running.
+   */
+  default void removed(int database, Arguments request) {
+    append(database, request);
+  }
+
+  /**
    * Begins a transaction or a script: the requests up to {@link #end} are kept together or not at
    * all. A script in a transaction begins and ends within it.
    */

@@ -27,7 +27,7 @@ final class Runner {
   private final Effects effects;
   private final CommandObserver observer;
   private final Tracking tracking;
-  private final BlockedRequests blocking = new BlockedRequests();
+  private final BlockedRequests blocking;
 
   /** The calls that run within each other: {@code EXEC}, its {@code EVAL}, and the script's. */
   private final Call[] calls = new Call[3];
@@ -35,18 +35,14 @@ final class Runner {
   private int depth;
   private long changes;
 
-  Runner(
-      Databases databases,
-      EngineContext context,
-      Effects effects,
-      CommandObserver observer,
-      Tracking tracking) {
-    this.databases = databases;
+  Runner(EngineContext context, Changes reports, CommandObserver observer) {
+    databases = reports.databases;
+    blocking = reports.blocked;
     randomness = context.randomness();
     journal = context.journal();
-    this.effects = effects;
+    effects = reports;
     this.observer = observer;
-    this.tracking = tracking;
+    tracking = reports.tracking;
     Arrays.setAll(calls, _ -> new Call(databases, randomness, effects));
   }
 
@@ -80,6 +76,14 @@ final class Runner {
               one.onTimeout(),
               Objects.requireNonNullElse(one.onChange(), spec.handler())));
     }
+  }
+
+  /** Runs an effect of another node; it is in the journal already. */
+  void apply(Session session, CommandSpec spec, Arguments effect, Reply reply) {
+    journal.changing(spec, session.database(), effect);
+    Call one = calls[depth].begin(session, effect, reply, false);
+    Dispatcher.run(spec, one);
+    changes += one.dirty();
   }
 
   /** Counts and journals what a call has changed. */

@@ -206,6 +206,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     if (spec.is(Flag.NOSCRIPT)) {
       throw NOT_ALLOWED;
     }
+    engine.others().checkInScript(request, spec, inner);
     engine.users().checkInScript(caller.session, spec, inner, engine.databases().now());
     if (readOnly && (spec.is(Flag.WRITE) || CommandChecks.publishes(spec))) {
       throw READ_ONLY;

@@ -116,7 +116,7 @@ public final class Gossip {
     advance(nowMs);
     GossipPeer sender = view.peer(from);
     if (sender != null) {
-      sender.learnTableVersion(decoded.tableVersion());
+
       view.hear(sender, Rumour.alive(from, decoded.incarnation()), awakeMs);
       hear(sender, decoded.rumours());
       answer(sender, decoded.body());
@@ -148,7 +148,6 @@ public final class Gossip {
       GossipPeer peer = view.peer(known.state().run());
       if (peer != null) {
         peer.learnFacts(known.facts());
-        peer.learnTableVersion(known.tableVersion());
       }
     }
     if (push.pulls()) {
@@ -266,20 +265,6 @@ public final class Gossip {
   public byte[] facts(int run) {
     GossipPeer member = member(run);
     return (member == null ? Facts.NONE : member.facts).bytes().clone();
-  }
-
-  /**
-   * Sets the version of this member's table, which rides on every message. Mind the overload: an
-   * {@code int} asks for the version of a run.
-   */
-  public void tableVersion(long mine) {
-    self.learnTableVersion(mine);
-  }
-
-  /** The newest version of the table that a member is known to have; 0 where none is known. */
-  public long tableVersion(int run) {
-    GossipPeer member = member(run);
-    return member == null ? 0 : member.tableVersion;
   }
 
   /** The counters for INFO. */

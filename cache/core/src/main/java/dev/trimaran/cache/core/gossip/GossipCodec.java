@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Messages as bytes: format, incarnation, table version, kind, body, rumours. */
+/** Messages as bytes: format, incarnation, kind, body, rumours. */
 final class GossipCodec {
 
   /**
@@ -41,7 +41,7 @@ final class GossipCodec {
 
   static byte[] encode(GossipMessage message) {
     Encoder out = new Encoder(128).u8(FORMAT);
-    out.varint(message.incarnation()).varint(message.tableVersion());
+    out.varint(message.incarnation());
     switch (message.body()) {
       case Ping(long number, Facts facts) -> facts(out.u8(PING).varint(number), facts);
       case Ack(long number, Facts facts) -> facts(out.u8(ACK).varint(number), facts);
@@ -53,7 +53,7 @@ final class GossipCodec {
         out.u8(pulls ? PUSH_AND_PULL : PUSH).varint(members.size());
         for (Known known : members) {
           rumour(out, known.state());
-          facts(out.varint(known.tableVersion()), known.facts());
+          facts(out, known.facts());
         }
       }
     }
@@ -68,7 +68,7 @@ final class GossipCodec {
     if (format != FORMAT) {
       throw new DecodeException("gossip of format " + format + "; this release reads " + FORMAT);
     }
-    GossipMessage message = new GossipMessage(number(in), number(in), body(in), rumours(in));
+    GossipMessage message = new GossipMessage(number(in), body(in), rumours(in));
     in.end();
     return message;
   }
@@ -84,7 +84,7 @@ final class GossipCodec {
       case PUSH, PUSH_AND_PULL -> {
         List<Known> members = new ArrayList<>();
         for (int left = in.count(SHORTEST_RUMOUR_BYTES); left > 0; left--) {
-          members.add(new Known(rumour(in), number(in), facts(in)));
+          members.add(new Known(rumour(in), facts(in)));
         }
         yield new Push(kind == PUSH_AND_PULL, members);
       }
@@ -161,7 +161,7 @@ final class GossipCodec {
   /** How many bytes a member takes in a push. */
   static int size(Known known) {
     int facts = size(known.facts().number()) + 1 + known.facts().bytes().length;
-    return size(known.state()) + size(known.tableVersion()) + facts;
+    return size(known.state()) + facts;
   }
 
   private static int size(long varint) {

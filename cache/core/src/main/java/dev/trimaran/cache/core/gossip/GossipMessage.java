@@ -6,9 +6,8 @@ import java.util.List;
  * What one member sends to another. Each message also says that its sender is alive.
  *
  * @param incarnation of the sender
- * @param tableVersion of the sender's ownership table
  */
-record GossipMessage(long incarnation, long tableVersion, Body body, List<Rumour> rumours) {
+record GossipMessage(long incarnation, Body body, List<Rumour> rumours) {
 
   /** The purpose of a message. */
   sealed interface Body {}
@@ -36,7 +35,7 @@ record GossipMessage(long incarnation, long tableVersion, Body body, List<Rumour
   record Push(boolean pulls, List<Known> members) implements Body {}
 
   /** All that is known of one member. */
-  record Known(Rumour state, long tableVersion, Facts facts) {}
+  record Known(Rumour state, Facts facts) {}
 
   /**
    * What a member says of itself.

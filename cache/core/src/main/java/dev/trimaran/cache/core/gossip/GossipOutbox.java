@@ -55,10 +55,10 @@ final class GossipOutbox {
   /** Sends all that this member knows, in as many messages as that takes. */
   void push(int run, boolean pulls, long nowMs) {
     List<Known> part = new ArrayList<>();
-    part.add(new Known(self.state, self.tableVersion, self.facts));
+    part.add(new Known(self.state, self.facts));
     int bytes = GossipCodec.size(part.getFirst());
     for (GossipPeer peer : view.peers()) {
-      Known known = new Known(view.published(peer, nowMs), peer.tableVersion, peer.facts);
+      Known known = new Known(view.published(peer, nowMs), peer.facts);
       if (bytes + GossipCodec.size(known) > GossipCodec.PAYLOAD_BYTES) {
         transmit(run, new Push(false, part), List.of());
         part = new ArrayList<>();
@@ -77,9 +77,7 @@ final class GossipOutbox {
       all.add(peer.state); // The buddy system: only the receiver can refute this.
     }
     all.addAll(carried);
-    byte[] bytes =
-        GossipCodec.encode(
-            new GossipMessage(self.state.incarnation(), self.tableVersion, body, all));
+    byte[] bytes = GossipCodec.encode(new GossipMessage(self.state.incarnation(), body, all));
     Checks.that(bytes.length <= Gossip.MOST_MESSAGE_BYTES, "a message keeps to its limit");
     messagesSent++;
     bytesSent += bytes.length;

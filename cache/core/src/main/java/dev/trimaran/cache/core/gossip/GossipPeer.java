@@ -20,9 +20,6 @@ final class GossipPeer {
   /** Before then a refused connection starts no further probe. */
   long nextUrgentProbeMs;
 
-  /** Never falls. */
-  long tableVersion;
-
   /** Their number never falls. */
   Facts facts = Facts.NONE;
 
@@ -39,9 +36,5 @@ final class GossipPeer {
     if (heard.number() > facts.number()) {
       facts = heard;
     }
-  }
-
-  void learnTableVersion(long heard) {
-    tableVersion = Math.max(tableVersion, heard);
   }
 }

@@ -27,6 +27,9 @@ final class FieldExpiry implements PeriodicTask {
   private static final byte[] HDEL = "HDEL".getBytes(StandardCharsets.US_ASCII);
   private static final int MOST_AT_ONCE = 1024;
 
+  /** A copy waits for its primary to remove a field, and looks again in case it takes over. */
+  private static final double COPY_WAIT_MS = 1000;
+
   private final long seed;
 
   /** By the number of the database; none is empty. */
@@ -126,12 +129,26 @@ final class FieldExpiry implements PeriodicTask {
       RankedMembers noted = notes.get(number);
       while (noted != null && removed < limit && first(noted) <= databases.now()) {
         byte[] key = view.copy();
-        forget(number, view.of(key));
-        removed += 1 + removeExpired(databases, effects, keys, key);
+        if (keys.owns(view.of(key))) {
+          forget(number, view);
+          removed += removeExpired(databases, effects, keys, key);
+        } else {
+          waitForPrimary(databases, keys, key);
+        }
+        removed++;
         noted = notes.get(number);
       }
     }
     return removed;
+  }
+
+  private void waitForPrimary(Databases databases, Keyspace keys, byte[] key) {
+    View name = new View().of(key);
+    arrived(keys, name);
+    RankedMembers noted = notes.get(keys.number());
+    if (noted != null && noted.score(name) <= databases.now()) {
+      noted.put(name, databases.now() + COPY_WAIT_MS);
+    }
   }
 
   /** The same for the hash of a key, if there is one; notes what expires next. */

@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.keyspace;
 
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.packed.View;
 
 /**
  * One numbered database, for one writer. An entry has a place, a {@code long} that costs no
@@ -129,6 +130,16 @@ public interface Keyspace {
    * @param count about how many to visit
    */
   long scan(long cursor, int count, Visitor visitor);
+
+  /** As {@link #scan}, but in a cluster with the copies too, and with what has expired. */
+  default long scanHeld(long cursor, int count, Visitor visitor) {
+    return scan(cursor, count, visitor);
+  }
+
+  /** Whether this node decides on a key; of the others it has at most a copy. */
+  default boolean owns(View key) {
+    return true;
+  }
 
   /** The place of an entry drawn evenly at random among the live, or {@link #ABSENT}. */
   long randomPlace();

@@ -10,6 +10,8 @@ import java.util.Arrays;
  */
 public final class Arguments {
 
+  private static final byte[] NOTHING = new byte[0];
+
   private byte[] array;
   private int[] offsets;
   private int[] lengths;
@@ -17,9 +19,13 @@ public final class Arguments {
 
   /** Empty, to be filled by a parser. */
   public Arguments() {
-    array = new byte[0];
-    offsets = new int[16];
-    lengths = new int[16];
+    this(NOTHING, 8);
+  }
+
+  private Arguments(byte[] array, int room) {
+    this.array = array;
+    offsets = new int[room];
+    lengths = new int[room];
   }
 
   /** From texts, in UTF-8. */
@@ -114,10 +120,15 @@ public final class Arguments {
 
   /** A copy that outlives the request. */
   public Arguments detached() {
-    byte[][] parts = new byte[count][];
+    int total = 0;
     for (int i = 0; i < count; i++) {
-      parts[i] = copy(i);
+      total += lengths[i];
     }
-    return of(parts);
+    Arguments copy = new Arguments(new byte[total], Math.max(1, count));
+    for (int i = 0, at = 0; i < count; at += lengths[i++]) {
+      System.arraycopy(array, offsets[i], copy.array, at, lengths[i]);
+      copy.add(at, lengths[i]);
+    }
+    return copy;
   }
 }

@@ -44,16 +44,16 @@ public final class KeyspaceEvents {
 
   /** Something happened to a key of a database. */
   public void happened(int database, KeyEvent kind, String event, View key) {
-    if (!classes.publishes(kind) || pubSub.isSilent()) {
+    if (!classes.publishes(kind) || !pubSub.wantsEvents()) {
       return;
     }
     byte[] bytes = key.copy();
     byte[] name = event.getBytes(UTF_8);
     if (classes.byKey()) {
-      pubSub.publish(channel("__keyspace@" + database + "__:", bytes), name);
+      pubSub.publish(PubSub.Audience.EVENT, channel("__keyspace@" + database + "__:", bytes), name);
     }
     if (classes.byEvent()) {
-      pubSub.publish(channel("__keyevent@" + database + "__:", name), bytes);
+      pubSub.publish(PubSub.Audience.EVENT, channel("__keyevent@" + database + "__:", name), bytes);
     }
   }
 

@@ -14,6 +14,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the subscriptions, and writes messages to the subscribers in the order in which they are
@@ -21,12 +23,35 @@ import java.util.Set;
  */
 public final class PubSub {
 
+  /** Who gets a message. */
+  public enum Audience {
+    /** The subscribers of its channel, and of patterns. */
+    CHANNEL,
+    /**
+     * The same for an event of a key; from another node only those that {@link
+     * Subscriber#hearsOtherNodes}.
+     */
+    EVENT,
+    /** The subscribers of its shard channel. */
+    SHARD
+  }
+
+  /** Passes messages on to the other nodes of a cluster. */
+  public interface Relay {
+    void published(Audience audience, byte[] channel, byte[] message);
+
+    /** Whether a subscriber there may want events of keys. */
+    boolean wantsEvents();
+  }
+
   private static final byte[] MESSAGE = "message".getBytes(US_ASCII);
   private static final byte[] PATTERN_MESSAGE = "pmessage".getBytes(US_ASCII);
   private static final byte[] SHARD_MESSAGE = "smessage".getBytes(US_ASCII);
 
   private final EnumMap<SubscriptionKind, Map<Name, Set<Subscriber>>> listeners =
       new EnumMap<>(SubscriptionKind.class);
+
+  private @Nullable Relay relay;
 
   public PubSub() {
     for (SubscriptionKind kind : SubscriptionKind.values()) {
@@ -37,6 +62,15 @@ public final class PubSub {
   /** Whether no channel and no pattern has a subscriber, so that messages reach no client. */
   public boolean isSilent() {
     return of(SubscriptionKind.CHANNEL).isEmpty() && of(SubscriptionKind.PATTERN).isEmpty();
+  }
+
+  public void relay(Relay to) {
+    relay = to;
+  }
+
+  /** Whether an event of a key may reach a client, here or on another node. */
+  public boolean wantsEvents() {
+    return !isSilent() || (relay != null && relay.wantsEvents());
   }
 
   /** Channels with subscribers. */
@@ -110,18 +144,43 @@ public final class PubSub {
     reply.integer(kind.count(listener.subscriptions()));
   }
 
-  /** Publishes a message; returns how many it reached, a client once for each pattern as well. */
-  public int publish(byte[] channel, byte[] message) {
+  /**
+   * Publishes a message; returns how many it reached here, a client once for each pattern as well.
+   */
+  public int publish(Audience audience, byte[] channel, byte[] message) {
+    if (relay != null) {
+      relay.published(audience, channel, message);
+    }
+    return audience == Audience.SHARD
+        ? toShard(channel, message)
+        : toChannel(channel, message, _ -> true);
+  }
+
+  /** Passes on a message that was published on another node. */
+  public void deliver(Audience audience, byte[] channel, byte[] message) {
+    switch (audience) {
+      case CHANNEL -> toChannel(channel, message, _ -> true);
+      case EVENT -> toChannel(channel, message, Subscriber::hearsOtherNodes);
+      case SHARD -> toShard(channel, message);
+    }
+  }
+
+  private int toChannel(byte[] channel, byte[] message, Predicate<Subscriber> hears) {
     int reached = 0;
     for (Subscriber listener :
         of(SubscriptionKind.CHANNEL).getOrDefault(new Name(channel), Set.of())) {
-      send(listener, MESSAGE, channel, message);
-      reached++;
+      if (hears.test(listener)) {
+        send(listener, MESSAGE, channel, message);
+        reached++;
+      }
     }
     for (Map.Entry<Name, Set<Subscriber>> entry : of(SubscriptionKind.PATTERN).entrySet()) {
       byte[] pattern = entry.getKey().bytes();
       if (Pattern.matches(new View().of(pattern), new View().of(channel))) {
         for (Subscriber listener : entry.getValue()) {
+          if (!hears.test(listener)) {
+            continue;
+          }
           Reply reply = listener.reply();
           reply.push(4);
           reply.bulk(PATTERN_MESSAGE);
@@ -136,7 +195,7 @@ public final class PubSub {
     return reached;
   }
 
-  int publishToShard(byte[] channel, byte[] message) {
+  private int toShard(byte[] channel, byte[] message) {
     Set<Subscriber> reached = of(SubscriptionKind.SHARD).getOrDefault(new Name(channel), Set.of());
     reached.forEach(listener -> send(listener, SHARD_MESSAGE, channel, message));
     return reached.size();

@@ -46,7 +46,11 @@ public final class PubSubCommands {
             .does("Publishes a message to a channel.", "channel message")
             .runs(call ->
                 call.reply()
-                    .integer(pubSub.publish(call.arguments().copy(1), call.arguments().copy(2)))));
+                    .integer(
+                        pubSub.publish(
+                            PubSub.Audience.CHANNEL,
+                            call.arguments().copy(1),
+                            call.arguments().copy(2)))));
     table.add(
         spec("spublish", 3, "7.0.0", PUBSUB, LOADING, STALE, FAST)
             .key(KeyUse.CHANNEL)
@@ -54,8 +58,10 @@ public final class PubSubCommands {
             .runs(call ->
                 call.reply()
                     .integer(
-                        pubSub.publishToShard(
-                            call.arguments().copy(1), call.arguments().copy(2)))));
+                        pubSub.publish(
+                            PubSub.Audience.SHARD,
+                            call.arguments().copy(1),
+                            call.arguments().copy(2)))));
     table.add(all.container());
   }
 

@@ -12,4 +12,9 @@ public interface Subscriber {
 
   /** What it has subscribed to. */
   Subscriptions subscriptions();
+
+  /** Whether it gets the events of keys on other nodes too. */
+  default boolean hearsOtherNodes() {
+    return true;
+  }
 }

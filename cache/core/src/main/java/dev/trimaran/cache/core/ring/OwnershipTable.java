@@ -3,9 +3,9 @@ package dev.trimaran.cache.core.ring;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who is in the cluster, and who owns what. It never changes: a command gives a new table.
@@ -70,7 +70,8 @@ public record OwnershipTable(
   /** The table after a command; this one where the command changes nothing. */
   public OwnershipTable apply(TableCommand command) {
     return switch (command) {
-      case TableCommand.Join join -> (id == 0 ? first(version, join.nonce() | 1, join.shape()) : this).join(join);
+      case TableCommand.Join join ->
+          (id == 0 ? first(version, join.nonce() | 1, join.shape()) : this).join(join);
       case TableCommand.SetRows set -> setRows(set.rows());
       case TableCommand.SetState(Member member, RingNode.State state) -> {
         RingNode node = nodes.get(member.node());
@@ -83,7 +84,14 @@ public record OwnershipTable(
           previous != plan.number() || holders.size() != rows.size()
               ? this
               : new OwnershipTable(
-                  version + 1, id, shape, lastRun, nodes, rows, new Numbered<>(previous + 1, holders), definitions);
+                  version + 1,
+                  id,
+                  shape,
+                  lastRun,
+                  nodes,
+                  rows,
+                  new Numbered<>(previous + 1, holders),
+                  definitions);
       case TableCommand.Define define -> define(define);
     };
   }
@@ -108,7 +116,9 @@ public record OwnershipTable(
     boolean leaves = before != null && before.state() == RingNode.State.LEAVING;
     RingNode.State state = leaves ? RingNode.State.LEAVING : RingNode.State.ACTIVE;
     return withNode(
-        join.facts().name(), new RingNode(join.facts(), lastRun + 1, join.nonce(), state), lastRun + 1);
+        join.facts().name(),
+        new RingNode(join.facts(), lastRun + 1, join.nonce(), state),
+        lastRun + 1);
   }
 
   private OwnershipTable forget(Member member) {
@@ -126,7 +136,14 @@ public record OwnershipTable(
       next.put(name, node);
     }
     return new OwnershipTable(
-        version + 1, id, shape, run, Collections.unmodifiableSortedMap(next), rows, plan, definitions);
+        version + 1,
+        id,
+        shape,
+        run,
+        Collections.unmodifiableSortedMap(next),
+        rows,
+        plan,
+        definitions);
   }
 
   private OwnershipTable setRows(SortedMap<Integer, Row> changes) {
@@ -138,7 +155,8 @@ public record OwnershipTable(
     });
     return next.equals(rows)
         ? this
-        : new OwnershipTable(version + 1, id, shape, lastRun, nodes, List.copyOf(next), plan, definitions);
+        : new OwnershipTable(
+            version + 1, id, shape, lastRun, nodes, List.copyOf(next), plan, definitions);
   }
 
   private OwnershipTable define(TableCommand.Define define) {
@@ -149,7 +167,13 @@ public record OwnershipTable(
     next.putAll(define.changes());
     next.values().removeIf(String::isEmpty);
     return new OwnershipTable(
-        version + 1, id, shape, lastRun, nodes, rows, plan,
+        version + 1,
+        id,
+        shape,
+        lastRun,
+        nodes,
+        rows,
+        plan,
         new Numbered<>(define.previous() + 1, Collections.unmodifiableSortedMap(next)));
   }
 }

@@ -5,7 +5,7 @@ import dev.trimaran.base.Checks;
 /**
  * The slots of Redis Cluster, and their division into virtual nodes of equal size.
  *
- * @param vnodes 1 for a whole cluster, {@link #SPREAD} for a spread one
+ * @param vnodes 1 for a whole cluster, {@link #SPREAD} for a spread one; simulations take fewer
  */
 public record Slots(int vnodes) {
 
@@ -18,7 +18,9 @@ public record Slots(int vnodes) {
   private static final char[] CRC = table();
 
   public Slots {
-    Checks.argument(vnodes == 1 || vnodes == SPREAD, "virtual nodes: 1 or 256, not " + vnodes);
+    Checks.argument(
+        Integer.bitCount(vnodes) == 1 && vnodes > 0 && vnodes <= SPREAD,
+        "virtual nodes: a power of two up to 256, not " + vnodes);
   }
 
   private static char[] table() {
@@ -68,11 +70,11 @@ public record Slots(int vnodes) {
   }
 
   public int vnode(int slot) {
-    return slot / width();
+    return slot * vnodes / COUNT;
   }
 
   public int vnode(byte[] key, int offset, int length) {
-    return vnodes == 1 ? 0 : of(key, offset, length) / (COUNT / SPREAD);
+    return vnodes == 1 ? 0 : of(key, offset, length) * vnodes / COUNT;
   }
 
   public int firstSlot(int vnode) {

@@ -1,17 +1,17 @@
 package dev.trimaran.cache.core.ring;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.nio.ByteBuffer;
-import java.util.Collection;
-import java.util.Collections;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The table and its commands as bytes: in the Raft group's log and snapshots, and between nodes.
@@ -44,7 +44,10 @@ public final class TableCodec {
         shape(out.i64(join.nonce()).varint(join.previousRun()), join.shape());
       }
       case TableCommand.SetRows(SortedMap<Integer, Row> rows) ->
-          list(out.u8(SET_ROWS), rows.entrySet(), (_, row) -> row(out.varint(row.getKey()), row.getValue()));
+          list(
+              out.u8(SET_ROWS),
+              rows.entrySet(),
+              (_, row) -> row(out.varint(row.getKey()), row.getValue()));
       case TableCommand.SetState(Member member, RingNode.State state) ->
           member(out.u8(SET_STATE).u8(state.ordinal()), member);
       case TableCommand.Forget(Member member) -> member(out.u8(FORGET), member);
@@ -64,7 +67,8 @@ public final class TableCodec {
     int kind = in.u8();
     return switch (kind) {
       case JOIN -> new TableCommand.Join(facts(in), in.i64(), number(in), shape(in));
-      case SET_ROWS -> new TableCommand.SetRows(sorted(list(in, _ -> Map.entry(number(in), row(in)))));
+      case SET_ROWS ->
+          new TableCommand.SetRows(sorted(list(in, _ -> Map.entry(number(in), row(in)))));
       case SET_STATE -> {
         RingNode.State state = state(in);
         yield new TableCommand.SetState(member(in), state);
@@ -112,7 +116,11 @@ public final class TableCodec {
     int version = in.u8();
     if (version != VERSION) {
       throw new DecodeException(
-          "the cache's table has format " + version + ", and this release reads " + VERSION + "; run the newer release");
+          "the cache's table has format "
+              + version
+              + ", and this release reads "
+              + VERSION
+              + "; run the newer release");
     }
     try {
       T value = reader.read(in);
@@ -138,12 +146,22 @@ public final class TableCodec {
 
   private static void facts(Encoder out, NodeFacts facts) {
     out.string(facts.name()).string(facts.plain()).string(facts.cluster()).string(facts.bus());
-    out.string(facts.zone()).varint(facts.weight()).u8(facts.voter() ? 1 : 0).varint(facts.release());
+    out.string(facts.zone())
+        .varint(facts.weight())
+        .u8(facts.voter() ? 1 : 0)
+        .varint(facts.release());
   }
 
   private static NodeFacts facts(Decoder in) throws DecodeException {
     return new NodeFacts(
-        in.string(), in.string(), in.string(), in.string(), in.string(), number(in), in.u8() == 1, number(in));
+        in.string(),
+        in.string(),
+        in.string(),
+        in.string(),
+        in.string(),
+        number(in),
+        in.u8() == 1,
+        number(in));
   }
 
   private static void shape(Encoder out, RingShape shape) {
@@ -200,7 +218,8 @@ public final class TableCodec {
     return List.copyOf(items);
   }
 
-  private static <K extends Comparable<K>, V> SortedMap<K, V> sorted(List<Map.Entry<K, V>> entries) {
+  private static <K extends Comparable<K>, V> SortedMap<K, V> sorted(
+      List<Map.Entry<K, V>> entries) {
     SortedMap<K, V> map = new TreeMap<>();
     entries.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
     return Collections.unmodifiableSortedMap(map);

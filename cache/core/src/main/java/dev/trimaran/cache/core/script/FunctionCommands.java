@@ -19,7 +19,9 @@ import dev.trimaran.cache.core.rdb.RdbInput;
 import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Pattern;
+import dev.trimaran.cache.core.session.Session;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -87,8 +89,14 @@ final class FunctionCommands {
       }
     }
     byte[] code = call.arguments().copy(last);
+    // A client of Redis Cluster loads a library on each node, and the first has it for all.
+    boolean isRepeated =
+        call.session().port() == Session.Port.CLUSTER
+            && libraries.all().stream().anyMatch(library -> Arrays.equals(library.code(), code));
     libraries.add(
-        List.of(code), last > 2 ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND, runner);
+        List.of(code),
+        last > 2 || isRepeated ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND,
+        runner::loadTimer);
     call.dirty(1);
     call.reply().bulk(Library.nameOf(code));
   }
@@ -197,7 +205,7 @@ final class FunctionCommands {
                   "ERR Wrong restore policy given, value should be either FLUSH, APPEND or"
                       + " REPLACE.");
         };
-    libraries.add(codes(call.arguments().copy(2)), policy, runner);
+    libraries.add(codes(call.arguments().copy(2)), policy, runner::loadTimer);
     call.dirty(1);
     call.reply().ok();
   }

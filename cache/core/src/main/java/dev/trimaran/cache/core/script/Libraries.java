@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +52,7 @@ public final class Libraries {
   }
 
   /** Loads libraries from their code: all of them, or none. */
-  void add(List<byte[]> codes, Policy policy, ScriptRunner runner) {
+  void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) {
     Map<String, Library> next = new TreeMap<>(policy == Policy.FLUSH ? Map.of() : byName);
     List<Library> made = new ArrayList<>();
     try {
@@ -59,7 +61,7 @@ public final class Libraries {
         if (policy != Policy.REPLACE && next.containsKey(name)) {
           throw new CommandException("ERR Library '" + name + "' already exists");
         }
-        made.add(Library.load(code, interpreter, runner.loadTimer()));
+        made.add(Library.load(code, interpreter, timer.get()));
         next.put(name, made.getLast());
       }
       functions = functionsOf(next.values(), made);
@@ -83,6 +85,14 @@ public final class Libraries {
       }
     }
     return found;
+  }
+
+  /**
+   * Removes libraries, and loads code that another node has accepted: it has no time limit here.
+   */
+  public void replace(List<String> names, List<byte[]> codes) {
+    names.stream().filter(byName::containsKey).forEach(this::remove);
+    add(codes, Policy.REPLACE, () -> () -> true);
   }
 
   void remove(String name) {

@@ -17,7 +17,7 @@ final class Complexity {
       O(1): getbit setbit asking readonly readwrite auth client|caching client|getname
       O(1): client|getredir client|id client|info client|no-evict client|pause client|reply
       O(1): client|setinfo client|setname client|trackinginfo client|unblock client|unpause echo hello ping
-      O(1): replconf quit select cluster|addslots cluster|countkeysinslot cluster|getkeysinslot
+      O(1): replconf quit select cluster|addslots
       O(1): cluster|info cluster|keyslot cluster|meet cluster|myid cluster|nodes
       O(1): cluster|replicas cluster|reset cluster|shards cluster|slots expire expireat
       O(1): expiretime object|encoding object|freq object|idletime object|refcount persist
@@ -30,6 +30,8 @@ final class Complexity {
       O(1): sismember smove zcard zscore decr decrby get getdel getex getlease getset incr
       O(1): incrby incrbyfloat psetex set setex setlease dellease setnx softexpire
       O(1): softexpireat softttl strlen multi latency|latest acl|dryrun
+      O(1): client|consistency ring|lookup ring|add ring|remove
+      O(r): ring|show ring|plan
       O(1): client|no-touch script|kill script|debug function|kill function|stats
       O(1), and the script: eval evalsha eval_ro evalsha_ro fcall fcall_ro
       O(k): script|load script|exists function|load function|restore
@@ -74,6 +76,7 @@ final class Complexity {
       O(n): xgroup|destroy
       O(n log n): xpending
       O(N): sync keys flushall flushdb bgrewriteaof bgsave save shutdown
+      O(N): cluster|countkeysinslot cluster|getkeysinslot
       O(c): client|kill client|list info publish spublish pubsub|channels
       O(c): pubsub|shardchannels
       """;

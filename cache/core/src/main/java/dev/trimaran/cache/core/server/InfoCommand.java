@@ -26,7 +26,8 @@ final class InfoCommand {
           "errorstats",
           "cluster",
           "keyspace",
-          "trimaran");
+          "trimaran",
+          "ring");
   private static final List<String> ALL =
       List.of(
           "server",
@@ -43,6 +44,7 @@ final class InfoCommand {
           "cluster",
           "keyspace",
           "trimaran",
+          "ring",
           "hotkeys");
 
   private InfoCommand() {}

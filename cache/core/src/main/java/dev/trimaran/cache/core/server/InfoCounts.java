@@ -47,8 +47,8 @@ final class InfoCounts {
             .line("expiry_lag_max_ms", server.counters().longestExpiryLag());
         server.counters().extra().forEach((field, source) -> text.line(field, source.getAsLong()));
       }
-      case "hotkeys" -> {
-        text.section("Hotkeys");
+      case "hotkeys", "ring" -> {
+        text.section(section.equals("ring") ? "Ring" : "Hotkeys");
         server
             .counters()
             .sections()

@@ -28,12 +28,17 @@ final class InfoSections {
               .known("used_cpu_user_children", "used_cpu_sys_main_thread")
               .known("used_cpu_user_main_thread");
       case "modules" -> text.section("Modules");
-      case "cluster" -> text.section("Cluster").line("cluster_enabled", 0);
+      case "cluster" ->
+          text.section("Cluster").line("cluster_enabled", isClusterPort(call) ? 1 : 0);
       default -> {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean isClusterPort(Call call) {
+    return call.session().port() == Session.Port.CLUSTER;
   }
 
   private void server(InfoText text, Call call) {
@@ -44,7 +49,7 @@ final class InfoSections {
     text.section("Server")
         .line("redis_version", "7.0.15")
         .line("redis_build_id", "trimaran")
-        .line("redis_mode", "standalone")
+        .line("redis_mode", isClusterPort(call) ? "cluster" : "standalone")
         .known("os")
         .line("arch_bits", 64)
         .line("monotonic_clock", "System.nanoTime")

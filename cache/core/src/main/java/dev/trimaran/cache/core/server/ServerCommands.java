@@ -22,8 +22,8 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.reply.Reply;
 
 /**
- * The commands on whole databases, on the time, and on replicas and clusters, which the cache does
- * not have.
+ * The commands on whole databases, on the time, and on Redis's replicas, which the cache does not
+ * have.
  */
 public final class ServerCommands {
 
@@ -180,41 +180,6 @@ public final class ServerCommands {
               }
               call.reply().integer(0);
             }));
-    table.add(cluster());
-  }
-
-  private static CommandSpec cluster() {
-    CommandSpec.Draft cluster =
-        CommandSpec.named("cluster")
-            .arity(-2)
-            .group(Group.CLUSTER, "3.0.0")
-            .does("Belongs to clusters; refused outside them.", "");
-    for (String name :
-        new String[] {
-          "slots",
-          "shards",
-          "nodes",
-          "info",
-          "myid",
-          "keyslot",
-          "countkeysinslot",
-          "getkeysinslot",
-          "reset",
-          "meet",
-          "addslots",
-          "replicas"
-        }) {
-      cluster.with(
-          CommandSpec.named("cluster|" + name)
-              .arity(-2)
-              .flags(LOADING, STALE)
-              .group(Group.CLUSTER, "3.0.0")
-              .does("Belongs to clusters; refused outside them.", "")
-              .runs(_ -> {
-                throw new CommandException("ERR This instance has cluster support disabled");
-              }));
-    }
-    return cluster.contains();
   }
 
   private void process(CommandTable table) {

@@ -20,6 +20,11 @@ public interface Outbox {
   /** The connection is to be closed once what was written is sent. */
   void close();
 
+  /** {@code CLIENT UNBLOCK} of a request that waits on another node; false where none does. */
+  default boolean unblockElsewhere(boolean asError) {
+    return false;
+  }
+
   /** Address and port of the client, as {@code CLIENT LIST} shows them. */
   default String remoteAddress() {
     return "127.0.0.1:0";

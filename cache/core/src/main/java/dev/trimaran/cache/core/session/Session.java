@@ -1,11 +1,22 @@
 package dev.trimaran.cache.core.session;
 
 import dev.trimaran.cache.core.reply.Reply;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection as the commands see it: its number, name, user, protocol and selected database.
  */
 public final class Session {
+
+  /** Where a client has connected. */
+  public enum Port {
+    /** To a node that is in no cluster. */
+    ALONE,
+    /** To the port on which a cluster looks like one server. */
+    PLAIN,
+    /** To the port for clients of Redis Cluster. */
+    CLUSTER
+  }
 
   private final long id;
   private final ClientState clientState;
@@ -19,6 +30,8 @@ public final class Session {
   private boolean authenticated = true;
   private ReplyMode replyMode = ReplyMode.ON;
   private boolean noEvict;
+  private Port port = Port.ALONE;
+  private @Nullable Consistency consistency;
   private boolean noTouch;
   private boolean inScript;
   private boolean monitor;
@@ -136,6 +149,23 @@ public final class Session {
 
   public void noEvict(boolean is) {
     noEvict = is;
+  }
+
+  public Port port() {
+    return port;
+  }
+
+  public void port(Port where) {
+    port = where;
+  }
+
+  /** The levels that it has asked for; null for those of the configuration. */
+  public @Nullable Consistency consistency() {
+    return consistency;
+  }
+
+  public void consistency(@Nullable Consistency levels) {
+    consistency = levels;
   }
 
   /** Whether its requests do not count as uses of their keys ({@code CLIENT NO-TOUCH}). */

@@ -18,7 +18,7 @@ public final class Sessions {
   }
 
   public void remove(Session session) {
-    byId.remove(session.id());
+    byId.remove(session.id(), session);
   }
 
   public @Nullable Session byId(long id) {

@@ -1,9 +1,12 @@
 package dev.trimaran.cache.core.sort;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.list.ListValue;
+import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Sort {
 
   private static final byte[] NOTHING = new byte[0];
+  private static final byte[] DEL = "DEL".getBytes(US_ASCII);
+  private static final byte[] RPUSH = "RPUSH".getBytes(US_ASCII);
 
   private final Call call;
   private final SortRequest request;
@@ -126,6 +131,7 @@ final class Sort {
       if (there != Keyspace.ABSENT) {
         call.keys().remove(there);
         call.changed(KeyEvent.GENERIC, "del", key);
+        call.journal(Arguments.of(DEL, call.arguments().copy(key)));
       }
     } else {
       ListValue list = new ListValue();
@@ -133,7 +139,18 @@ final class Sort {
       results.forEach(each -> list.push(false, element.of(each == null ? NOTHING : each)));
       call.put(key, list, Keyspace.NO_DEADLINE);
       call.changed(KeyEvent.LIST, "sortstore", key);
+      if (request.by() != null || !request.get().isEmpty()) {
+        journal(results, call.arguments().copy(key));
+      }
     }
     call.reply().integer(results.size());
+  }
+
+  /** An effect reads no keys but those that it names, so this one is the result. */
+  private void journal(List<byte @Nullable []> results, byte[] key) {
+    List<byte[]> words = new ArrayList<>(List.of(RPUSH, key));
+    results.forEach(each -> words.add(each == null ? NOTHING : each));
+    call.journal(Arguments.of(DEL, key));
+    call.journal(Arguments.of(words.toArray(byte[][]::new)));
   }
 }

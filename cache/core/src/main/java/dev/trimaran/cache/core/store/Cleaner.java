@@ -70,7 +70,7 @@ final class Cleaner {
         long hash = records.hash(place, state.hasher);
         places[count] = place;
         hashes[count++] = hash;
-        warmth ^= entries.index.warm(hash);
+        warmth ^= entries.index(hash).warm(hash);
       }
       at += Records.size(records.shape(place));
     }

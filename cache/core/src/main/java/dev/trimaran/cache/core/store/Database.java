@@ -10,7 +10,9 @@ import dev.trimaran.cache.core.keyspace.SoftDeadlines;
 import dev.trimaran.cache.core.keyspace.StringValue;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /** One database: the commands' view of records, index and logs. */
 final class Database implements Keyspace {
@@ -59,7 +61,7 @@ final class Database implements Keyspace {
   public long find(byte[] key, int offset, int length, Access access) {
     long place = locate(key, offset, length, state.hasher.hash(key, offset, length));
     boolean counted = access == Access.READ || access == Access.GLANCE;
-    if (place == ABSENT || isTombstone(place)) {
+    if (place == ABSENT) {
       if (counted) {
         state.misses++;
         state.listener.absent(this, key, offset, length);
@@ -86,28 +88,24 @@ final class Database implements Keyspace {
   }
 
   /**
-   * The place that the index has for a key, perhaps of a tombstone; removes an expired entry first.
+   * The place of a key; removes an expired entry first, unless it is a copy, which only its primary
+   * removes.
    */
   private long locate(byte[] key, int offset, int length, long hash) {
-    long place = entries.index.find(key, offset, length, hash);
-    if (place == ABSENT || !isExpired(records.meta(place))) {
+    long place = entries.index(hash).find(key, offset, length, hash);
+    if (place == ABSENT || !isExpired(records.meta(place)) || !state.owns(hash)) {
       return place;
     }
     expire(place);
-    return state.keepTombstones ? entries.index.find(key, offset, length, hash) : ABSENT;
+    return ABSENT;
   }
 
   private boolean isExpired(long meta) {
     return Long.compareUnsigned(Records.deadline(meta), state.now) < 0;
   }
 
-  boolean isTombstone(long place) {
-    return Records.has(records.meta(place), Records.TOMBSTONE);
-  }
-
   boolean isLive(long place) {
-    long meta = records.meta(place);
-    return !Records.has(meta, Records.TOMBSTONE) && !isExpired(meta);
+    return !isExpired(records.meta(place));
   }
 
   // Any entry.
@@ -165,27 +163,7 @@ final class Database implements Keyspace {
 
   @Override
   public void remove(long place) {
-    long hash = records.hash(place, state.hasher);
-    if (state.keepTombstones) {
-      entries.replace(hash, place, tombstone(hash, place));
-    } else {
-      entries.remove(hash, place);
-    }
-  }
-
-  private long tombstone(long hash, long place) {
-    byte[] key = records.keyArray(place);
-    int at = records.keyOffset(place);
-    int length = records.keyLength(place);
-    boolean isLong = length > Records.LONGEST_KEY;
-    allocator.replacing(hash, place);
-    long made =
-        isLong
-            ? allocator.overflow(key, at, length, new OverflowValue())
-            : allocator.inline(key, at, length, 0, 0);
-    int kind = isLong ? Records.STRING_OVERFLOW | Records.KEY_OVERFLOW : Records.INLINE;
-    entries.markLive(made, NO_DEADLINE, kind | Records.TOMBSTONE);
-    return made;
+    entries.remove(records.hash(place, state.hasher), place);
   }
 
   @Override
@@ -310,7 +288,7 @@ final class Database implements Keyspace {
 
   @Override
   public int volatileSize() {
-    return entries.volatileCount();
+    return (int) ((long) entries.volatileCount() * size() / Math.max(1, entries.count()));
   }
 
   @Override
@@ -321,14 +299,43 @@ final class Database implements Keyspace {
 
   @Override
   public long scan(long cursor, int count, Visitor visitor) {
-    return entries.index.scan(
+    return scan(
         cursor,
         count,
+        state::isInScope,
         place -> {
           if (isLive(place)) {
             visitor.visit(place);
           }
         });
+  }
+
+  @Override
+  public long scanHeld(long cursor, int count, Visitor visitor) {
+    return state.isShared ? scan(cursor, count, _ -> true, visitor) : scan(cursor, count, visitor);
+  }
+
+  /** Scans one of the chosen virtual nodes; at its end the cursor is the beginning of the next. */
+  private long scan(long cursor, int count, IntPredicate chosen, Visitor visitor) {
+    if (entries.indexes.length == 1) {
+      return chosen.test(0) ? entries.indexes[0].scan(cursor, Index.END, count, visitor) : 0;
+    }
+    int first = VNodeStore.vnodeOfCursor(cursor);
+    for (int vnode = first; vnode < entries.indexes.length; vnode++) {
+      if (chosen.test(vnode)) {
+        long within = vnode == first ? cursor << VNodeStore.DROPPED_BITS & (Index.END - 1) : 0;
+        long next = entries.indexes[vnode].scan(within, Index.END, count, visitor);
+        return next != 0
+            ? VNodeStore.firstCursor(vnode) | next >>> VNodeStore.DROPPED_BITS
+            : VNodeStore.firstCursor((vnode + 1) % entries.indexes.length);
+      }
+    }
+    return 0;
+  }
+
+  @Override
+  public boolean owns(View key) {
+    return state.owned[state.slots.vnode(key.array(), key.offset(), key.length())];
   }
 
   @Override
@@ -357,7 +364,11 @@ final class Database implements Keyspace {
 
   @Override
   public void clear() {
-    entries.clear();
+    if (state.scope == VNodeStore.OWNED) {
+      entries.clear();
+    } else {
+      entries.clear(state.scope);
+    }
   }
 
   /** Removes an entry whose deadline has passed. */
@@ -368,10 +379,7 @@ final class Database implements Keyspace {
     remove(place);
   }
 
-  /**
-   * Evicts an entry, or expires it if its deadline has passed. An eviction is no deletion, so it
-   * leaves no tombstone.
-   */
+  /** Evicts an entry, or expires it if its deadline has passed. */
   void evict(long place) {
     if (isExpired(records.meta(place))) {
       expire(place);

@@ -2,44 +2,50 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.keyspace.Keyspace;
+import java.util.Arrays;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 
 /**
- * The records of a database: two logs, which are the small and the main queue of S3-FIFO, the index
- * over both, and the overflow values. This class keeps them consistent; {@link Database} decides
- * what a change means.
+ * The records of a database: two logs, which are the small and the main queue of S3-FIFO, a third
+ * for copies, which never give way, an index for each virtual node, and the overflow values. This
+ * class keeps them consistent; {@link Database} decides what a change means.
  */
 final class Entries {
 
-  private static final int MOST_PURGED = 256;
-
   final Records records;
   final OverflowTable overflowTable;
-  final Index index;
+  final Index[] indexes;
   final Prefetch prefetch;
   final Log small;
   final Log main;
+  final Log copies;
   final EvictionScan smallScan;
   final EvictionScan mainScan;
   private final Cleaner smallCleaner;
   private final Cleaner mainCleaner;
+  private final Cleaner copyCleaner;
   private final StoreState state;
   private final Database owner;
 
-  /** Entries with a deadline, and deleted keys: volatileCount + tombstones <= index.entries(). */
+  /** All entries, those of owned virtual nodes, those with a deadline: 0 <= each <= count. */
+  private int count;
+
+  private int ownedCount;
   private int volatileCount;
 
-  private int tombstones;
   private long lifetimes;
-  private final long[] purge = new long[MOST_PURGED];
-  private int purged;
 
   Entries(StoreState state, Database owner) {
     this.state = state;
     this.owner = owner;
     overflowTable = new OverflowTable(state.ledger);
     records = new Records(state.slabs, overflowTable);
-    index = new Index(records, state.hasher, state.ledger);
-    prefetch = new Prefetch(index, records, state.hasher);
+    indexes = new Index[state.slots.vnodes()];
+    Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.ledger));
+    prefetch = new Prefetch(this, state.hasher);
+    copies = new Log(state, owner);
+    copyCleaner = new Cleaner(state, copies, this);
     small = new Log(state, owner);
     main = new Log(state, owner);
     smallCleaner = new Cleaner(state, small, this);
@@ -48,14 +54,44 @@ final class Entries {
     mainScan = new EvictionScan(main, this);
   }
 
-  /** The number of keys. */
-  int size() {
-    return (int) index.entries() - tombstones;
+  Index index(long hash) {
+    return indexes[state.hasher.vnode(hash)];
   }
 
-  /** The number of deleted keys whose version is kept. */
-  int tombstones() {
-    return tombstones;
+  int count() {
+    return count;
+  }
+
+  int ownedCount() {
+    return ownedCount;
+  }
+
+  /** A virtual node has become owned, or has ceased to be. */
+  void ownershipChanged(int vnode) {
+    ownedCount += (state.owned[vnode] ? 1 : -1) * (int) indexes[vnode].entries();
+  }
+
+  /** The number of entries in scope. */
+  int size() {
+    return state.scope == VNodeStore.OWNED ? ownedCount : (int) indexes[state.scope].entries();
+  }
+
+  /** A place drawn evenly among those in scope, or among the owned; there must be one. */
+  long random(boolean inScope) {
+    if (indexes.length == 1 || (inScope && state.scope != VNodeStore.OWNED)) {
+      return indexes[Math.max(0, state.scope)].random(state.randomness);
+    }
+    long left = state.randomness.nextInt(ownedCount);
+    for (int vnode = 0; ; vnode++) {
+      left -= state.owned[vnode] ? indexes[vnode].entries() : 0;
+      if (left < 0) {
+        return indexes[vnode].random(state.randomness);
+      }
+    }
+  }
+
+  long indexBytes() {
+    return Arrays.stream(indexes).mapToLong(Index::bytes).sum();
   }
 
   int volatileCount() {
@@ -112,7 +148,7 @@ final class Entries {
         records.array(made),
         Records.offset(made),
         size);
-    index.move(hash, place, made);
+    index(hash).move(hash, place, made);
     long deadline = Records.deadline(records.meta(place));
     records.meta(place, 0);
     state.slabs.of(place).log.markDead(place, size);
@@ -139,36 +175,25 @@ final class Entries {
   /** Points the index at the new record of an entry, and frees the old one if there is any. */
   void settle(long hash, long old, long made) {
     if (old == Keyspace.ABSENT) {
-      index.insert(hash, made);
+      index(hash).insert(hash, made);
+      count(hash, 1);
       state.listener.created(owner, made);
     } else {
-      if (isTombstone(old)) {
-        tombstones--;
-        state.listener.created(owner, made);
-      }
-      index.move(hash, old, made);
+      index(hash).move(hash, old, made);
       free(old);
     }
   }
 
-  /** Points the index at a tombstone instead of a live entry. */
-  void replace(long hash, long old, long tombstone) {
-    index.move(hash, old, tombstone);
-    free(old);
-    tombstones++;
+  private void count(long hash, int more) {
+    count += more;
+    ownedCount += state.owns(hash) ? more : 0;
   }
 
-  /** Removes a live entry, or a tombstone. */
   void remove(long hash, long place) {
-    if (isTombstone(place)) {
-      tombstones--;
-    }
-    index.remove(hash, place);
+    index(hash).remove(hash, place);
+    count(hash, -1);
+    state.removals++;
     free(place);
-  }
-
-  private boolean isTombstone(long place) {
-    return Records.has(records.meta(place), Records.TOMBSTONE);
   }
 
   private void free(long place) {
@@ -178,40 +203,20 @@ final class Entries {
     markDead(place);
   }
 
-  /**
-   * Removes the tombstones older than a version among the next entries; cursors are those of {@link
-   * Index#scan}.
-   */
-  long purge(long cursor, int count, long version) {
-    purged = 0;
-    long next =
-        index.scan(
-            cursor,
-            Math.min(count, MOST_PURGED),
-            place -> {
-              if (isTombstone(place) && records.version(place) < version && purged < MOST_PURGED) {
-                purge[purged++] = place;
-              }
-            });
-    for (int i = 0; i < purged; i++) {
-      remove(records.hash(purge[i], state.hasher), purge[i]);
-    }
-    return next;
-  }
-
   /** Does some of the cleaning that is due: at most {@code most} bytes of each log. */
   void clean(int most) {
     check();
     smallCleaner.run(small.due(most));
     mainCleaner.run(main.due(most));
+    copyCleaner.run(copies.due(most));
   }
 
   /** Checks the counters, between commands and only when there is something to clean. */
   private void check() {
     Checks.that(
-        tombstones >= 0 && volatileCount >= 0 && tombstones + volatileCount <= index.entries(),
-        "the index has every tombstone and every entry with a deadline",
-        tombstones,
+        ownedCount >= 0 && volatileCount >= 0 && Math.max(ownedCount, volatileCount) <= count,
+        "the indexes have every owned entry and every entry with a deadline",
+        ownedCount,
         volatileCount);
   }
 
@@ -220,23 +225,48 @@ final class Entries {
    * clean.
    */
   boolean reclaim(int walk) {
-    return smallCleaner.run(walk) | mainCleaner.run(walk);
+    return smallCleaner.run(walk) | mainCleaner.run(walk) | copyCleaner.run(walk);
   }
 
   void clear() {
     small.clear();
     main.clear();
+    copies.clear();
+    copyCleaner.reset();
     smallCleaner.reset();
     mainCleaner.reset();
     smallScan.reset();
     mainScan.reset();
-    index.clear();
+    Arrays.stream(indexes).forEach(Index::clear);
     overflowTable.clear();
     volatileCount = 0;
-    tombstones = 0;
+    count = 0;
+    ownedCount = 0;
+    state.removals++;
     lifetimes = 0;
   }
 
+  /**
+   * Removes the entries of a virtual node between two cursors that {@code goes} accepts.
+   *
+   * @param goes sees each before it is removed
+   */
+  void removeAll(int vnode, long from, long end, LongPredicate goes) {
+    LongStream.Builder found = LongStream.builder();
+    indexes[vnode].scan(from, end, Integer.MAX_VALUE, found::add);
+    found.build().filter(goes).forEach(place -> remove(records.hash(place, state.hasher), place));
+  }
+
+  /** Removes all entries of a virtual node. */
+  void clear(int vnode) {
+    if (indexes.length == 1) {
+      clear();
+    } else {
+      removeAll(vnode, 0, Index.END, _ -> true);
+    }
+  }
+
+  /** Bytes of the two queues. */
   long bytes() {
     return small.bytes() + main.bytes();
   }

@@ -26,12 +26,14 @@ final class Evictor {
   private final StoreState state;
   private final @Nullable Database[] databases;
   private final Sampler sampler;
+  private final Adoption adoption;
   private int spared;
 
   /** Bytes that the last step freed. */
   private long released;
 
-  Evictor(StoreState state, @Nullable Database[] databases) {
+  Evictor(StoreState state, @Nullable Database[] databases, Adoption adoption) {
+    this.adoption = adoption;
     this.state = state;
     this.databases = databases;
     sampler = new Sampler(state, databases);
@@ -51,7 +53,23 @@ final class Evictor {
     return makeRoomWithin(most);
   }
 
-  private long limit() {
+  /** The bytes beyond the limit, after all cleaning that can free any. */
+  long excess() {
+    long most = Math.min(limit(), state.memory);
+    while (state.usedBytes() > most && (state.slabs.releaseSpare() || reclaim())) {}
+    return Math.max(0, state.usedBytes() - most);
+  }
+
+  /** Evicts about so many bytes, whatever the limit; false where there was nothing to evict. */
+  boolean giveUp(long bytes) {
+    long left = bytes;
+    while (left > 0 && evict()) {
+      left -= released;
+    }
+    return left < bytes;
+  }
+
+  long limit() {
     return state.maxBytes == 0 ? Long.MAX_VALUE : state.maxBytes;
   }
 
@@ -88,10 +106,10 @@ final class Evictor {
     released = 0;
     return switch (state.policy.ranking()) {
       case NONE -> false;
-      case QUEUES -> takeFromQueues();
+      case QUEUES -> takeFromQueues() || adoption.step();
       case RECENCY, FREQUENCY, CHANCE, DEADLINE -> {
         released = sampler.take();
-        yield released > 0;
+        yield released > 0 || adoption.step();
       }
     };
   }
@@ -113,7 +131,7 @@ final class Evictor {
   }
 
   private boolean takeFromQueues(Database database) {
-    if (database.size() == 0) {
+    if (database.entries().ownedCount() == 0) {
       return false;
     }
     Entries entries = database.entries();
@@ -139,24 +157,37 @@ final class Evictor {
   private void takeFromSmall(Database database, long place) {
     Entries entries = database.entries();
     long shape = entries.records.shape(place);
+    if (setsAside(entries, place)) {
+      return;
+    }
     if (Use.counter(Records.use(shape)) > 1 && spare()) {
       promote(entries, place, shape, 0);
       return;
     }
-    if (!database.isTombstone(place)) {
-      state.addGhost(entries.records.hash(place, state.hasher));
-    }
-    take(database, place, shape);
+    state.addGhost(entries.records.hash(place, state.hasher));
+    take(database, place);
   }
 
   private void takeFromMain(Database database, long place) {
+    if (setsAside(database.entries(), place)) {
+      return;
+    }
     long shape = database.entries().records.shape(place);
     int counter = Use.counter(Records.use(shape));
     if (counter > 0 && spare()) {
       promote(database.entries(), place, shape, Math.min(counter, Use.QUEUE_MOST) - 1);
     } else {
-      take(database, place, shape);
+      take(database, place);
     }
+  }
+
+  /** Moves an entry that has become a copy out of the queues. */
+  private boolean setsAside(Entries entries, long place) {
+    if (state.owns(entries.records, place)) {
+      return false;
+    }
+    entries.move(place, Records.size(entries.records.shape(place)), entries.copies);
+    return true;
   }
 
   private boolean spare() {
@@ -169,14 +200,10 @@ final class Evictor {
     entries.move(place, Records.size(shape), entries.main);
   }
 
-  private void take(Database database, long place, long shape) {
+  private void take(Database database, long place) {
     spared = 0;
     released += database.bytes(place);
-    if (database.isTombstone(place)) {
-      database.entries().move(place, Records.size(shape), database.entries().main);
-    } else {
-      database.evict(place);
-    }
+    database.evict(place);
   }
 
   // Which database.
@@ -184,7 +211,7 @@ final class Evictor {
   private long count() {
     long sum = 0;
     for (Database database : databases) {
-      sum += database == null ? 0 : database.entries().index.entries();
+      sum += database == null ? 0 : database.entries().ownedCount();
     }
     return sum;
   }

@@ -61,6 +61,10 @@ final class Expirer {
       if (Records.kind(meta) == 0 || deadline < 0) {
         continue;
       }
+      if (deadline < horizon && !state.owns(records, place)) {
+        continue; // Its primary removes it; Adoption arms the timer again if that becomes this
+        // node.
+      }
       if (deadline < horizon && removed < most) {
         owner.expire(place);
         removed++;

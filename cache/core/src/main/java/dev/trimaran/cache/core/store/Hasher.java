@@ -2,11 +2,13 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.cache.core.ring.Slots;
 
 /**
  * A 64-bit hash of keys, of the family that multiplies to 128 bits and folds them (wyhash, xxh3):
  * each pair of words is combined with secrets before the multiplication, so that a client without
- * the secrets cannot choose keys that collide in one segment of the index.
+ * the secrets cannot choose keys that collide in one segment of the index. Where keys are spread,
+ * the last bits of a hash are the number of the virtual node.
  */
 final class Hasher {
 
@@ -16,7 +18,12 @@ final class Hasher {
   private final long left;
   private final long right;
 
-  Hasher(Randomness randomness) {
+  private final Slots slots;
+  private final long vnodeBits;
+
+  Hasher(Randomness randomness, Slots slots) {
+    this.slots = slots;
+    vnodeBits = slots.vnodes() - 1;
     seed = randomness.nextLong();
     left = randomness.nextLong() | 1;
     right = randomness.nextLong() | 1;
@@ -48,7 +55,12 @@ final class Hasher {
       one = 0;
       other = 0;
     }
-    return fold(fold(one ^ left, other ^ state) ^ SPREAD, right ^ length);
+    long hash = fold(fold(one ^ left, other ^ state) ^ SPREAD, right ^ length);
+    return vnodeBits == 0 ? hash : hash & ~vnodeBits | slots.vnode(array, offset, length);
+  }
+
+  int vnode(long hash) {
+    return (int) (hash & vnodeBits);
   }
 
   private static long fold(long one, long other) {

@@ -16,6 +16,9 @@ import java.util.Arrays;
  */
 final class Index {
 
+  /** Cursors are below this. */
+  static final long END = 1L << 48;
+
   private static final int CURSOR_SHIFT = 16;
   private static final int DEEPEST = 24;
   private static final int MERGE_BELOW = 200;
@@ -160,9 +163,10 @@ final class Index {
   /**
    * Visits at least {@code count} places, or those up to the end.
    *
+   * @param end the cursor before which the scan ends; {@link #END} for all
    * @return the next cursor, 0 at the end
    */
-  long scan(long cursor, int count, Keyspace.Visitor visitor) {
+  long scan(long cursor, long end, int count, Keyspace.Visitor visitor) {
     long at = cursor << CURSOR_SHIFT;
     int left = count;
     while (true) {
@@ -175,8 +179,12 @@ final class Index {
           continue;
         }
         long tag = IndexSegment.tag(slots[i]);
+        long here = begin + (tag << (40 - segment.depth)) >>> CURSOR_SHIFT;
+        if (here >= end) {
+          return 0;
+        }
         if (left <= 0 && tag != last) {
-          return begin + (tag << (40 - segment.depth)) >>> CURSOR_SHIFT;
+          return here;
         }
         visitor.visit(slots[i] & IndexSegment.PLACE);
         last = tag;
@@ -184,7 +192,10 @@ final class Index {
       }
       left--; // an empty segment is work as well
       at = segment.depth == 0 ? 0 : begin + (1L << (64 - segment.depth));
-      if (at == 0 || left <= 0) {
+      if (at == 0 || at >>> CURSOR_SHIFT >= end) {
+        return 0;
+      }
+      if (left <= 0) {
         return at >>> CURSOR_SHIFT;
       }
     }

@@ -16,7 +16,7 @@ final class Prefetch {
   /** A line of the processor's caches. */
   private static final int LINE = 64;
 
-  private final Index index;
+  private final Entries entries;
   private final Records records;
   private final Hasher hasher;
   private final long[] hashes = new long[BATCH];
@@ -24,9 +24,9 @@ final class Prefetch {
   /** Uses the results, so that the compiler does not remove the reads. */
   private long warmth;
 
-  Prefetch(Index index, Records records, Hasher hasher) {
-    this.index = index;
-    this.records = records;
+  Prefetch(Entries entries, Hasher hasher) {
+    this.entries = entries;
+    this.records = entries.records;
     this.hasher = hasher;
   }
 
@@ -40,7 +40,8 @@ final class Prefetch {
     byte[] array = key.array();
     int offset = key.offset(0);
     int length = key.length(0);
-    long place = index.find(array, offset, length, hasher.hash(array, offset, length));
+    long hash = hasher.hash(array, offset, length);
+    long place = entries.index(hash).find(array, offset, length, hash);
     CollectionValue collection =
         place == Keyspace.ABSENT || records.isInline(place)
             ? null
@@ -54,10 +55,10 @@ final class Prefetch {
     for (int i = first; i < keys.count() && count < BATCH; i += step) {
       long hash = hasher.hash(keys.array(), keys.offset(i), keys.length(i));
       hashes[count++] = hash;
-      sum += index.warm(hash);
+      sum += entries.index(hash).warm(hash);
     }
     for (int i = 0; i < count; i++) {
-      long place = index.likely(hashes[i]);
+      long place = entries.index(hashes[i]).likely(hashes[i]);
       if (place != Keyspace.ABSENT) {
         sum += begin(place);
       }

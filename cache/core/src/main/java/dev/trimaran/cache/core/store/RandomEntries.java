@@ -22,12 +22,12 @@ final class RandomEntries {
       return Keyspace.ABSENT;
     }
     for (int i = 0; i < TRIES; i++) {
-      long place = of.entries().index.random(state.randomness);
+      long place = of.entries().random(true);
       if (of.isLive(place)) {
         return place;
       }
     }
-    return anyFrom(state.randomness.nextLong() >>> 16);
+    return anyFrom(state.slots.isSpread() ? 0 : state.randomness.nextLong() >>> 16);
   }
 
   /**

@@ -23,11 +23,11 @@ final class RecordAllocator {
   /**
    * Prepares the next record: one that replaces {@code old} goes to the same log and keeps its
    * count of uses; a new key begins in the small log, or in the main one if its ghost is
-   * remembered.
+   * remembered. A copy has a log of its own.
    */
   RecordAllocator replacing(long hash, long old) {
     if (old == Keyspace.ABSENT) {
-      log = state.isGhost(hash) ? entries.main : entries.small;
+      log = !state.owns(hash) ? entries.copies : state.isGhost(hash) ? entries.main : entries.small;
       use = state.freshUse();
     } else {
       log = state.slabs.of(old).log;

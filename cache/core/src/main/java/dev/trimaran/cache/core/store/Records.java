@@ -32,10 +32,9 @@ final class Records {
   static final int COLLECTION = 3;
   static final int KIND = 3;
 
-  /** Flags: the string was edited; the key was deleted; the overflow value holds the key. */
+  /** Flags: the string was edited; the overflow value holds the key. */
   static final int EDITED = 4;
 
-  static final int TOMBSTONE = 8;
   static final int KEY_OVERFLOW = 16;
 
   private static final long LATEST = (1L << 55) - 1;

@@ -63,7 +63,7 @@ final class Sampler {
     while (candidates.take()) {
       Database database = databases[candidates.database()];
       if (database != null) {
-        long place = database.entries().index.findByHash(candidates.hash());
+        long place = database.entries().index(candidates.hash()).findByHash(candidates.hash());
         boolean there = place != Keyspace.ABSENT && eligible(database, place);
         if (there && rank(database, place) >= candidates.rank()) {
           return evict(place);
@@ -92,7 +92,7 @@ final class Sampler {
   }
 
   private boolean eligible(Database database, long place) {
-    return !database.isTombstone(place)
+    return state.owns(database.entries().records, place)
         && (!state.policy.volatileOnly() || database.deadline(place) != Keyspace.NO_DEADLINE);
   }
 
@@ -102,8 +102,12 @@ final class Sampler {
     long some = 0;
     for (Database database : databases) {
       if (database != null) {
-        all += database.entries().index.entries();
-        some += state.policy.volatileOnly() ? database.volatileSize() : database.size();
+        Entries entries = database.entries();
+        all += entries.ownedCount();
+        some +=
+            state.policy.volatileOnly()
+                ? Math.min(entries.volatileCount(), entries.ownedCount())
+                : entries.ownedCount();
       }
     }
     if (some == 0) {
@@ -111,21 +115,21 @@ final class Sampler {
     }
     for (int i = 0; i < TRIES && some > all / RARE; i++) {
       Database database = choose(Math.floorMod(state.randomness.nextLong(), all));
-      long place = database.entries().index.random(state.randomness);
+      long place = database.entries().random(false);
       if (eligible(database, place)) {
         return place;
       }
     }
-    return state.policy.volatileOnly() ? volatileEntries.any() : anyLive();
+    return volatileEntries.any();
   }
 
   private Database choose(long entry) {
     long left = entry;
     Database last = null;
     for (Database database : databases) {
-      if (database != null && database.entries().index.entries() > 0) {
+      if (database != null && database.entries().ownedCount() > 0) {
         last = database;
-        left -= database.entries().index.entries();
+        left -= database.entries().ownedCount();
         if (left < 0) {
           break;
         }
@@ -135,16 +139,5 @@ final class Sampler {
       throw new InvariantViolation("one of the databases has entries");
     }
     return last;
-  }
-
-  /** Some live entry, for stores in which nearly all entries are tombstones. */
-  private long anyLive() {
-    for (Database database : databases) {
-      long place = database == null ? Keyspace.ABSENT : database.randomPlace();
-      if (place != Keyspace.ABSENT) {
-        return place;
-      }
-    }
-    return Keyspace.ABSENT;
   }
 }

@@ -25,6 +25,8 @@ public final class Store implements Databases {
   private final @Nullable Database[] databases;
   private final Evictor evictor;
   private final Expirer expirer;
+  private final Adoption adoption;
+  private final VNodeStore vnodes;
   private boolean expiresByItself = true;
 
   /**
@@ -36,8 +38,15 @@ public final class Store implements Databases {
       StoreConfig config, StoreListener listener, LongSupplier versions, Randomness randomness) {
     state = new StoreState(config, listener, versions, randomness);
     databases = new Database[config.databases()];
-    evictor = new Evictor(state, databases);
+    adoption = new Adoption(state, databases);
+    evictor = new Evictor(state, databases, adoption);
+    vnodes = new VNodeStore(this, databases, evictor, adoption);
     expirer = new Expirer(state);
+  }
+
+  /** The same entries by virtual node, for a cluster. */
+  public VNodeStore vnodes() {
+    return vnodes;
   }
 
   StoreState state() {
@@ -110,7 +119,7 @@ public final class Store implements Databases {
   public long overheadBytes() {
     long sum = state.sharedBytes();
     for (Database database : databases) {
-      sum += database == null ? 0 : database.entries().index.bytes();
+      sum += database == null ? 0 : database.entries().indexBytes();
     }
     return sum;
   }
@@ -161,7 +170,7 @@ public final class Store implements Databases {
 
   @Override
   public boolean makeRoom(long more) {
-    return evictor.makeRoom(more);
+    return evictor.makeRoom(more) && !state.fullElsewhere;
   }
 
   @Override
@@ -178,11 +187,15 @@ public final class Store implements Databases {
 
   @Override
   public int expire(int limit) {
+    adoption.step();
     return expiresByItself ? expirer.run(limit) : 0;
   }
 
   @Override
   public long nextDeadline() {
+    if (adoption.isUnderWay()) {
+      return state.now;
+    }
     return expiresByItself ? expirer.nextDeadline() : Keyspace.NO_DEADLINE;
   }
 
@@ -194,16 +207,6 @@ public final class Store implements Databases {
   @Override
   public void expiresByItself(boolean is) {
     expiresByItself = is;
-  }
-
-  /**
-   * Removes the tombstones older than a version among the next entries of a database.
-   *
-   * @param cursor 0 to begin
-   * @return the next cursor, 0 at the end
-   */
-  public long purge(int database, long cursor, int count, long version) {
-    return getOrCreate(database).entries().purge(cursor, count, version);
   }
 
   /** Lookups to read that found their key. */

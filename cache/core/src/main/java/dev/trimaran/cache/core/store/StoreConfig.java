@@ -2,6 +2,8 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.eviction.Policy;
+import dev.trimaran.cache.core.ring.Slots;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a store; limit, policy and samples can be changed while it runs.
@@ -10,10 +12,17 @@ import dev.trimaran.cache.core.eviction.Policy;
  * @param maxBytes the limit in bytes, 0 for none
  * @param policy which entries are evicted at the limit
  * @param samples how many entries a sampling policy looks at for each that it evicts, 1 to 64
- * @param keepTombstones whether a removed key leaves its version behind
+ * @param sharing how the keys are divided in a cluster; null for a node alone
  */
 public record StoreConfig(
-    int databases, long maxBytes, Policy policy, int samples, boolean keepTombstones) {
+    int databases, long maxBytes, Policy policy, int samples, @Nullable Sharing sharing) {
+
+  /**
+   * What all stores of a cluster have in common.
+   *
+   * @param hashSeed a secret, which orders the keys of a virtual node alike on every node
+   */
+  public record Sharing(Slots slots, long hashSeed) {}
 
   /** The most databases that a store can have. */
   public static final int MOST_DATABASES = 1024;
@@ -26,20 +35,20 @@ public record StoreConfig(
     Checks.argument(samples >= 1 && samples <= 64, "samples: 1 to 64, not " + samples);
   }
 
-  /** 16 databases, no limit, S3-FIFO once there is one, 5 samples, no tombstones. */
+  /** 16 databases, no limit, S3-FIFO once there is one, 5 samples, no cluster. */
   public static StoreConfig defaults() {
-    return new StoreConfig(16, 0, Policy.ALLKEYS_S3FIFO, 5, false);
+    return new StoreConfig(16, 0, Policy.ALLKEYS_S3FIFO, 5, null);
   }
 
   public StoreConfig withMaxBytes(long bytes) {
-    return new StoreConfig(databases, bytes, policy, samples, keepTombstones);
+    return new StoreConfig(databases, bytes, policy, samples, sharing);
   }
 
   public StoreConfig withPolicy(Policy other) {
-    return new StoreConfig(databases, maxBytes, other, samples, keepTombstones);
+    return new StoreConfig(databases, maxBytes, other, samples, sharing);
   }
 
-  public StoreConfig withTombstones() {
-    return new StoreConfig(databases, maxBytes, policy, samples, true);
+  public StoreConfig withSharing(Sharing other) {
+    return new StoreConfig(databases, maxBytes, policy, samples, other);
   }
 }

@@ -1,11 +1,14 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.eviction.Ghosts;
 import dev.trimaran.cache.core.eviction.Policy;
 import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.StoreListener;
+import dev.trimaran.cache.core.ring.Slots;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /** The state that all databases of a store share: memory, time, limit and counters. */
@@ -19,7 +22,21 @@ final class StoreState {
   final StoreListener listener;
   final LongSupplier versions;
   final Randomness randomness;
-  final boolean keepTombstones;
+  final Slots slots;
+  final boolean isShared;
+
+  /** By virtual node: whether this node is its primary. Only then do entries expire or give way. */
+  final boolean[] owned;
+
+  /** The virtual node that commands on a whole database work on, or {@link VNodeStore#OWNED}. */
+  int scope = VNodeStore.OWNED;
+
+  /** Grows whenever entries are removed. */
+  long removals;
+
+  /** Whether a copy of the virtual node in scope has no room. */
+  boolean fullElsewhere;
+
   long now;
   int clock;
   long maxBytes;
@@ -53,12 +70,33 @@ final class StoreState {
     this.listener = listener;
     this.versions = versions;
     this.randomness = randomness;
-    hasher = new Hasher(randomness);
+    StoreConfig.Sharing sharing = config.sharing();
+    isShared = sharing != null;
+    slots = sharing == null ? new Slots(1) : sharing.slots();
+    hasher =
+        new Hasher(sharing == null ? randomness : new SeededRandomness(sharing.hashSeed()), slots);
+    owned = new boolean[slots.vnodes()];
+    Arrays.fill(owned, !isShared);
     dice = randomness.nextLong() | 1;
-    keepTombstones = config.keepTombstones();
     maxBytes = config.maxBytes();
     policy = config.policy();
     samples = config.samples();
+  }
+
+  boolean owns(long hash) {
+    return owned[hasher.vnode(hash)];
+  }
+
+  /** Whether this node is the primary of the entry at a place. */
+  boolean owns(Records records, long place) {
+    return !isShared
+        || owned[
+            slots.vnode(
+                records.keyArray(place), records.keyOffset(place), records.keyLength(place))];
+  }
+
+  boolean isInScope(int vnode) {
+    return scope == VNodeStore.OWNED ? owned[vnode] : scope == vnode;
   }
 
   /** A cheap random number (Marsaglia's xorshift), fast enough for each lookup. */

@@ -52,7 +52,7 @@ final class Strings {
   /** Writes a string over another, if it fits into the same record and wastes little. */
   boolean overwrite(long place, StringValue value, long deadlineMs) {
     long meta = records.meta(place);
-    if (Records.has(meta, Records.TOMBSTONE) || !fitsOver(place, meta, value.length())) {
+    if (!fitsOver(place, meta, value.length())) {
       return false;
     }
     System.arraycopy(value.array(), value.offset(), array(place), offset(place), value.length());

@@ -76,7 +76,10 @@ final class VolatileEntries {
       long place = Records.place(slab, at);
       long meta = records.meta(place);
       long deadline = Records.deadline(meta);
-      if (Records.kind(meta) != 0 && deadline >= 0 && deadline < earliest) {
+      if (Records.kind(meta) != 0
+          && deadline >= 0
+          && deadline < earliest
+          && state.owns(records, place)) {
         earliest = deadline;
         found = place;
       }

@@ -16,12 +16,15 @@
  * and eviction moves those that were used again to the main one. Deadlines have timers for pages of
  * a slab, not for entries, so most changes of a deadline cost nothing.
  *
+ * <p>In a cluster each virtual node has an index of its own, and only the primary removes what has
+ * expired or must give way: see {@link dev.trimaran.cache.core.store.VNodeStore}.
+ *
  * <p>Invariants:
  *
  * <ul>
- *   <li>The index has exactly one place for each live record or tombstone.
+ *   <li>The index has exactly one place for each live record.
  *   <li>{@code 0 <= live <= filled <= bytes} for each log, {@code 0 <= live <= end} for each slab.
- *   <li>The timer of a page is not later than its earliest deadline.
+ *   <li>The timer of a page is not later than the earliest deadline of its owned entries.
  *   <li>{@link dev.trimaran.cache.core.store.Ledger} counts every byte that is held.
  * </ul>
  *

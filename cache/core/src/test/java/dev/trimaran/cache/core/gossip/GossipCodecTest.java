@@ -28,15 +28,15 @@ class GossipCodecTest {
           new GossipMessage.OnlyRumours(),
           new GossipMessage.Push(false, List.of()),
           new GossipMessage.Push(
-              true, List.of(new GossipMessage.Known(Rumour.alive(2, 1), 4, FACTS))));
+              true, List.of(new GossipMessage.Known(Rumour.alive(2, 1), FACTS))));
 
   /** Nodes of two releases talk to each other during an upgrade. */
   private static final List<String> BODIES_IN_FORMAT_1 =
-      List.of("01090201ff", "02090201ff", "030902", "0409", "05", "0600", "0701020100040201ff");
+      List.of("01090201ff", "02090201ff", "030902", "0409", "05", "0600", "07010201000201ff");
 
   private static byte[] encode(GossipMessage.Body body) {
     List<Rumour> rumours = List.of(Rumour.alive(1, 2), Rumour.suspect(2, 3, 1), Rumour.dead(0, 4));
-    return GossipCodec.encode(new GossipMessage(7, 300, body, rumours));
+    return GossipCodec.encode(new GossipMessage(7, body, rumours));
   }
 
   private static void assertRefused(byte[] bytes) {
@@ -46,7 +46,7 @@ class GossipCodecTest {
   @Test
   void format1StaysAsItIs() throws DecodeException {
     for (int i = 0; i < BODIES.size(); i++) {
-      String hex = "0107ac02" + BODIES_IN_FORMAT_1.get(i) + "03" + "010200" + "02030101" + "000402";
+      String hex = "0107" + BODIES_IN_FORMAT_1.get(i) + "03" + "010200" + "02030101" + "000402";
       byte[] bytes = HexFormat.of().parseHex(hex);
       assertThat(encode(BODIES.get(i))).isEqualTo(bytes);
       assertThat(GossipCodec.encode(GossipCodec.decode(bytes))).isEqualTo(bytes);
@@ -56,11 +56,11 @@ class GossipCodecTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "0200000500", // format
-        "0100000800", // kind
-        "0100000501010003", // health
-        "0100000301808080800800", // run id
-        "01ffffffffffffffffff01000500" // incarnation
+        "02000500", // format
+        "01000800", // kind
+        "01000501010003", // health
+        "01000301808080800800", // run id
+        "01ffffffffffffffffff010500" // incarnation
       })
   void valuesOutsideTheFormatAreRefused(String hex) {
     assertRefused(HexFormat.of().parseHex(hex));
@@ -113,10 +113,9 @@ class GossipCodecTest {
     }
     gossip.members(runs, 0);
     gossip.facts(new byte[Gossip.MOST_FACTS_BYTES]);
-    gossip.tableVersion(large);
     for (GossipMessage.Body body :
         List.of(new GossipMessage.Ping(large, FACTS), new GossipMessage.Push(true, List.of()))) {
-      gossip.received(last, GossipCodec.encode(new GossipMessage(0, 0, body, rumours)), 0);
+      gossip.received(last, GossipCodec.encode(new GossipMessage(0, body, rumours)), 0);
     }
     assertThat(sent).hasSizeGreaterThan(5).allMatch(b -> b.length <= Gossip.MOST_MESSAGE_BYTES);
   }

@@ -68,11 +68,11 @@ class GossipRulesTest {
   }
 
   private void receive(int from, Body body) {
-    receive(from, new GossipMessage(0, 0, body, List.of()));
+    receive(from, new GossipMessage(0, body, List.of()));
   }
 
   private void hear(int from, Rumour... rumours) {
-    receive(from, new GossipMessage(0, 0, new OnlyRumours(), List.of(rumours)));
+    receive(from, new GossipMessage(0, new OnlyRumours(), List.of(rumours)));
   }
 
   private void pass(long ms) {
@@ -379,12 +379,11 @@ class GossipRulesTest {
   }
 
   @Test
-  void aPushBringsHealthFactsAndVersionsAndAPullGetsThemBack() {
-    Known known = new Known(Rumour.dead(1, 2), 17, new Facts(3, new byte[] {42}));
+  void aPushBringsHealthAndFactsAndAPullGetsThemBack() {
+    Known known = new Known(Rumour.dead(1, 2), new Facts(3, new byte[] {42}));
     receive(2, new Push(false, List.of(known)));
     assertThat(gossip.health(1)).isEqualTo(DEAD);
     assertThat(gossip.facts(1)).containsExactly(42);
-    assertThat(gossip.tableVersion(1)).isEqualTo(17);
     assertThat(sent).isEmpty();
 
     receive(3, new Push(true, List.of()));
@@ -412,23 +411,20 @@ class GossipRulesTest {
   }
 
   @Test
-  void theNewestFactsAndVersionsWin() {
-    receive(1, new GossipMessage(0, 9, new Ping(1, new Facts(2, new byte[] {2})), List.of()));
-    receive(1, new GossipMessage(0, 8, new Ack(1, new Facts(1, new byte[] {1})), List.of()));
+  void theNewestFactsWin() {
+    receive(1, new GossipMessage(0, new Ping(1, new Facts(2, new byte[] {2})), List.of()));
+    receive(1, new GossipMessage(0, new Ack(1, new Facts(1, new byte[] {1})), List.of()));
     assertThat(gossip.facts(1)).containsExactly(2);
-    assertThat(gossip.tableVersion(1)).isEqualTo(9);
     assertThat(gossip.facts(2)).isEmpty();
   }
 
   @Test
-  void ownFactsAndVersionsRideOnMessagesAndCauseNone() {
+  void ownFactsRideOnMessagesAndCauseNone() {
     byte[] mine = {7};
     gossip.facts(mine);
     mine[0] = 8;
-    gossip.tableVersion(12L);
     assertThat(sent).isEmpty();
     receive(1, new Ping(1, Facts.NONE));
-    assertThat(sent.getFirst().message().tableVersion()).isEqualTo(12);
     assertThat(((Ack) sent.getFirst().message().body()).facts().bytes()).containsExactly(7);
     assertThat(gossip.facts(0)).containsExactly(7);
     assertThat(gossip.stats().messagesSent()).isEqualTo(1);
@@ -440,10 +436,9 @@ class GossipRulesTest {
   @Test
   void anUnknownRunGetsItsAckAndChangesNothing() {
     hear(1, Rumour.alive(99, 1));
-    receive(99, new GossipMessage(0, 5, new Ping(1, Facts.NONE), List.of(Rumour.dead(1, 0))));
+    receive(99, new GossipMessage(0, new Ping(1, Facts.NONE), List.of(Rumour.dead(1, 0))));
     assertThat(sent(Ack.class)).extracting(Sent::to).containsExactly(99);
     assertThat(gossip.health(99)).isEqualTo(DEAD);
-    assertThat(gossip.tableVersion(99)).isZero();
     assertThat(gossip.facts(99)).isEmpty();
     assertThat(gossip.health(1)).isEqualTo(ALIVE);
   }

@@ -67,14 +67,12 @@ class GossipSimulationTest {
   void aNewMemberLearnsOfEarlierDeathsAndOfAllFacts() {
     SimulatedGossip cluster = new SimulatedGossip(30, 1);
     cluster.member(1).facts(new byte[] {1});
-    cluster.member(1).tableVersion(5L);
     cluster.stopped.add(0);
     cluster.run(60_000);
     cluster.join(1);
     cluster.run(31_000);
     assertThat(cluster.member(30).health(0)).isEqualTo(DEAD);
     assertThat(cluster.member(30).facts(1)).containsExactly(1);
-    assertThat(cluster.member(30).tableVersion(1)).isEqualTo(5);
   }
 
   @Test

@@ -65,7 +65,7 @@ class SlotsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {-1, 0, 2, 255, 512})
+  @ValueSource(ints = {-1, 0, 3, 255, 512})
   void otherCountsAreRefused(int vnodes) {
     assertThatIllegalArgumentException().isThrownBy(() -> new Slots(vnodes));
   }

@@ -32,44 +32,42 @@ final class Inspection {
     Entries entries = database.entries();
     Records records = entries.records;
     long[] sums = new long[4];
-    long cursor = 0;
-    do {
-      cursor =
-          entries.index.scan(
-              cursor,
-              100,
-              place -> {
-                long meta = records.meta(place);
-                assertThat(Records.kind(meta)).as("the index leads to what lives").isNotZero();
-                byte[] key = records.keyArray(place);
-                int offset = records.keyOffset(place);
-                int length = records.keyLength(place);
-                long hash = state.hasher.hash(key, offset, length);
-                assertThat(entries.index.find(key, offset, length, hash)).isEqualTo(place);
-                sums[0]++;
-                long deadline = Records.deadline(meta);
-                if (deadline >= 0) {
-                  sums[1]++;
-                  int timer = state.slabs.of(place).timer(Records.offset(place));
-                  assertThat(state.wheel.due(timer)).isLessThanOrEqualTo(deadline + 1);
-                }
-                if (Records.kind(meta) != Records.INLINE) {
-                  OverflowValue overflow = records.overflow(place);
-                  assertThat(overflow.accounted).isEqualTo(overflow.weight(state.ledger));
-                  sums[2] += overflow.accounted;
-                }
-                if (Records.has(meta, Records.TOMBSTONE)) {
-                  sums[3]++;
-                }
-                live[(int) (place >>> Slabs.OFFSET_BITS)] += Records.size(records.shape(place));
-              });
-    } while (cursor != 0);
-    assertThat(sums[0]).isEqualTo(entries.index.entries());
-    assertThat(sums[0]).isEqualTo(database.size() + sums[3]);
-    assertThat(sums[3]).isEqualTo(entries.tombstones());
-    assertThat(sums[1]).isEqualTo(database.volatileSize());
+    for (Index index : entries.indexes) {
+      index.scan(
+          0,
+          Index.END,
+          Integer.MAX_VALUE,
+          place -> {
+            long meta = records.meta(place);
+            assertThat(Records.kind(meta)).as("the index leads to what lives").isNotZero();
+            byte[] key = records.keyArray(place);
+            int offset = records.keyOffset(place);
+            int length = records.keyLength(place);
+            long hash = state.hasher.hash(key, offset, length);
+            assertThat(index.find(key, offset, length, hash)).isEqualTo(place);
+            sums[0]++;
+            long deadline = Records.deadline(meta);
+            if (deadline >= 0) {
+              sums[1]++;
+              int timer = state.slabs.of(place).timer(Records.offset(place));
+              assertThat(state.wheel.due(timer)).isLessThanOrEqualTo(deadline + 1);
+            }
+            if (Records.kind(meta) != Records.INLINE) {
+              OverflowValue overflow = records.overflow(place);
+              assertThat(overflow.accounted).isEqualTo(overflow.weight(state.ledger));
+              sums[2] += overflow.accounted;
+            }
+            if (state.owns(hash)) {
+              sums[3]++;
+            }
+            live[(int) (place >>> Slabs.OFFSET_BITS)] += Records.size(records.shape(place));
+          });
+    }
+    assertThat(sums[0]).isEqualTo(entries.count());
+    assertThat(sums[3]).isEqualTo(entries.ownedCount());
+    assertThat(sums[1]).isEqualTo(entries.volatileCount());
     assertThat(sums[2]).isEqualTo(entries.overflowTable.heldBytes());
     assertThat(database.randomPlace() == Keyspace.ABSENT || sums[0] > 0).isTrue();
-    return entries.index.bytes() + entries.overflowTable.bytes();
+    return entries.indexBytes() + entries.overflowTable.bytes();
   }
 }

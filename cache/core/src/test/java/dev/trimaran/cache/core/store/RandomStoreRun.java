@@ -38,12 +38,15 @@ final class RandomStoreRun {
       NOISE[i] = (byte) (i * 31 + i / 251);
     }
     store = new Store(config, model, () -> ++version, new SeededRandomness(seed + 1));
+    for (int vnode = 0; vnode < store.vnodes().slots().vnodes(); vnode++) {
+      store.vnodes().own(vnode, true);
+    }
     now(1_700_000_000_000L);
   }
 
   static StoreConfig config() {
     StoreConfig all = StoreConfig.defaults();
-    return new StoreConfig(DATABASES, 0, all.policy(), 5, false);
+    return new StoreConfig(DATABASES, 0, all.policy(), 5, null);
   }
 
   private void now(long now) {

@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.eviction.Policy;
+import dev.trimaran.cache.core.ring.Slots;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,8 +53,11 @@ class StorePropertyTest {
   }
 
   @Test
-  void aStoreWithTombstonesIsAMap() {
-    live(RandomStoreRun.config().withTombstones(), 500, SEEDS / 2);
+  void aStoreOfManyVirtualNodesIsAMap() {
+    live(
+        RandomStoreRun.config().withSharing(new StoreConfig.Sharing(new Slots(Slots.SPREAD), 7)),
+        500,
+        SEEDS / 2);
   }
 
   @ParameterizedTest

@@ -4,25 +4,36 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.core.cluster.ClusterCommands;
+import dev.trimaran.cache.core.cluster.ClusterNode;
 import dev.trimaran.cache.core.command.CommandTable;
 import dev.trimaran.cache.core.engine.AllCommands;
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.EngineContext;
+import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.notification.KeyListener;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.routing.ConnectedClient;
+import dev.trimaran.cache.core.session.Outbox;
 import dev.trimaran.cache.core.store.Store;
+import dev.trimaran.cache.core.store.StoreConfig;
+import dev.trimaran.cache.node.bus.Handshake;
+import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.RequestHandler;
+import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.lua.LuaInterpreter;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.cache.node.persistence.ClusterSource;
 import dev.trimaran.cache.node.persistence.Persistence;
+import dev.trimaran.cache.node.persistence.SnapshotSource;
 import dev.trimaran.cache.node.persistence.StoreSource;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -33,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,10 +76,11 @@ public final class EngineLoop implements RequestHandler {
   private final Saves saves;
   private final CacheProcess process;
   private final NodeParameters parameters;
-  private final StoreSource source;
+  private final SnapshotSource source;
+  private final @Nullable ClusterLoop cluster;
   private final HeapShare heap;
   private final EntryMemory memory;
-  private @Nullable Store store;
+  private final Store store;
   private @Nullable Persistence persistence;
   private @Nullable CacheListener listener;
   private final ValueLimits limits = new ValueLimits();
@@ -91,8 +104,13 @@ public final class EngineLoop implements RequestHandler {
       Consumer<Throwable> onFailure,
       Runnable onEnd) {}
 
-  /** An engine that is empty, until {@link #start}. */
-  public EngineLoop(EventLoop loop, CacheConfig config, ProcessContext context) {
+  /**
+   * An engine that is empty, until {@link #start}.
+   *
+   * @param setup null for a node alone
+   */
+  public EngineLoop(
+      EventLoop loop, CacheConfig config, ProcessContext context, @Nullable ClusterSetup setup) {
     this.loop = loop;
     this.config = config;
     clock = context.clock();
@@ -109,29 +127,52 @@ public final class EngineLoop implements RequestHandler {
             new ProcessInfo(clock::currentTimeMillis, context.randomness()),
             new Microseconds(clock),
             script);
-    CommandTable table = AllCommands.table(limits);
-    saves.register(table);
-    engine =
-        new CacheEngine(
-            storeListener -> {
-              Store made =
-                  new Store(
-                      EntryMemory.config(config.memory()),
-                      storeListener,
-                      () -> ++version,
-                      context.randomness());
-              store = made;
-              return made;
-            },
-            table,
-            limits,
-            new EngineContext(
-                context.randomness(), journal, clock::nanoTime, process, interpreter));
+    StoreConfig alone = EntryMemory.config(config.memory());
+    ClusterNode.EngineParts parts;
+    if (setup == null) {
+      cluster = null;
+      parts = parts(alone, () -> ++version, journal);
+    } else {
+      StoreConfig shared =
+          alone.withSharing(
+              new StoreConfig.Sharing(
+                  setup.node().shape().slots(), Handshake.hashSeed(setup.secret())));
+      Transport transport = Transport.named(config.listeners().transport());
+      cluster =
+          new ClusterLoop(
+              setup,
+              new ClusterLoop.Context(
+                  loop, transport, context, script, this::whenSafe, this::flushed),
+              (versions, units) -> parts(shared, versions, units));
+      parts = cluster.node().parts();
+    }
+    engine = parts.engine();
+    store = parts.store();
     parameters = new NodeParameters(engine.settings());
     memory = new EntryMemory(engine.databases(), heap);
-    source =
-        new StoreSource(engine.databases(), engine.libraries(), () -> version, engine::changes);
+    StoreSource entries =
+        new StoreSource(store, engine.libraries(), () -> version, engine::changes);
+    source = cluster == null ? entries : new ClusterSource(entries, cluster.node(), store.vnodes());
     alarm = new Alarm(loop, this::tick);
+  }
+
+  private ClusterNode.EngineParts parts(
+      StoreConfig ofStore, LongSupplier versions, Journal changesTo) {
+    CommandTable table = AllCommands.table(limits);
+    saves.register(table);
+    ClusterCommands.register(table, () -> cluster == null ? null : cluster.node().view());
+    CacheEngine made =
+        new CacheEngine(
+            storeListener -> new Store(ofStore, storeListener, versions, randomness),
+            table,
+            limits,
+            new EngineContext(randomness, changesTo, clock::nanoTime, process, interpreter));
+    return new ClusterNode.EngineParts(made, (Store) made.databases(), journal);
+  }
+
+  /** Null for a node alone. */
+  public @Nullable ClusterLoop cluster() {
+    return cluster;
   }
 
   /**
@@ -142,12 +183,19 @@ public final class EngineLoop implements RequestHandler {
   public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
     listener = serving;
     script.serve(serving);
+    if (cluster != null) {
+      cluster.start(disk);
+    } else if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
+      throw new IOException(
+          disk.place()
+              + " belongs to a cache cluster: start with the --cache-vnodes that it had. For a node alone, put a snapshot of it into an empty directory as dump.rdb");
+    }
     if (disk != null) {
       Persistence.PersistenceContext context =
           new Persistence.PersistenceContext(script, clock, onFailure, this::moreIsDurable);
       Persistence active = new Persistence(disk, config.durability(), source, context);
       persistence = active;
-      replay(active);
+      replay(active, serving);
       journal.to(active, engine.databases());
       saves.by(active, durabilityQueue);
       process.of(
@@ -179,6 +227,9 @@ public final class EngineLoop implements RequestHandler {
     ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
     repeat(clients::keep, CLIENTS_MS, CLIENTS_MS);
     alarm.at(deadline(), clock.currentTimeMillis());
+    if (cluster != null) {
+      cluster.loaded(persistence);
+    }
   }
 
   private void repeat(Runnable task, long firstMs, long everyMs) {
@@ -206,20 +257,18 @@ public final class EngineLoop implements RequestHandler {
   /**
    * Replays the stored requests without a memory limit; the first write evicts what is too much.
    */
-  private void replay(Persistence from) throws IOException {
-    EngineReplayer replayer = new EngineReplayer(engine, memory::check);
-    limit(0);
+  private void replay(Persistence from, CacheListener serving) throws IOException {
+    store.maxBytes(0);
     process.replaying(true);
-    from.start(replayer);
-    process.replaying(false);
-    limit(config.memory().maxBytes());
-    replayer.end();
-  }
-
-  private void limit(long bytes) {
-    if (store != null) {
-      store.maxBytes(bytes);
+    if (cluster == null) {
+      EngineReplayer replayer = new EngineReplayer(engine, memory::check);
+      from.start(replayer);
+      replayer.end();
+    } else {
+      from.start(cluster.replayer(memory::check, serving::serveMeanwhile));
     }
+    process.replaying(false);
+    store.maxBytes(config.memory().maxBytes());
   }
 
   @Override
@@ -227,7 +276,8 @@ public final class EngineLoop implements RequestHandler {
     if (!script.isBusy()) {
       engine.databases().now(clock.currentTimeMillis());
     }
-    connection.attach(engine.open(new ConnectionOutbox(connection, saves::waits)));
+    Outbox outbox = new ConnectionOutbox(connection, saves::waits);
+    connection.attach(cluster == null ? engine.open(outbox) : cluster.open(connection, outbox));
   }
 
   @Override
@@ -238,6 +288,9 @@ public final class EngineLoop implements RequestHandler {
     }
     Client client = client(connection);
     commands++;
+    if (cluster != null) {
+      return cluster.request(client, arguments) && !saves.waits(connection);
+    }
     engine.request(client, arguments, connection.reply(), nowMs);
     return !client.isBlocked() && !saves.waits(connection);
   }
@@ -283,18 +336,31 @@ public final class EngineLoop implements RequestHandler {
   }
 
   @Override
+  public boolean owesReplies(Connection connection) {
+    return cluster != null
+        && connection.attachment() instanceof Client client
+        && ClusterLoop.routed(client).owesReplies();
+  }
+
+  @Override
   public void closed(Connection connection) {
     attempt(() -> {
-      engine.close(client(connection));
+      if (cluster == null) {
+        engine.close(client(connection));
+      } else {
+        cluster.close(client(connection));
+      }
       saves.forget(connection);
     });
   }
 
   /** The connection whose request is running; null for a client in this process. */
   private @Nullable Connection asking() {
-    return engine.current().session().outbox() instanceof ConnectionOutbox outbox
-        ? outbox.connection()
-        : null;
+    Outbox outbox = engine.current().session().outbox();
+    if (outbox instanceof ConnectedClient routed) {
+      outbox = routed.connection();
+    }
+    return outbox instanceof ConnectionOutbox direct ? direct.connection() : null;
   }
 
   private static Client client(Connection connection) {
@@ -306,6 +372,7 @@ public final class EngineLoop implements RequestHandler {
 
   /** Opens a client of that database in this process; on any thread. */
   public Inside inside(int database) {
+    Checks.argument(cluster == null, "a node of a cluster serves its sockets alone");
     return new Inside(this, database);
   }
 
@@ -348,11 +415,25 @@ public final class EngineLoop implements RequestHandler {
     }
     byte[] bytes = Arrays.copyOf(reply.array(), reply.length());
     blocked.remove(answer);
+    whenSafe(() -> answer.complete(bytes));
+  }
+
+  private void whenSafe(Runnable task) {
     Persistence active = persistence;
     if (active == null || active.settle()) {
-      answer.complete(bytes);
+      task.run();
     } else {
-      durabilityQueue.add(() -> answer.complete(bytes), active.appended());
+      durabilityQueue.add(task, active.appended());
+    }
+  }
+
+  /**
+   * The cluster has acted: it may have written replies, and given this node keys with deadlines.
+   */
+  private void flushed() {
+    if (!process.isReplaying()) {
+      settle();
+      alarm.at(deadline(), clock.currentTimeMillis());
     }
   }
 
@@ -379,6 +460,9 @@ public final class EngineLoop implements RequestHandler {
     attempt(() -> {
       nowMs = clock.currentTimeMillis();
       engine.tick(nowMs);
+      if (cluster != null) {
+        cluster.changed();
+      }
       settle();
       alarm.at(deadline(), nowMs);
     });
@@ -402,7 +486,7 @@ public final class EngineLoop implements RequestHandler {
     process.second(commands);
     memory.watch();
     settle();
-    if (store != null && listener != null) {
+    if (listener != null) {
       stats = Stats.of(store, listener, persistence, commands);
     }
   }
@@ -429,6 +513,9 @@ public final class EngineLoop implements RequestHandler {
    * @param sound whether the state in memory is sound; otherwise it is not saved
    */
   public void close(boolean sound, Runnable done) {
+    if (cluster != null) {
+      cluster.close();
+    }
     if (script.isBusy()) {
       boolean isHalfWritten = engine.isHalfWritten();
       if (isHalfWritten) {
@@ -460,6 +547,9 @@ public final class EngineLoop implements RequestHandler {
 
   /** Frees the memory of scripts, which lies outside the heap; the last call. */
   public void release() {
+    if (cluster != null) {
+      cluster.close();
+    }
     attempt(interpreter::close);
   }
 

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.link.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.replication.StoredRecords;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.node.persistence.Replayer;
 import java.util.Locale;
@@ -30,6 +32,11 @@ final class EngineReplayer implements Replayer {
 
   @Override
   public void replay(long timeMs, int database, Arguments request) {
+    WireReader record = StoredRecords.of(request);
+    if (record != null) { // The file is a backup of a cluster.
+      StoredRecords.entry(record, (each, itsDatabase) -> replay(timeMs, itsDatabase, each));
+      return;
+    }
     if (database >= engine.databases().count()) {
       throw new IllegalStateException(
           String.format(

@@ -38,7 +38,7 @@ final class EntryMemory {
         memory.maxBytes(),
         policy == null ? usual.policy() : policy,
         usual.samples(),
-        usual.keepTombstones());
+        null);
   }
 
   /** The same without a limit. */

@@ -379,7 +379,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     held = !listener.commands().burstEnds(this);
     if (!held) {
       boolean hasMore = running || postponed != null || !unsent().hasRoom();
-      closing |= over && !hasMore;
+      closing |= over && !hasMore && !listener.commands().owesReplies(this);
       send();
     }
   }

@@ -38,6 +38,11 @@ public interface RequestHandler {
    */
   boolean burstEnds(Connection connection);
 
+  /** Whether replies will follow that a client still gets after it has closed its side. */
+  default boolean owesReplies(Connection connection) {
+    return false;
+  }
+
   /** A client has disconnected. */
   void closed(Connection connection);
 }

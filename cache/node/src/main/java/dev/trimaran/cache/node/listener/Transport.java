@@ -4,12 +4,17 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.uring.IoUring;
 import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
+import io.netty.channel.uring.IoUringSocketChannel;
+import java.util.Locale;
 
 /** By which system calls sockets are served. */
 public enum Transport {
@@ -18,6 +23,11 @@ public enum Transport {
   EPOLL,
   IO_URING,
   NIO;
+
+  /** By its name in the configuration. */
+  public static Transport named(String name) {
+    return valueOf(name.toUpperCase(Locale.ROOT));
+  }
 
   /** What {@link #AUTO} stands for here; anything else as it is. */
   Transport resolved() {
@@ -54,7 +64,15 @@ public enum Transport {
     return new SocketLoop(factory, name, daemon);
   }
 
-  Class<? extends ServerSocketChannel> serverChannel() {
+  public Class<? extends SocketChannel> channel() {
+    return switch (resolved()) {
+      case EPOLL -> EpollSocketChannel.class;
+      case IO_URING -> IoUringSocketChannel.class;
+      case AUTO, NIO -> NioSocketChannel.class;
+    };
+  }
+
+  public Class<? extends ServerSocketChannel> serverChannel() {
     return switch (resolved()) {
       case EPOLL -> EpollServerSocketChannel.class;
       case IO_URING -> IoUringServerSocketChannel.class;

@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.replication.StoredRecords;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.cache.node.persistence.Layout.FileHeader;
 import java.io.IOException;
@@ -244,6 +245,12 @@ final class AppendLog {
       lastTimeMs = nowMs;
     }
     filling.add(database, request);
+    appended++;
+  }
+
+  /** Appends a record of a cluster, which has its time in itself. */
+  void appendRecord(byte[] record, int offset, int length) {
+    StoredRecords.write(record, offset, length, filling);
     appended++;
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.persistence;
 
+import dev.trimaran.cache.core.dump.EntryRequests;
 import dev.trimaran.cache.core.model.Arguments;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -9,7 +10,7 @@ import java.util.Arrays;
  * Collects the requests of one frame in an array that is reused. A request is added whole, or in
  * pieces: {@link #begin}, then {@link #argument} for each argument.
  */
-final class Batch implements SnapshotSource.Sink {
+final class Batch implements EntryRequests.Sink {
 
   private static final int FIRST_BYTES = 16 * 1024;
   private static final int KEPT_BYTES = 1024 * 1024;

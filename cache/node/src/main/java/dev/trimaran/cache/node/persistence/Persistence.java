@@ -136,6 +136,13 @@ public final class Persistence {
     }
   }
 
+  /** Logs a record of a cluster, if a log is kept. */
+  public void appendRecord(byte[] record, int offset, int length) {
+    if (log.isOpen()) {
+      log.appendRecord(record, offset, length);
+    }
+  }
+
   /** A transaction or a script begins. */
   public void beginUnit() {
     log.mark();

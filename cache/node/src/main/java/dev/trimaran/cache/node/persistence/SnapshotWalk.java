@@ -1,6 +1,5 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import java.nio.ByteBuffer;
@@ -27,7 +26,7 @@ final class SnapshotWalk {
 
   private final SnapshotSource source;
   private final SnapshotFile file;
-  private final long moment;
+  private final SnapshotSource.Moment moment;
   private final Set<ByteBuffer> large = new HashSet<>();
   private int database;
   private long cursor;
@@ -38,13 +37,8 @@ final class SnapshotWalk {
   SnapshotWalk(SnapshotSource source, SnapshotFile file) {
     this.source = source;
     this.file = file;
-    this.moment = source.version();
-    long keys = 0;
-    for (int i = 0; i < source.databases().count(); i++) {
-      keys += source.databases().database(i).size();
-    }
-    all = keys;
-    source.describeRest(file.batch());
+    all = source.entryCount();
+    moment = source.begin(file.batch());
   }
 
   Progress progress() {
@@ -62,7 +56,7 @@ final class SnapshotWalk {
       return false;
     }
     Keyspace keys = databases.database(database);
-    cursor = keys.scan(cursor, ENTRIES, place -> write(keys, place));
+    cursor = keys.scanHeld(cursor, ENTRIES, place -> write(keys, place));
     if (cursor == 0) {
       database++;
     }
@@ -71,8 +65,8 @@ final class SnapshotWalk {
 
   /** Writes an entry that may be about to change, if it is still as it was. */
   void changing(Keyspace keys, byte[] key, int offset, int length) {
-    long place = keys.find(key, offset, length, Access.PEEK);
-    if (place == Keyspace.ABSENT || keys.version(place) > moment) {
+    long place = source.peek(keys, key, offset, length);
+    if (place == Keyspace.ABSENT || !moment.has(keys, place)) {
       return;
     }
     if (keys.bytes(place) > LARGE_BYTES && !large.add(named(keys, key, offset, length))) {
@@ -87,7 +81,7 @@ final class SnapshotWalk {
   }
 
   private void write(Keyspace keys, long place) {
-    if (keys.version(place) <= moment) {
+    if (moment.has(keys, place)) {
       source.describe(keys, place, file.batch());
       file.cut();
       entries++;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.cache.core.dump.EntryRequests;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import dev.trimaran.cache.core.keyspace.StringValue;
@@ -28,7 +29,7 @@ final class StoreSourceTest {
       };
 
   /** The requests as words. */
-  private static final class Words implements SnapshotSource.Sink {
+  private static final class Words implements EntryRequests.Sink {
     final List<List<String>> requests = new ArrayList<>();
 
     @Override

@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.command.KeyArgument;
 import dev.trimaran.cache.core.command.KeyPositions;
 import dev.trimaran.cache.core.dump.DumpCommands;
+import dev.trimaran.cache.core.dump.EntryRequests;
 import dev.trimaran.cache.core.hash.HashCommands;
 import dev.trimaran.cache.core.hash.HashValue;
 import dev.trimaran.cache.core.keys.KeysCommands;
@@ -195,8 +196,9 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   }
 
   @Override
-  public long version() {
-    return version;
+  public Moment begin(EntryRequests.Sink sink) {
+    long moment = version;
+    return (keys, place) -> keys.version(place) <= moment;
   }
 
   @Override
@@ -205,7 +207,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   }
 
   @Override
-  public void describe(Keyspace keys, long place, Sink sink) {
+  public void describe(Keyspace keys, long place, EntryRequests.Sink sink) {
     source.describe(keys, place, sink);
   }
 

@@ -1,0 +1,58 @@
+package dev.trimaran.cache.core.cluster;
+
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.engine.Journal;
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.replication.Units;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Lets an engine be made before the journal that needs the engine. */
+final class LateJournal implements Journal {
+
+  private @Nullable Units units;
+
+  void to(Units made) {
+    units = made;
+  }
+
+  private Units units() {
+    return Objects.requireNonNull(units, "nothing changes while a node is made");
+  }
+
+  @Override
+  public void append(int database, Arguments request) {
+    units().append(database, request);
+  }
+
+  @Override
+  public void removed(int database, Arguments request) {
+    units().removed(database, request);
+  }
+
+  @Override
+  public void begin() {
+    units().begin();
+  }
+
+  @Override
+  public void end() {
+    units().end();
+  }
+
+  @Override
+  public void changing(CommandSpec spec, int database, Arguments request) {
+    units().changing(spec, database, request);
+  }
+
+  @Override
+  public void changing(Keyspace keys, byte[] key, int offset, int length) {
+    units().changing(keys, key, offset, length);
+  }
+
+  @Override
+  public void emptied(int database) {
+    units().emptied(database);
+  }
+}

@@ -1,0 +1,243 @@
+package dev.trimaran.cache.core.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.core.engine.RoutedEngine;
+import dev.trimaran.cache.core.link.Bus;
+import dev.trimaran.cache.core.link.FrameKind;
+import dev.trimaran.cache.core.link.Peer;
+import dev.trimaran.cache.core.link.Peers;
+import dev.trimaran.cache.core.replication.Holdings;
+import dev.trimaran.cache.core.ring.Member;
+import dev.trimaran.cache.core.ring.NodeFacts;
+import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.core.ring.RingNode;
+import dev.trimaran.cache.core.ring.TableCodec;
+import dev.trimaran.cache.core.ring.TableCommand;
+import dev.trimaran.cache.core.routing.TableEdits;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** How a node comes into its cluster, and how it leaves. */
+final class Membership {
+
+  /** A node that is to end gives up after so many failure timeouts: without a table, and at all. */
+  private static final int WITHOUT_TABLE = 2;
+
+  private static final int AT_ALL = 20;
+
+  private final NodeSettings settings;
+  private final ClusterHost host;
+  private final Peers peers;
+  private final Holdings holdings;
+  private final RoutedEngine engine;
+  private final long nonce;
+  private boolean loaded;
+  private boolean admitted;
+  private boolean over;
+  private long actedMs = Long.MIN_VALUE / 2;
+  private long leavingSinceMs;
+  private int nextVoter;
+
+  Membership(
+      NodeSettings settings,
+      ClusterHost host,
+      Peers peers,
+      Holdings holdings,
+      RoutedEngine engine,
+      long nonce) {
+    this.settings = settings;
+    this.host = host;
+    this.peers = peers;
+    this.holdings = holdings;
+    this.engine = engine;
+    this.nonce = nonce;
+  }
+
+  /** A voter proposes to its own Raft node, any other node to one voter after the other. */
+  void propose(TableCommand command) {
+    byte[] bytes = TableCodec.encode(command);
+    if (settings.facts().voter()) {
+      host.propose(bytes);
+      return;
+    }
+    List<RingNode> voters =
+        peers.table().nodes().values().stream().filter(node -> node.facts().voter()).toList();
+    for (int tries = 0; tries < voters.size(); tries++) {
+      RingNode voter = voters.get(Math.floorMod(nextVoter++, voters.size()));
+      Peer peer = peers.of(voter.member());
+      if (peer == null || !peer.isLost()) {
+        peers.send(
+            voter.facts().bus(),
+            Bus.Channel.CONTROL,
+            peers.frame(FrameKind.PROPOSAL, 0).bytes(bytes).copy());
+        return;
+      }
+    }
+  }
+
+  /** This run by a table; {@link Member#NOBODY} where that does not have it yet. */
+  Member find(OwnershipTable table) {
+    RingNode node = table.nodes().get(settings.facts().name());
+    if (!peers.hasJoined()) {
+      return node != null && node.nonce() == nonce ? node.member() : Member.NOBODY;
+    }
+    RingNode before = peers.table().running(peers.self());
+    if (node == null && before != null && before.state() == RingNode.State.LEAVING) {
+      over = true;
+      host.removed();
+    } else if (node == null || node.state() == RingNode.State.LOST) {
+      refuse("this node was given up by `ring remove --lost`; start it again to join anew");
+    } else if (node.run() != peers.self().run()) {
+      refuse(
+          "another process has joined as "
+              + node.name()
+              + ", at "
+              + node.facts().bus()
+              + "; give each node a name of its own");
+    }
+    return peers.self();
+  }
+
+  private void refuse(String why) {
+    if (!over) {
+      over = true;
+      host.refused(why);
+    }
+  }
+
+  boolean isOver() {
+    return over;
+  }
+
+  void loaded() {
+    loaded = true;
+  }
+
+  /** Whether it has joined, and its data is this cluster's. */
+  boolean isAdmitted() {
+    return admitted;
+  }
+
+  /** Takes the next step; {@code isNew}: the table has changed. */
+  void step(boolean isNew) {
+    if (over || (!isNew && peers.now() - actedMs < settings.rules().heartbeatMs() / 2)) {
+      return;
+    }
+    actedMs = peers.now();
+    if (!admitted && fits()) {
+      if (peers.hasJoined()) {
+        admit();
+      } else {
+        join();
+      }
+    }
+    RingNode self = peers.table().running(peers.self());
+    if (leavingSinceMs != 0 && self != null && self.state() == RingNode.State.ACTIVE) {
+      propose(new TableCommand.SetState(peers.self(), RingNode.State.STOPPING));
+    }
+  }
+
+  private boolean fits() {
+    OwnershipTable table = peers.table();
+    String remedy = "; --cache-discard-data drops that data, and joins";
+    if (table.id() == 0) {
+      return true;
+    }
+    if (!table.shape().slots().equals(settings.shape().slots())) {
+      refuse(
+          "the cluster has "
+              + table.shape().vnodes()
+              + " virtual nodes; start this node with --cache-vnodes "
+              + table.shape().vnodes());
+    } else if (!settings.discardsData() && isOfAnotherCluster()) {
+      refuse("the cache's directory belongs to another cluster" + remedy);
+    } else if (!settings.discardsData() && loaded && holdings.hasOwnData() && !mayBeOrigin()) {
+      refuse("this node has data of its own, and the cluster has begun with other data" + remedy);
+    }
+    return !over;
+  }
+
+  private boolean isOfAnotherCluster() {
+    return host.clusterId() != 0 && host.clusterId() != peers.table().id();
+  }
+
+  private @Nullable String origin() {
+    return peers.table().definitions().value().get(TableEdits.ORIGIN);
+  }
+
+  private boolean mayBeOrigin() {
+    return origin() == null
+        ? peers.table().rows().stream().allMatch(row -> row.epoch() == 0)
+        : settings.facts().name().equals(origin());
+  }
+
+  /**
+   * A node that may hold the newest copy joins while it reads its files, so that it is waited for.
+   */
+  private void join() {
+    NodeFacts facts = settings.facts();
+    OwnershipTable table = peers.table();
+    settings
+        .seeds()
+        .forEach(
+            seed -> peers.send(seed, Bus.Channel.CONTROL, peers.frame(FrameKind.HELLO, 0).copy()));
+    if (facts.voter() || (table.id() != 0 && (loaded || host.clusterId() != 0))) {
+      RingNode before = table.nodes().get(facts.name());
+      propose(
+          new TableCommand.Join(facts, nonce, before == null ? 0 : before.run(), settings.shape()));
+    }
+  }
+
+  private void admit() {
+    if (!loaded) {
+      return;
+    }
+    boolean discards = isOfAnotherCluster() || (holdings.hasOwnData() && !mayBeOrigin());
+    boolean brings =
+        holdings.hasOwnData() || (host.clusterId() == 0 && !engine.libraryDefinitions().isEmpty());
+    if (!discards && brings && origin() == null && mayBeOrigin()) {
+      // Its libraries are data too. The table lets only one node bring any.
+      SortedMap<String, String> brought = engine.libraryDefinitions();
+      brought.put(TableEdits.ORIGIN, settings.facts().name());
+      propose(new TableCommand.Define(peers.table().definitions().number(), brought));
+      return;
+    }
+    if (host.clusterId() != peers.table().id()) {
+      host.clusterId(peers.table().id());
+    }
+    holdings.join(peers.table().id());
+    if (discards) {
+      host.warn("the data that this node had is dropped: it is not this cluster's");
+      holdings.discard();
+    }
+    holdings.adoptOwnData();
+    admitted = true;
+    host.info("this node is " + peers.self() + " in a cluster of " + peers.table().nodes().size());
+  }
+
+  void leave() {
+    leavingSinceMs = peers.now();
+    step(true);
+  }
+
+  /** Whether it has given its virtual nodes away, or waiting longer would not help. */
+  boolean hasLeft() {
+    OwnershipTable table = peers.table();
+    RingNode self = table.running(peers.self());
+    if (leavingSinceMs == 0 || over || self == null) {
+      return leavingSinceMs != 0;
+    }
+    boolean anyStays =
+        peers.all().stream()
+            .filter(peer -> !peer.isSelf() && !peer.isLost())
+            .anyMatch(peer ->
+                requireNonNull(table.running(peer.member())).state() == RingNode.State.ACTIVE);
+    long timeouts = (peers.now() - leavingSinceMs) / settings.rules().timeoutMs();
+    boolean isKnown = self.state() != RingNode.State.ACTIVE;
+    return !anyStays
+        || (isKnown && !table.isInAnySet(peers.self()))
+        || timeouts >= (isKnown ? AT_ALL : WITHOUT_TABLE);
+  }
+}

@@ -1,0 +1,315 @@
+package dev.trimaran.cache.core.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.command.CommandSpec;
+import dev.trimaran.cache.core.command.Flag;
+import dev.trimaran.cache.core.command.Group;
+import dev.trimaran.cache.core.gossip.Gossip;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.ring.Allocator;
+import dev.trimaran.cache.core.ring.Member;
+import dev.trimaran.cache.core.ring.NodeFacts;
+import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.core.ring.RingNode;
+import dev.trimaran.cache.core.ring.Row;
+import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.ring.TableCommand;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** {@code RING}: shows the ring, and lets nodes leave it. */
+final class RingCommands {
+
+  private static final Word LOST = Word.of("LOST");
+  private static final CommandException ALONE =
+      new CommandException("ERR this cache is in no cluster; `trimaran up` starts one");
+  private static final CommandException NOT_JOINED =
+      new CommandException("CLUSTERDOWN This node has not joined its cluster yet");
+
+  private final Supplier<@Nullable RingView> ring;
+
+  RingCommands(Supplier<@Nullable RingView> ring) {
+    this.ring = ring;
+  }
+
+  CommandSpec container() {
+    return CommandSpec.named("ring")
+        .arity(-2)
+        .group(Group.CLUSTER, "7.0.0")
+        .does("Shows and changes the ring of a cluster.", "")
+        .with(
+            spec("show", 2)
+                .does("Describes nodes and virtual nodes.", "")
+                .runs(call -> show(call.reply(), view())))
+        .with(
+            spec("lookup", 3)
+                .does("Returns where a key lives.", "key")
+                .runs(call -> lookUp(call, view())))
+        .with(
+            spec("plan", -2)
+                .does(
+                    "Returns what would move if nodes joined or left.",
+                    "[ADD node [ZONE zone] [WEIGHT weight]] [REMOVE node]")
+                .runs(call -> plan(call, view())))
+        .with(
+            spec("add", 3)
+                .flags(Flag.ADMIN)
+                .does("Gives a node that was removed its share again.", "node")
+                .runs(call -> add(call, view())))
+        .with(
+            spec("remove", -3)
+                .flags(Flag.ADMIN)
+                .does("Moves all data off a node; LOST gives up what only it has.", "node [LOST]")
+                .runs(call -> remove(call, view())))
+        .contains();
+  }
+
+  private static CommandSpec.Draft spec(String name, int arity) {
+    return CommandSpec.named("ring|" + name)
+        .arity(arity)
+        .flags(Flag.NOSCRIPT, Flag.NO_MULTI)
+        .group(Group.CLUSTER, "7.0.0");
+  }
+
+  private RingView view() {
+    RingView view = ring.get();
+    if (view == null || view.self().run() == 0) {
+      throw view == null ? ALONE : NOT_JOINED;
+    }
+    return view;
+  }
+
+  /**
+   * Writes names and values in turn as a map; a value is a number, a text, a list or such a map.
+   */
+  private static void write(Reply reply, Object value) {
+    switch (value) {
+      case Number number -> reply.integer(number.longValue());
+      case Object[] fields -> {
+        reply.map(fields.length / 2);
+        Arrays.stream(fields).forEach(field -> write(reply, field));
+      }
+      case List<?> list -> {
+        reply.array(list.size());
+        list.forEach(element -> write(reply, element));
+      }
+      default -> reply.bulk(value.toString());
+    }
+  }
+
+  private static Object map(Object... namesAndValues) {
+    return namesAndValues;
+  }
+
+  private static List<String> names(Row row) {
+    return row.inSync().stream().map(Member::node).toList();
+  }
+
+  private static void show(Reply reply, RingView view) {
+    OwnershipTable table = view.table();
+    List<Object> rows = new ArrayList<>();
+    for (int vnode = 0; vnode < table.rows().size(); vnode++) {
+      Row row = table.row(vnode);
+      rows.add(
+          map(
+              "epoch",
+              row.epoch(),
+              "primary",
+              row.primary().node(),
+              "in-sync",
+              names(row),
+              "planned",
+              table.planned(vnode)));
+    }
+    write(
+        reply,
+        map(
+            "version", table.version(),
+            "self", view.self().node(),
+            "copies", table.shape().copies(),
+            "unavailable", view.unavailable(),
+            "degraded", view.degraded(),
+            "moving", view.moving(),
+            "nodes", table.nodes().values().stream().map(node -> describe(view, node)).toList(),
+            "vnodes", rows));
+  }
+
+  private static Object describe(RingView view, RingNode node) {
+    NodeFacts facts = node.facts();
+    List<Row> rows = view.table().rows();
+    RingView.Figures figures = view.figures(node);
+    return map(
+        "name", facts.name(),
+        "run", node.run(),
+        "state", node.state().name().toLowerCase(Locale.ROOT),
+        "health", view.health(node).name().toLowerCase(Locale.ROOT),
+        "voter", facts.voter() ? 1 : 0,
+        "zone", facts.zone(),
+        "weight", facts.weight(),
+        "plain", facts.plain(),
+        "cluster", facts.cluster(),
+        "bus", facts.bus(),
+        "primary-of", rows.stream().filter(row -> row.primary().equals(node.member())).count(),
+        "in-sets-of", rows.stream().filter(row -> row.inSync().contains(node.member())).count(),
+        "planned", held(view.table().plan().value(), facts.name()),
+        "keys", figures.keys(),
+        "held-keys", figures.heldKeys(),
+        "bytes", figures.bytes());
+  }
+
+  private static long held(List<List<String>> plan, String node) {
+    return plan.stream().filter(holders -> holders.contains(node)).count();
+  }
+
+  private static void lookUp(Call call, RingView view) {
+    Arguments all = call.arguments();
+    int slot = Slots.of(all.array(), all.offset(2), all.length(2));
+    int vnode = view.table().shape().slots().vnode(slot);
+    Row row = view.table().row(vnode);
+    write(
+        call.reply(),
+        map(
+            "slot",
+            slot,
+            "vnode",
+            vnode,
+            "epoch",
+            row.epoch(),
+            "primary",
+            row.primary().node(),
+            "in-sync",
+            names(row),
+            "planned",
+            view.table().planned(vnode)));
+  }
+
+  private static void plan(Call call, RingView view) {
+    OwnershipTable table = view.table();
+    List<List<String>> before = table.plan().value();
+    List<List<String>> after = Allocator.plan(before, imagined(call, view), table.shape().copies());
+    long moved = 0;
+    for (int vnode = 0; vnode < after.size(); vnode++) {
+      List<String> holders = names(table.row(vnode));
+      moved += after.get(vnode).stream().filter(node -> !holders.contains(node)).count();
+    }
+    Set<String> all = new TreeSet<>(table.nodes().keySet());
+    after.forEach(all::addAll);
+    List<Object> nodes = new ArrayList<>();
+    for (String name : all) {
+      long primaries = after.stream().filter(holders -> holders.indexOf(name) == 0).count();
+      nodes.add(
+          map(
+              "name",
+              name,
+              "holds",
+              held(before, name),
+              "would-hold",
+              held(after, name),
+              "would-be-primary-of",
+              primaries));
+    }
+    write(
+        call.reply(),
+        map("copies", after.stream().mapToLong(List::size).sum(), "moved", moved, "nodes", nodes));
+  }
+
+  /** The nodes with a share, after the changes that a request names. */
+  private static List<NodeFacts> imagined(Call call, RingView view) {
+    List<NodeFacts> nodes = new ArrayList<>(view.sharing());
+    boolean hasAdded = false;
+    for (int i = 2; i < call.count(); i += 2) {
+      String option = i + 1 < call.count() ? call.arguments().text(i).toLowerCase(Locale.ROOT) : "";
+      String value = option.isEmpty() ? "" : call.arguments().text(i + 1);
+      if (option.equals("remove")) {
+        NodeFacts gone = known(view, value).facts();
+        nodes.remove(gone);
+      } else if (option.equals("add") && !value.isEmpty()) {
+        nodes.removeIf(node -> node.name().equals(value));
+        nodes.add(imagined(value, "", 1));
+      } else if (option.equals("zone") && hasAdded) {
+        NodeFacts last = nodes.removeLast();
+        nodes.add(imagined(last.name(), value, last.weight()));
+      } else if (option.equals("weight") && hasAdded) {
+        NodeFacts last = nodes.removeLast();
+        nodes.add(imagined(last.name(), last.zone(), call.integer(i + 1)));
+      } else {
+        throw CommandErrors.SYNTAX;
+      }
+      hasAdded = !option.equals("remove");
+    }
+    return nodes;
+  }
+
+  private static NodeFacts imagined(String name, String zone, long weight) {
+    if (weight < 1 || weight > NodeFacts.MOST_WEIGHT) {
+      throw new CommandException("ERR a weight is 1 to " + NodeFacts.MOST_WEIGHT);
+    }
+    return new NodeFacts(name, "", "", "", zone, (int) weight, false, NodeFacts.RELEASE);
+  }
+
+  private static RingNode known(RingView view, String name) {
+    RingNode node = view.table().nodes().get(name);
+    if (node == null) {
+      throw new CommandException(
+          "ERR the ring has no node '"
+              + name
+              + "'; it has "
+              + String.join(", ", view.table().nodes().keySet()));
+    }
+    return node;
+  }
+
+  private static void add(Call call, RingView view) {
+    RingNode node = known(view, call.arguments().text(2));
+    if (node.state() == RingNode.State.LOST) {
+      throw new CommandException(
+          "ERR " + node.name() + " was given up; it joins again when its process starts");
+    }
+    become(call, view, node, node.hasShare() ? node.state() : RingNode.State.ACTIVE);
+  }
+
+  private static void remove(Call call, RingView view) {
+    RingNode node = known(view, call.arguments().text(2));
+    boolean isLost = call.count() == 4 && call.arguments().is(3, LOST);
+    if (call.count() > 3 && !isLost) {
+      throw CommandErrors.SYNTAX;
+    }
+    if (view.sharing().equals(List.of(node.facts()))) {
+      throw new CommandException(
+          "ERR " + node.name() + " is the last node with a share; add another first");
+    }
+    if (isLost && view.health(node) == Gossip.Health.ALIVE) {
+      throw new CommandException(
+          "ERR " + node.name() + " is alive; without LOST its data moves to the others");
+    }
+    become(
+        call,
+        view,
+        node,
+        isLost || node.state() == RingNode.State.LOST
+            ? RingNode.State.LOST
+            : RingNode.State.LEAVING);
+  }
+
+  private static void become(Call call, RingView view, RingNode node, RingNode.State state) {
+    view.edits()
+        .await(
+            new TableCommand.SetState(node.member(), state),
+            table ->
+                !table.nodes().containsKey(node.name())
+                    || requireNonNull(table.nodes().get(node.name())).state() == state);
+    call.reply().ok();
+  }
+}

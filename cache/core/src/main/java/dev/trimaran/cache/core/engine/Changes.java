@@ -1,0 +1,216 @@
+package dev.trimaran.cache.core.engine;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.cache.core.command.CommandTable;
+import dev.trimaran.cache.core.command.Effects;
+import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.keyspace.StoreListener;
+import dev.trimaran.cache.core.lease.Leases;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.KeyEvent;
+import dev.trimaran.cache.core.notification.KeyChanges;
+import dev.trimaran.cache.core.notification.KeyspaceEvents;
+import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.pubsub.PubSub;
+import dev.trimaran.cache.core.session.Sessions;
+import dev.trimaran.cache.core.tracking.Tracking;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes one {@link Change} of each report of a command or of the store, and lets all that depend on
+ * keys read it, always in the same order. Effects go to the journal, and so to the append log and
+ * to the copies.
+ */
+final class Changes implements Effects, StoreListener {
+
+  private static final byte[] DEL = "DEL".getBytes(US_ASCII);
+
+  final Watches watches = new Watches();
+  final BlockedRequests blocked = new BlockedRequests();
+  final Leases leases = new Leases();
+  final Tracking tracking;
+  final KeyspaceEvents events;
+  final Databases databases;
+  final KeyChanges keyChanges;
+  private final CommandTable table;
+  private final Journal journal;
+  private final Change ofCommand;
+
+  /** A reader of a command's change may meet an expired key. */
+  private final Change ofStore;
+
+  private @Nullable CommandObserver observer;
+  OtherNodes others = OtherNodes.NONE;
+
+  /** Whether the changes are those of a primary elsewhere, whose clients know of them. */
+  boolean copying;
+
+  Changes(
+      Function<StoreListener, Databases> store,
+      CommandTable table,
+      Journal journal,
+      Sessions sessions,
+      PubSub pubSub) {
+    this.table = table;
+    this.journal = journal;
+    tracking = new Tracking(sessions);
+    events = new KeyspaceEvents(pubSub);
+    databases = store.apply(this);
+    keyChanges = new KeyChanges(databases);
+    ofCommand = new Change(databases.database(0));
+    ofStore = new Change(databases.database(0));
+  }
+
+  void observe(CommandObserver by) {
+    observer = by;
+  }
+
+  private void read(Change change) {
+    Keyspace keys = change.keys;
+    View key = change.key;
+    KeyEvent kind = change.kind;
+    if (kind != null) {
+      table.happened(keys, kind, change.event, key);
+    }
+    if (copying) {
+      return;
+    }
+    if (change.modifies) {
+      // Expiry and eviction say nothing about the source of a value, so its lease stays valid.
+      if (change.cause == Change.Cause.COMMAND) {
+        leases.overtake(keys, key.array(), key.offset(), key.length());
+      }
+      watches.modified(keys, key.array(), key.offset(), key.length());
+      tracking.modified(key.array(), key.offset(), key.length());
+      others.modified(key);
+      blocked.modified(keys, key.array(), key.offset(), key.length());
+    }
+    if (kind != null) {
+      events.happened(keys.number(), kind, change.event, key);
+      keyChanges.happened(keys, kind, change.event, key);
+    }
+    if (change.cause != Change.Cause.COMMAND) {
+      journal.removed(keys.number(), Arguments.of(DEL, key.copy()));
+    }
+  }
+
+  // Reports of the commands.
+
+  @Override
+  public void changed(Keyspace keys, KeyEvent kind, String event, View key) {
+    read(fill(ofCommand, keys, key, kind, event, true));
+  }
+
+  @Override
+  public void modified(Keyspace keys, byte[] key, int offset, int length) {
+    read(fill(ofCommand, keys, ofCommand.key.of(key, offset, length), null, "", true));
+  }
+
+  @Override
+  public void event(Keyspace keys, KeyEvent kind, String event, View key) {
+    read(fill(ofCommand, keys, key, kind, event, false));
+  }
+
+  private static Change fill(
+      Change change,
+      Keyspace keys,
+      View key,
+      @Nullable KeyEvent kind,
+      String event,
+      boolean modifies) {
+    change.keys = keys;
+    change.key.of(key);
+    change.kind = kind;
+    change.event = event;
+    change.modifies = modifies;
+    return change;
+  }
+
+  @Override
+  public void changing(Keyspace keys, byte[] key, int offset, int length) {
+    journal.changing(keys, key, offset, length);
+  }
+
+  @Override
+  public void missed(Keyspace keys, byte[] key, int offset, int length) {
+    leases.overtake(keys, key, offset, length);
+    blocked.modified(keys, key, offset, length);
+  }
+
+  @Override
+  public void wake(Keyspace keys, byte[] key, int offset, int length) {
+    blocked.modified(keys, key, offset, length);
+  }
+
+  @Override
+  public void emptied(Keyspace keys, Keyspace by) {
+    if (!others.isSpread()) {
+      table.emptied(keys, by); // Else only a part of the database goes.
+    }
+    journal.emptied(keys.number());
+    if (!copying) {
+      leases.overtakeAll(keys.number());
+      keyChanges.emptied(keys.number());
+      watches.emptied(keys, by);
+      blocked.emptied(keys.number());
+    }
+  }
+
+  @Override
+  public void flushed() {
+    if (!copying) {
+      tracking.flushed();
+      others.flushed();
+    }
+  }
+
+  @Override
+  public void journal(int database, Arguments request) {
+    if (!copying) {
+      journal.append(database, request);
+    }
+  }
+
+  // Reports of the store.
+
+  @Override
+  public void expired(Keyspace keys, byte[] key, int offset, int length, long lateMs) {
+    requireNonNull(observer).counters.expired(lateMs);
+    ofStore.cause = Change.Cause.EXPIRY;
+    read(
+        fill(
+            ofStore, keys, ofStore.key.of(key, offset, length), KeyEvent.EXPIRED, "expired", true));
+  }
+
+  @Override
+  public void evicted(Keyspace keys, byte[] key, int offset, int length) {
+    ofStore.cause = Change.Cause.EVICTION;
+    read(
+        fill(
+            ofStore, keys, ofStore.key.of(key, offset, length), KeyEvent.EVICTED, "evicted", true));
+  }
+
+  @Override
+  public void created(Keyspace keys, long place) {
+    if (!copying) {
+      events.created(keys, place);
+      keyChanges.created(keys, place);
+    }
+  }
+
+  @Override
+  public void absent(Keyspace keys, byte[] key, int offset, int length) {
+    if (!copying) {
+      events.missed(keys, key, offset, length);
+    }
+  }
+
+  @Override
+  public void grew(Keyspace keys, long place) {
+    requireNonNull(observer).bigKeys.grew(keys, place);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.trimaran.cache.core.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.ring.NodeFacts;
+
+/** The error replies of a cluster. Clients act on their first words, which are Redis's. */
+final class ClusterErrors {
+
+  static final CommandException CROSS_SLOT =
+      new CommandException("CROSSSLOT Keys in request don't hash to the same slot");
+
+  static final CommandException DOWN =
+      new CommandException(
+          "CLUSTERDOWN The cluster is down: these keys have no primary that this node can reach");
+
+  static final CommandException NO_REPLICAS =
+      new CommandException("NOREPLICAS Not enough good replicas to write.");
+
+  /** A plain error, which no client takes as a reason to send an {@code INCR} again. */
+  static final CommandException UNSURE =
+      new CommandException(
+          "ERR the write may or may not last: its primary or its copies were lost before they acknowledged it");
+
+  static final CommandException NOT_IN_A_CLUSTER =
+      new CommandException("ERR this command is not allowed in cluster mode");
+
+  static final CommandException NOT_IN_A_TRANSACTION =
+      new CommandException("ERR in a cluster this command is not allowed inside a transaction");
+
+  static final CommandException MIXED =
+      new CommandException(
+          "ERR in a cluster a transaction with keys cannot have commands for the connection or the server");
+
+  static final CommandException FOREIGN_KEY =
+      new CommandException(
+          "ERR Script attempted to access a non local key in a cluster node: a script may use only the slot of its KEYS");
+
+  static final CommandException NO_USER =
+      new CommandException("NOPERM the node that has these keys does not know this user");
+
+  static final CommandException NO_TABLE =
+      new CommandException(
+          "ERR the change may or may not last: the cluster's table has no majority, and has not accepted it");
+
+  static final CommandException TOO_MANY_DEFINITIONS =
+      new CommandException(
+          "ERR the users and functions of a cluster may take 1 MiB together; remove some");
+
+  private ClusterErrors() {}
+
+  static CommandException moved(int slot, NodeFacts to) {
+    return new CommandException("MOVED " + slot + " " + to.cluster().replaceAll("[\\[\\]]", ""));
+  }
+
+  static byte[] bytes(CommandException error) {
+    return ("-" + error.text() + "\r\n").getBytes(UTF_8);
+  }
+}

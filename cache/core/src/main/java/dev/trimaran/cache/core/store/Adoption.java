@@ -1,0 +1,64 @@
+package dev.trimaran.cache.core.store;
+
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Walks over the entries of virtual nodes whose primary this node has become. As copies they lay
+ * outside the queues of eviction, and their timers may have fired in vain.
+ */
+final class Adoption {
+
+  private static final int ENTRIES = 512;
+
+  private final StoreState state;
+  private final @Nullable Database[] databases;
+  private final ArrayDeque<Integer> waiting = new ArrayDeque<>();
+  private int database;
+  private long cursor;
+
+  Adoption(StoreState state, @Nullable Database[] databases) {
+    this.state = state;
+    this.databases = databases;
+  }
+
+  void add(int vnode) {
+    waiting.add(vnode);
+  }
+
+  boolean isUnderWay() {
+    return !waiting.isEmpty();
+  }
+
+  /** Adopts some entries; returns whether there was anything to do. */
+  boolean step() {
+    Integer vnode = waiting.peek();
+    if (vnode == null) {
+      return false;
+    }
+    for (; database < databases.length && state.owned[vnode]; database++) {
+      Database of = databases[database];
+      if (of != null) {
+        Entries entries = of.entries();
+        cursor =
+            entries.indexes[vnode].scan(cursor, Index.END, ENTRIES, place -> adopt(entries, place));
+        if (cursor != 0) {
+          return true;
+        }
+      }
+    }
+    waiting.remove();
+    database = 0;
+    cursor = 0;
+    return true;
+  }
+
+  private void adopt(Entries entries, long place) {
+    long deadline = Records.deadline(entries.records.meta(place));
+    if (state.slabs.of(place).log == entries.copies) {
+      entries.move(place, Records.size(entries.records.shape(place)), entries.main);
+    } else if (deadline >= 0) {
+      state.armTimer(place, deadline);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.trimaran.cache.node.cluster;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cache.core.cluster.NodeSettings;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a cache a node of a cluster.
+ *
+ * @param clusterListen where clients of Redis Cluster connect; its port is not 0
+ * @param busListen where other nodes connect
+ * @param secret that all nodes share; may be empty on loopback
+ * @param group null for a node that is no voter
+ */
+public record ClusterSetup(
+    NodeSettings node,
+    InetSocketAddress clusterListen,
+    InetSocketAddress busListen,
+    String secret,
+    @Nullable TableGroup group) {
+
+  public ClusterSetup {
+    Checks.argument(
+        node.facts().voter() == (group != null), "voters have the table's group, others do not");
+    Checks.argument(
+        !secret.isEmpty() || busListen.getAddress().isLoopbackAddress(),
+        "a cache that listens for nodes on other machines needs a cluster secret");
+  }
+
+  @Override
+  public String toString() {
+    return node.toString();
+  }
+}

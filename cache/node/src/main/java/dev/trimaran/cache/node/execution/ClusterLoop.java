@@ -1,0 +1,391 @@
+package dev.trimaran.cache.node.execution;
+
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.cache.core.cluster.ClusterHost;
+import dev.trimaran.cache.core.cluster.ClusterNode;
+import dev.trimaran.cache.core.engine.Client;
+import dev.trimaran.cache.core.link.Bus;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.reply.Reply;
+import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.core.routing.ConnectedClient;
+import dev.trimaran.cache.core.session.Outbox;
+import dev.trimaran.cache.core.session.Session;
+import dev.trimaran.cache.node.bus.StallNotice;
+import dev.trimaran.cache.node.bus.TcpBus;
+import dev.trimaran.cache.node.cluster.ClusterSetup;
+import dev.trimaran.cache.node.cluster.RefusedByClusterException;
+import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.cluster.TableGroup;
+import dev.trimaran.cache.node.listener.Connection;
+import dev.trimaran.cache.node.listener.HeapShare;
+import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.cache.node.persistence.Persistence;
+import dev.trimaran.cache.node.persistence.Replayer;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a {@link ClusterNode} on the cache's loop, and is its ports. Frames that the loop has read
+ * wait for one task, which passes them in, flushes the node, and sends all that this has caused.
+ */
+public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
+
+  /** The file that names the cluster of a directory. */
+  static final String ID_FILE = "cluster.id";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterLoop.class);
+  private static final long TICK_MS = 20;
+
+  /**
+   * What it needs of the engine's loop.
+   *
+   * @param safe runs a task once the append log is as safe as its sync policy promises
+   * @param flushed called after each flush
+   */
+  record Context(
+      EventLoop loop,
+      Transport transport,
+      EngineLoop.ProcessContext process,
+      BusyScript script,
+      Executor safe,
+      Runnable flushed) {}
+
+  private record Arrived(String from, byte[] frame) {}
+
+  private record Leaving(String to, Bus.Channel channel, byte[] frame) {}
+
+  private final ClusterSetup setup;
+  private final Context context;
+  private final Clock clock;
+  private final long startNanos;
+  private final TcpBus bus;
+  private final StallNotice stalls;
+  private final ClusterNode node;
+  private final ArrayDeque<Arrived> inbox = new ArrayDeque<>();
+  private final Runnable flush = this::flush;
+  private final Runnable tick = this::tick;
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+  private List<Leaving> unsafe = new ArrayList<>();
+  private @Nullable Persistence persistence;
+  private @Nullable TextFiles files;
+  private @Nullable Client lastAsking;
+  private long clusterId;
+  private boolean flushesSoon;
+  private boolean closed;
+  private long statusMs;
+  private volatile RingStatus status =
+      new RingStatus("the cache reads its files", new LinkedHashMap<>());
+
+  ClusterLoop(ClusterSetup setup, Context context, ClusterNode.EngineFactory engine) {
+    this.setup = setup;
+    this.context = context;
+    clock = context.process().clock();
+    startNanos = clock.nanoTime();
+    TcpBus.Identity identity = new TcpBus.Identity(setup.node().facts().bus(), setup.secret());
+    bus = new TcpBus(context.loop(), context.transport(), identity, this);
+    node = new ClusterNode(setup.node(), this, context.process().randomness(), engine);
+    stalls = new StallNotice(identity, setup.node().rules());
+  }
+
+  ClusterNode node() {
+    return node;
+  }
+
+  /** Starts to accept other nodes. Blocks; not to be called on the loop. */
+  public void listen() throws IOException {
+    bus.listen(setup.busListen());
+  }
+
+  /** Begins to join, before the data is read. */
+  void start(@Nullable Disk disk) throws IOException {
+    TextFiles texts = disk == null ? null : new TextFiles(disk);
+    files = texts;
+    String id = texts == null ? null : texts.read(ID_FILE);
+    try {
+      clusterId = id == null ? 0 : HexFormat.fromHexDigitsToLong(id.strip());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          ID_FILE + " in the cache's directory is damaged; copy that of another node", e);
+    }
+    node.holdings().belongsTo(clusterId);
+    TableGroup group = setup.group();
+    if (group != null) {
+      group.listen(new News());
+    }
+    context
+        .loop()
+        .scheduleWithFixedDelay(
+            () -> context.script().runOrDefer(tick), 0, TICK_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Applies stored requests and records; the loop goes on between them, so that the node joins. */
+  Replayer replayer(Runnable check, Runnable turn) {
+    long[] turnedMs = {monotonicMs()};
+    return (timeMs, database, request) -> {
+      check.run();
+      try {
+        node.holdings().replay(timeMs, database, request);
+      } catch (CommandException e) {
+        throw new IllegalStateException("what is stored cannot be repeated: " + e.text(), e);
+      }
+      if (monotonicMs() - turnedMs[0] >= TICK_MS) {
+        turn.run();
+        turnedMs[0] = monotonicMs();
+      }
+    };
+  }
+
+  /** The data is read. */
+  void loaded(@Nullable Persistence active) {
+    persistence = active;
+    act(node::loaded);
+  }
+
+  Client open(Connection connection, Outbox outbox) {
+    boolean isCluster =
+        ((InetSocketAddress) connection.localAddress()).getPort()
+            == setup.clusterListen().getPort();
+    return node.router()
+        .open(outbox, isCluster ? Session.Port.CLUSTER : Session.Port.PLAIN)
+        .client();
+  }
+
+  /** Begins a request; returns whether the next may follow. */
+  boolean request(Client client, Arguments request) {
+    if (client != lastAsking && !context.script().isBusy()) {
+      lastAsking = client;
+      node.wake(); // No reply may rest on a time from before its request.
+    }
+    flushSoon();
+    return routed(client).request(request);
+  }
+
+  /** Time has changed entries. */
+  void changed() {
+    act(node.primaries().units()::commit);
+  }
+
+  static ConnectedClient routed(Client client) {
+    return (ConnectedClient) client.session().outbox();
+  }
+
+  void close(Client client) {
+    act(() -> node.router().close(routed(client)));
+  }
+
+  /** Gives the node anything but a frame. */
+  private void act(Runnable input) {
+    if (!closed) {
+      node.wake();
+      input.run();
+      flushSoon();
+    }
+  }
+
+  private void actLater(Runnable input) {
+    context.script().execute(() -> act(input));
+  }
+
+  /** Flushes once the loop has read all sockets that were ready. */
+  private void flushSoon() {
+    if (!flushesSoon) {
+      flushesSoon = true;
+      context.script().execute(flush);
+    }
+  }
+
+  private void flush() {
+    flushesSoon = false;
+    lastAsking = null;
+    if (closed) {
+      return;
+    }
+    node.wake();
+    for (Arrived next = inbox.poll(); next != null; next = inbox.poll()) {
+      node.received(next.from(), next.frame());
+    }
+    node.parts().engine().burstEnds();
+    boolean hasMore = node.flush();
+    if (!unsafe.isEmpty()) {
+      List<Leaving> frames = unsafe;
+      unsafe = new ArrayList<>();
+      context.safe().execute(() -> sendNow(frames));
+    }
+    bus.flush();
+    if (hasMore) {
+      context
+          .loop()
+          .schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS); // Sockets get a turn first.
+    }
+    context.flushed().run();
+  }
+
+  private void sendNow(List<Leaving> frames) {
+    frames.forEach(each -> bus.send(each.to(), each.channel(), each.frame()));
+    bus.flush();
+  }
+
+  private void tick() {
+    act(node::tick);
+    stalls.beat(node.aliveFrame(), node.addresses());
+    if (monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
+      statusMs = monotonicMs();
+      status = new RingStatus(node.view().obstacle(), node.view().numbers());
+    }
+    if (node.hasLeft()) {
+      left.complete(null);
+    }
+  }
+
+  /** At most a heartbeat old; on any thread. */
+  public RingStatus status() {
+    return status;
+  }
+
+  /** Gives the virtual nodes to others, and waits for that; not to be called on the loop. */
+  public void leave() {
+    actLater(node::leave);
+    left.completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  void close() {
+    closed = true;
+    left.complete(null);
+    bus.close();
+    stalls.close();
+  }
+
+  /**
+   * While a script is busy frames are dropped: links send them again, if this node is not replaced.
+   */
+  @Override
+  public void received(String from, byte[] frame) {
+    if (!context.script().isBusy()) {
+      inbox.add(new Arrived(from, frame));
+      flushSoon();
+    }
+  }
+
+  @Override
+  public void unreachable(String address) {
+    actLater(() -> node.unreachable(address));
+  }
+
+  private final class News implements TableGroup.Listener {
+
+    @Override
+    public void changed(OwnershipTable table) {
+      actLater(() -> node.table(table));
+    }
+
+    @Override
+    public void leads(boolean is) {
+      actLater(() -> node.leads(is));
+    }
+  }
+
+  // The ports of the node.
+
+  @Override
+  public void send(String address, Channel channel, byte[] frame) {
+    if (channel == Channel.ACKNOWLEDGEMENTS || channel == Channel.CLIENTS) {
+      unsafe.add(new Leaving(address, channel, frame));
+    } else {
+      bus.send(address, channel, frame);
+    }
+  }
+
+  @Override
+  public long monotonicMs() {
+    return 1 + TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos);
+  }
+
+  @Override
+  public long wallMs() {
+    return clock.currentTimeMillis();
+  }
+
+  @Override
+  public void propose(byte[] command) {
+    Objects.requireNonNull(setup.group(), "a voter has the group").propose(command);
+  }
+
+  @Override
+  public long clusterId() {
+    return clusterId;
+  }
+
+  @Override
+  public void clusterId(long id) {
+    if (files != null) {
+      files.write(ID_FILE, HexFormat.of().toHexDigits(id) + "\n");
+    }
+    clusterId = id;
+  }
+
+  @Override
+  public Reply newReply() {
+    HeapShare heap = context.process().heap();
+    return new Reply(heap.forClient(), heap::hasRoom);
+  }
+
+  @Override
+  public void refused(String why) {
+    context.process().onFailure().accept(new RefusedByClusterException(why));
+  }
+
+  @Override
+  public void removed() {
+    LOG.info("this node has left its cluster, and ends");
+    left.complete(null);
+    context.process().onEnd().run();
+  }
+
+  @Override
+  public void append(byte[] bytes, int offset, int length) {
+    if (persistence != null) {
+      persistence.appendRecord(bytes, offset, length);
+    }
+  }
+
+  @Override
+  public boolean isTakingSnapshot() {
+    return persistence != null && persistence.isWalking();
+  }
+
+  @Override
+  public void replaced() {
+    if (persistence != null) {
+      persistence.databasesReplaced();
+    }
+  }
+
+  @Override
+  public void info(String text) {
+    LOG.info("{}", text);
+  }
+
+  @Override
+  public void warn(String text) {
+    LOG.warn("{}", text);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.trimaran.cache.node.persistence;
+
+import dev.trimaran.cache.core.cluster.ClusterNode;
+import dev.trimaran.cache.core.dump.EntryRequests;
+import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.link.Wire;
+import dev.trimaran.cache.core.packed.View;
+import dev.trimaran.cache.core.replication.StoredRecords;
+import dev.trimaran.cache.core.store.VNodeStore;
+
+/** The state of a node in a cluster as records: each entry with its virtual node and version. */
+public final class ClusterSource implements SnapshotSource {
+
+  private final StoreSource alone;
+  private final ClusterNode node;
+  private final VNodeStore store;
+  private final View key = new View();
+
+  public ClusterSource(StoreSource alone, ClusterNode node, VNodeStore store) {
+    this.alone = alone;
+    this.node = node;
+    this.store = store;
+  }
+
+  @Override
+  public Databases databases() {
+    return alone.databases();
+  }
+
+  @Override
+  public long entryCount() {
+    return store.count();
+  }
+
+  @Override
+  public long changes() {
+    return alone.changes();
+  }
+
+  /** The table keeps the libraries; a snapshot has them too, because it is also a backup. */
+  @Override
+  public Moment begin(EntryRequests.Sink sink) {
+    node.primaries().units().commit();
+    long[] versions = node.holdings().beginSnapshot(record -> write(record, sink));
+    alone.begin(sink);
+    return (keys, place) -> keys.version(place) <= versions[node.holdings().vnode(keys, place)];
+  }
+
+  @Override
+  public long peek(Keyspace keys, byte[] array, int offset, int length) {
+    return store.peek(keys.number(), key.of(array, offset, length));
+  }
+
+  @Override
+  public void describe(Keyspace keys, long place, EntryRequests.Sink sink) {
+    write(node.holdings().describe(keys, place), sink);
+  }
+
+  private static void write(Wire record, EntryRequests.Sink sink) {
+    StoredRecords.write(record.array(), 0, record.length(), sink);
+  }
+}

@@ -1,0 +1,287 @@
+package dev.trimaran.cache.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.cache.core.session.Session;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Clients that record what they were told, and the check of it. Each write appends a word of its
+ * own to a string, so a value shows all writes to its key in their order.
+ */
+final class Workload {
+
+  private static final int KEYS = 12;
+  private static final long STALE_MS = 2000;
+  private static final List<String> CERTAIN_ERRORS =
+      List.of("-CLUSTERDOWN", "-NOREPLICAS", "-MOVED");
+
+  /**
+   * @param word that it appends; empty for a read
+   * @param staleMs how old its result may be
+   */
+  private record Operation(
+      String key, String word, long staleMs, long begunNanos, long endedNanos, String reply) {
+
+    boolean hasFailed() {
+      return reply.startsWith("-");
+    }
+
+    /** The length of the value that it has made or seen. */
+    int length() {
+      return word.isEmpty() ? reply.length() : Integer.parseInt(reply);
+    }
+  }
+
+  private final SimulatedCluster cluster;
+  private final Randomness random;
+  private final String writeLevel;
+  private final List<Operation> history = new ArrayList<>();
+
+  /** Members that a reply has shown to be in their sets, by key. */
+  private final SortedMap<String, Set<String>> members = new TreeMap<>();
+
+  /** Keys that were set once, and when a reply first showed each to be gone. */
+  private final List<String> mortal = new ArrayList<>();
+
+  private final Map<String, Long> goneNanos = new HashMap<>();
+  private final List<String> returned = new ArrayList<>();
+  private boolean over;
+  private int words;
+
+  Workload(SimulatedCluster cluster, String writeLevel, int clients) {
+    this.cluster = cluster;
+    this.writeLevel = writeLevel;
+    random = cluster.simulation.randomness();
+    IntStream.range(0, clients).forEach(number -> connect(number % 2 == 0));
+  }
+
+  private void later(int mostMs, Runnable action) {
+    cluster.simulation.at(Duration.ofNanos(random.nextInt(mostMs * 1_000_000)), action);
+  }
+
+  private void connect(boolean readsQuorum) {
+    List<SimulatedCache> all = List.copyOf(cluster.running.values());
+    if (all.isEmpty()) {
+      later(500, () -> connect(readsQuorum));
+      return;
+    }
+    Session.Port port = random.nextInt(4) == 0 ? Session.Port.CLUSTER : Session.Port.PLAIN;
+    SimulatedClient client = new SimulatedClient(all.get(random.nextInt(all.size())), port);
+    client.ask(
+        "CLIENT CONSISTENCY WRITE " + writeLevel + " READ " + (readsQuorum ? "QUORUM" : "ONE"),
+        _ -> later(10, () -> next(client, readsQuorum)));
+  }
+
+  /** Sends some requests at once, and more when they are answered. */
+  private void next(SimulatedClient client, boolean readsQuorum) {
+    if (over) {
+      return;
+    }
+    if (client.isClosed() || random.nextInt(50) == 0) {
+      connect(readsQuorum);
+      return;
+    }
+    for (int left = 1 + random.nextInt(4); left > 0; left--) {
+      switch (random.nextInt(10)) {
+        case 0, 1, 2 -> record(client, "w" + words++ + ",", 0);
+        case 3, 4 -> record(client, "", readsQuorum ? 0 : STALE_MS);
+        case 5 -> addMember(client);
+        case 6 -> mortal(client, readsQuorum);
+        default -> other(client);
+      }
+    }
+    client.ask("PING", _ -> later(60, () -> next(client, readsQuorum)));
+  }
+
+  private void record(SimulatedClient client, String word, long staleMs) {
+    String key = "key" + random.nextInt(KEYS);
+    long begun = cluster.simulation.nowNanos();
+    client.ask(
+        word.isEmpty() ? "GET " + key : "APPEND " + key + " " + word,
+        reply ->
+            history.add(
+                new Operation(
+                    key,
+                    word,
+                    staleMs,
+                    begun,
+                    cluster.simulation.nowNanos(),
+                    reply.equals("nil") ? "" : reply)));
+  }
+
+  /** Clients add the same members, so that some are told that theirs is there already. */
+  private void addMember(SimulatedClient client) {
+    String key = "set" + random.nextInt(2);
+    String member = "m" + cluster.nowMs() / 300;
+    client.ask(
+        "SADD " + key + " " + member,
+        reply -> {
+          if (!reply.startsWith("-")) {
+            members.computeIfAbsent(key, _ -> new TreeSet<>()).add(member);
+          }
+        });
+  }
+
+  private void mortal(SimulatedClient client, boolean readsQuorum) {
+    if (mortal.isEmpty() || random.nextInt(4) == 0) {
+      String key = "mortal" + words++;
+      client.ask(
+          "SET " + key + " x PX " + (100 + random.nextInt(2000)),
+          reply -> {
+            if (reply.equals("OK")) {
+              mortal.add(key);
+            }
+          });
+    } else if (readsQuorum) {
+      String key = mortal.get(Math.max(0, mortal.size() - 1 - random.nextInt(6)));
+      long begun = cluster.simulation.nowNanos();
+      client.ask(
+          (random.nextInt(5) == 0 ? "GETDEL " : "GET ") + key,
+          reply -> {
+            if (reply.equals("nil")) {
+              goneNanos.putIfAbsent(key, cluster.simulation.nowNanos());
+            } else if (reply.equals("x") && goneNanos.getOrDefault(key, Long.MAX_VALUE) < begun) {
+              returned.add(key);
+            }
+          });
+    }
+  }
+
+  /** Writes whose effects depend on what is there; the copies must agree on them. */
+  private void other(SimulatedClient client) {
+    String a = "{" + random.nextInt(6) + "}";
+    int n = random.nextInt(8);
+    List<String> requests =
+        switch (random.nextInt(12)) {
+          case 0 -> List.of("RPUSH " + a + "list" + n + " " + words++);
+          case 1 ->
+              List.of(
+                  "LMOVE " + a + "list" + n + " " + a + "list" + random.nextInt(8) + " LEFT RIGHT");
+          case 2 -> List.of("RENAME " + a + "list" + n + " " + a + "list" + random.nextInt(8));
+          case 3 ->
+              List.of(
+                  "HINCRBY " + a + "hash f" + n + " 1",
+                  "HPEXPIRE " + a + "hash 700 FIELDS 1 f" + n);
+          case 4 -> List.of("SADD " + a + "bag " + n + " " + words++, "SPOP " + a + "bag");
+          case 5 ->
+              List.of(
+                  "MULTI",
+                  "INCR " + a + "count" + n,
+                  "PEXPIRE " + a + "count" + n + " 900",
+                  "EXEC");
+          case 6 ->
+              List.of(
+                  "MOVE " + a + "list" + n + " 1", "COPY " + a + "hash " + a + "hash DB 1 REPLACE");
+          case 7 -> List.of("XADD " + a + "stream MAXLEN 5 * n " + n);
+          case 8 -> List.of("BLPOP " + a + "list" + n + " 0.05");
+          case 9 ->
+              List.of(
+                  "MSET bulk"
+                      + random.nextInt(300)
+                      + " "
+                      + "v".repeat(2000)
+                      + " bulk"
+                      + random.nextInt(300)
+                      + " w");
+          case 10 -> List.of("DEL bulk" + random.nextInt(300) + " " + a + "list" + n);
+          default -> List.of("SUNIONSTORE " + a + "union " + a + "bag " + a + "union");
+        };
+    requests.forEach(request -> client.ask(request, _ -> {}));
+  }
+
+  void stop() {
+    over = true;
+  }
+
+  long acknowledged() {
+    return history.stream().filter(each -> !each.word().isEmpty() && !each.hasFailed()).count();
+  }
+
+  /** How many acknowledged writes are missing now. */
+  long lost(SimulatedClient reader) {
+    Map<String, String> values = new HashMap<>();
+    return history.stream()
+        .filter(each -> !each.word().isEmpty() && !each.hasFailed())
+        .filter(each ->
+            !values
+                .computeIfAbsent(each.key(), key -> cluster.ask(reader, "GET " + key))
+                .contains(each.word()))
+        .count();
+  }
+
+  private boolean counts(String key) {
+    return !cluster.excused.contains(cluster.vnode(key));
+  }
+
+  /** Compares all replies with the values at the end. */
+  void check(SimulatedClient reader) {
+    for (int number = 0; number < KEYS; number++) {
+      String key = "key" + number;
+      String value = cluster.ask(reader, "GET " + key);
+      assertThat(value).doesNotStartWith("-");
+      if (counts(key)) {
+        List<Operation> all = history.stream().filter(each -> each.key().equals(key)).toList();
+        all.forEach(each -> checkResult(each, value));
+        checkOrder(all.stream().filter(each -> !each.hasFailed()).toList());
+      }
+    }
+    members.forEach((key, added) -> {
+      String all = cluster.ask(reader, "SMEMBERS " + key);
+      if (counts(key)) {
+        assertThat(all.split("[\\[\\], ]+"))
+            .as("what a reply rests on lasts: %s", key)
+            .containsAll(added);
+      }
+    });
+    assertThat(returned).as("an expired or deleted key stays gone").noneMatch(this::counts);
+  }
+
+  private static void checkResult(Operation one, String value) {
+    int at = value.indexOf(one.word());
+    boolean holds;
+    String rule;
+    if (!one.hasFailed() && one.word().isEmpty()) {
+      rule = "nobody reads what a takeover takes back";
+      holds = value.startsWith(one.reply());
+    } else if (!one.hasFailed()) {
+      rule = "an acknowledged write lasts, once and in its place";
+      holds = at + one.word().length() == one.length() && at == value.lastIndexOf(one.word());
+    } else if (CERTAIN_ERRORS.stream().anyMatch(one.reply()::startsWith)) {
+      rule = "a refused write has no effect";
+      holds = one.word().isEmpty() || at < 0;
+    } else {
+      rule = "any other error says that a write may or may not last, once";
+      holds =
+          (one.reply().equals(SimulatedClient.CLOSED) || one.reply().contains("may or may not"))
+              && (one.word().isEmpty() || at == value.lastIndexOf(one.word()));
+    }
+    if (!holds) {
+      throw new AssertionError(rule + ": " + one + " and " + value);
+    }
+  }
+
+  /** Linearizable: no operation has a shorter value than one that had ended before it began. */
+  private static void checkOrder(List<Operation> all) {
+    TreeMap<Long, Integer> longest = new TreeMap<>(Map.of(Long.MIN_VALUE, 0));
+    all.forEach(each ->
+        longest.put(each.endedNanos(), Math.max(each.length(), longest.lastEntry().getValue())));
+    for (Operation each : all) {
+      int before = longest.lowerEntry(each.begunNanos() - each.staleMs() * 1_000_000).getValue();
+      if (each.length() - each.word().length() < before) {
+        throw new AssertionError(
+            "no reply is older than its level allows: " + each + " after a length of " + before);
+      }
+    }
+  }
+}
