@@ -277,6 +277,11 @@ public final class ClusterNode {
         gossip.facts(view.figures());
       }
       gossip.tick(peers.now());
+      for (Peer peer : peers.all()) {
+        if (gossip.health(peer.run()) != Gossip.Health.ALIVE) {
+          peer.need(); // Pings find out whether this node can reach it.
+        }
+      }
     }
     if (membership.isAdmitted()) {
       primaries.tick();

@@ -31,18 +31,27 @@ public final class Digest {
   /** Of no value: zeros. */
   public Digest() {}
 
-  /** Of all databases. */
+  /** Of all databases; in a cluster, of all that the node holds. */
   public static Digest of(Databases databases) {
     Digest whole = new Digest();
     for (int number = 0; number < databases.count(); number++) {
       Keyspace keys = databases.database(number);
-      if (keys.size() > 0) {
-        whole.mix(number);
-        long cursor = 0;
-        do {
-          cursor = keys.scan(cursor, VISITED_AT_ONCE, place -> whole.add(entry(keys, place)));
-        } while (cursor != 0);
-      }
+
+      boolean[] any = {false};
+      long cursor = 0;
+      do {
+        cursor =
+            keys.scanHeld(
+                cursor,
+                VISITED_AT_ONCE,
+                place -> {
+                  if (!any[0]) {
+                    any[0] = true;
+                    whole.mix(keys.number());
+                  }
+                  whole.add(entry(keys, place));
+                });
+      } while (cursor != 0);
     }
     return whole;
   }

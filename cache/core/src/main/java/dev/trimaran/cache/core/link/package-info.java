@@ -2,9 +2,9 @@
  * How the nodes of a cluster talk: frames that may be lost, and on them links that lose nothing.
  *
  * <pre>{@code
- *   replication --> Link (STREAM)  --+
- *   routing ------> Link (CLIENTS) --+--> Peer --> Bus --> the shell: TCP, or the simulator
- *   fences, acknowledgements, gossip +
+ * replication --> Link (STREAM)  --+
+ * routing ------> Link (CLIENTS) --+--> Peer --> Bus --> the shell: TCP, or the simulator
+ * fences, acknowledgements, gossip +
  * }</pre>
  *
  * <p>Each frame names the runs of both ends, so nothing that was meant for an earlier start of a

@@ -2,8 +2,8 @@
  * Who owns what: slots, virtual nodes, and the ownership table with its commands.
  *
  * <pre>{@code
- *   key --CRC16--> slot 0..16383 --> virtual node --> Row: epoch, primary, in-sync set
- *                                                 \-> plan: the nodes that should hold it
+ * key --CRC16--> slot 0..16383 --> virtual node --> Row: epoch, primary, in-sync set
+ *                                               \-> plan: the nodes that should hold it
  * }</pre>
  *
  * <p>The table is the state of a small Raft group. No key passes through it, and no request waits

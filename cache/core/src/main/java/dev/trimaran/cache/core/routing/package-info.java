@@ -3,10 +3,10 @@
  * what its reply rests on.
  *
  * <pre>{@code
- *   connection -> ConnectedClient --here---------------------------> engine --> Units
- *                   |      \--elsewhere--> Link --> ProxyClient --/      |
- *                   |                                   |                v
- *   replies <-- its queue <-----------------------------+-------- Primary: is it on a quorum?
+ * connection -> ConnectedClient --here---------------------------> engine --> Units
+ *                 |      \--elsewhere--> Link --> ProxyClient --/      |
+ *                 |                                   |                v
+ * replies <-- its queue <-----------------------------+-------- Primary: is it on a quorum?
  * }</pre>
  *
  * <p>A client goes on with its next request while replies wait; they leave in order. Each request

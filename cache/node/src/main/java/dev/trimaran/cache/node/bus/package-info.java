@@ -2,8 +2,8 @@
  * The bus between the nodes of a cache cluster, over TCP.
  *
  * <pre>{@code
- *   TcpBus.send --> Dialer --TCP--> Acceptor --> TcpBus.Receiver
- *                      \--- Handshake ---/
+ * TcpBus.send --> Dialer --TCP--> Acceptor --> TcpBus.Receiver
+ *                    \--- Handshake ---/
  * }</pre>
  *
  * <p>A connection carries the frames of one channel in one direction. Both ends prove that they

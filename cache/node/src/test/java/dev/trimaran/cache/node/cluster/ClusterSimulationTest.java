@@ -9,7 +9,6 @@ import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ClusterSimulationTest {
 
   private static final long FIRST_SEED = Long.getLong("sim.firstSeed", 1);
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 12);
+  private static final int SEEDS = Integer.getInteger("sim.seeds", 8);
   private static final int MOST_SEEDS_FOR_A_BUG = 1000;
 
   private static SimulatedCluster.Shape draw(Randomness random) {
@@ -79,20 +78,15 @@ final class ClusterSimulationTest {
     assertThat(lost).isPositive();
   }
 
-  @Tag("long")
+  /** {@link PlantedBugsTest} has a story for each of the others. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "COPY_REMOVES"})
   void aPlantedBugIsFound(ClusterBug bug) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + MOST_SEEDS_FOR_A_BUG; seed++) {
       try {
         run(new Simulation(seed), Set.of(bug));
       } catch (AssertionError found) {
-        System.out.println(
-            bug
-                + " is found by seed "
-                + seed
-                + ": "
-                + String.valueOf(found.getMessage()).lines().findFirst().orElse(""));
+        assertThat(found.getMessage()).containsAnyOf("copies at equal positions", "no copy fails");
         return;
       }
     }

@@ -10,6 +10,7 @@ import dev.trimaran.cache.core.session.Session;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ final class SimulatedClient implements Outbox {
   static final String CLOSED = "-the connection is closed";
 
   final SimulatedCache cache;
+
+  /** What has come while no request was open. */
+  final List<String> messages = new ArrayList<>();
+
   private final Reply replies = new Reply();
   private final ArrayDeque<Arguments> unsent = new ArrayDeque<>();
   private final ArrayDeque<Consumer<String>> waiting = new ArrayDeque<>();
@@ -62,7 +67,8 @@ final class SimulatedClient implements Outbox {
       all.add(next());
     }
     replies.clear();
-    all.forEach(reply -> waiting.remove().accept(reply));
+    all.forEach(reply ->
+        Objects.requireNonNullElse(waiting.poll(), (Consumer<String>) messages::add).accept(reply));
   }
 
   private String next() {

@@ -1,0 +1,244 @@
+package dev.trimaran.cache.node.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.cache.core.cluster.NodeSettings;
+import dev.trimaran.cache.core.ring.Member;
+import dev.trimaran.cache.core.ring.NodeFacts;
+import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.core.ring.RingShape;
+import dev.trimaran.cache.core.ring.Row;
+import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.ring.TableCodec;
+import dev.trimaran.cache.core.session.Consistency;
+import dev.trimaran.cache.node.CacheNode;
+import dev.trimaran.cache.node.clients.PlainClient;
+import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.io.SystemClock;
+import dev.trimaran.io.SystemRandomness;
+import dev.trimaran.io.disk.FileDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Nodes of a cluster in this process, on free ports of loopback. A plain object keeps their table.
+ */
+public final class RunningCluster implements AutoCloseable {
+
+  private static final int VOTERS = 3;
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  /** A busy test machine must not cause takeovers. */
+  private static final RingRules RULES = new RingRules(1, 3000, 64L << 20, 8L << 20, Set.of());
+
+  private record Running(CacheNode node, @Nullable FileDisk disk) {}
+
+  private final int vnodes;
+  private final @Nullable Path directory;
+  private final CacheConfig.Durability durability;
+  private final Map<Integer, Running> running = new TreeMap<>();
+  private final Map<Integer, TableGroup.Listener> voters = new TreeMap<>();
+  private final Map<String, InetSocketAddress> addresses = new HashMap<>();
+  private OwnershipTable table = OwnershipTable.EMPTY;
+
+  /** Without nodes. */
+  public RunningCluster(int vnodes, @Nullable Path directory, CacheConfig.Durability durability) {
+    this.vnodes = vnodes;
+    this.directory = directory;
+    this.durability = durability;
+  }
+
+  /** Three nodes that keep nothing. */
+  public static RunningCluster start(int vnodes) throws IOException {
+    return new RunningCluster(vnodes, null, CacheConfig.Durability.NONE).start(1, 2, 3);
+  }
+
+  /** Starts nodes, and waits until all data is in its place. */
+  public RunningCluster start(int... numbers) throws IOException {
+    for (int number : numbers) {
+      launch(number, "secret", false);
+    }
+    settle();
+    return this;
+  }
+
+  CacheNode launch(int number, String secret, boolean discards) throws IOException {
+    NodeFacts facts =
+        new NodeFacts(
+            "n" + number,
+            text("plain", number),
+            text("cluster", number),
+            text("bus", number),
+            "",
+            1,
+            number <= VOTERS,
+            NodeFacts.RELEASE);
+    NodeSettings settings =
+        new NodeSettings(
+            facts,
+            new RingShape(new Slots(vnodes), 2, VOTERS),
+            List.of(text("bus", 1), text("bus", 2)),
+            RULES,
+            Consistency.USUAL,
+            discards);
+    CacheConfig config =
+        new CacheConfig(
+            new CacheConfig.Listeners(List.of(plain(number)), "auto", Optional.empty(), 1000, 0),
+            new CacheConfig.Memory(0, "noeviction", 16),
+            durability,
+            Optional.empty(),
+            "",
+            "yes");
+    FileDisk disk =
+        directory == null ? null : FileDisk.open(directory.resolve("n" + number), "test");
+    ClusterSetup setup =
+        new ClusterSetup(
+            settings,
+            address("cluster", number),
+            address("bus", number),
+            secret,
+            number <= VOTERS ? new Group(number) : null);
+    CacheNode node =
+        CacheNode.start(
+            config,
+            new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk),
+            Runtime.getRuntime().maxMemory(),
+            setup);
+    running.put(number, new Running(node, disk));
+    return node;
+  }
+
+  private InetSocketAddress address(String kind, int number) {
+    return addresses.computeIfAbsent(kind + number, _ -> freeAddress());
+  }
+
+  private InetSocketAddress freeAddress() {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      InetSocketAddress free = (InetSocketAddress) socket.getLocalSocketAddress();
+      return addresses.containsValue(free) ? freeAddress() : free;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String text(String kind, int number) {
+    return "127.0.0.1:" + address(kind, number).getPort();
+  }
+
+  public InetSocketAddress plain(int number) {
+    return address("plain", number);
+  }
+
+  public InetSocketAddress clusterPort(int number) {
+    return address("cluster", number);
+  }
+
+  InetSocketAddress bus(int number) {
+    return address("bus", number);
+  }
+
+  public synchronized Row row(String key) {
+    byte[] bytes = key.getBytes(UTF_8);
+    return table.row(new Slots(vnodes).vnode(bytes, 0, bytes.length));
+  }
+
+  public static int number(Member member) {
+    return Integer.parseInt(member.node().substring(1));
+  }
+
+  /** The sum of a field of {@code INFO ring} over all nodes. */
+  public long sum(String field) throws IOException {
+    long sum = 0;
+    for (int number : running.keySet()) {
+      try (PlainClient client = new PlainClient(plain(number))) {
+        sum += Long.parseLong(client.text("INFO ring").split(field + ":")[1].split("\r")[0]);
+      }
+    }
+    return sum;
+  }
+
+  public void settle() throws IOException {
+    long began = System.nanoTime();
+    while (sum("ring_ready") < running.size() || sum("ring_vnodes_moving") > 0) {
+      assertThat(System.nanoTime() - began).as("the cluster settles").isLessThan(PATIENCE_NANOS);
+      LockSupport.parkNanos(20_000_000);
+    }
+  }
+
+  /** Stops nodes at once, as a signal does. */
+  public void stop(int... numbers) throws IOException {
+    List<Running> some = Arrays.stream(numbers).mapToObj(running::remove).toList();
+    try (ExecutorService side = Executors.newVirtualThreadPerTaskExecutor()) {
+      some.forEach(each -> side.execute(each.node()::close));
+    }
+    synchronized (this) {
+      Arrays.stream(numbers).forEach(voters::remove);
+      elect();
+    }
+    for (Running each : some) {
+      if (each.disk() != null) {
+        each.disk().close();
+      }
+    }
+  }
+
+  private void elect() {
+    voters.forEach(
+        (number, listener) -> listener.leads(number.equals(Collections.min(voters.keySet()))));
+  }
+
+  @Override
+  public void close() throws IOException {
+    stop(running.keySet().stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  private final class Group implements TableGroup {
+
+    private final int number;
+
+    Group(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public void listen(Listener listener) {
+      synchronized (RunningCluster.this) {
+        voters.put(number, listener);
+        listener.changed(table);
+        elect();
+      }
+    }
+
+    @Override
+    public void propose(byte[] command) {
+      synchronized (RunningCluster.this) {
+        try {
+          table = table.apply(TableCodec.decodeCommand(command));
+        } catch (DecodeException e) {
+          throw new AssertionError(e);
+        }
+        voters.values().forEach(listener -> listener.changed(table));
+      }
+    }
+  }
+}

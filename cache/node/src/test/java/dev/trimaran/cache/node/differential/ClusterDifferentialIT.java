@@ -1,0 +1,104 @@
+package dev.trimaran.cache.node.differential;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cache.core.ring.Row;
+import dev.trimaran.cache.node.cluster.RunningCluster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A whole cluster is one Redis on each of its nodes, and its copy has what its primary has. */
+final class ClusterDifferentialIT {
+
+  private static final int COMMANDS = Integer.getInteger("differential.commands", 3000);
+  private static final long SEED = Long.getLong("differential.seed", 1);
+  private static final List<String> OF_VALUES =
+      List.of(
+          "string",
+          "bits",
+          "hyperloglog",
+          "hash",
+          "list",
+          "set",
+          "zset",
+          "expiry",
+          "script",
+          "stream",
+          "sort");
+
+  @TempDir Path directory;
+
+  private static int withoutData(RunningCluster cluster) {
+    return 6 - cluster.row("").inSync().stream().mapToInt(RunningCluster::number).sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void aNodeWithoutDataAnswersAsRedisDoes(int resp) throws IOException {
+    RedisProcess.assumeInstalled();
+    try (RedisProcess redis = RedisProcess.start(directory);
+        RunningCluster cluster = RunningCluster.start(1)) {
+      ByteArrayOutputStream report = new ByteArrayOutputStream();
+      RedisDifferential.Result result =
+          RedisDifferential.run(
+              new RedisDifferential.Settings(
+                  redis.address(),
+                  cluster.plain(withoutData(cluster)),
+                  COMMANDS,
+                  SEED,
+                  resp,
+                  OF_VALUES,
+                  5,
+                  true),
+              new PrintStream(report, true, UTF_8));
+      assertThat(result.found()).as(report.toString(UTF_8)).isEmpty();
+      assertThat(result.commands()).isGreaterThanOrEqualTo(COMMANDS);
+    }
+  }
+
+  /** Reads with QUORUM let the copy compare the versions of their keys. */
+  @Test
+  void everyCommandLeavesTheCopyAsItLeavesThePrimary() throws IOException {
+    Sequences sequences =
+        new Sequences(Stream.concat(OF_VALUES.stream(), Stream.of("keys")).toList());
+    try (RunningCluster cluster = RunningCluster.start(1)) {
+      Row row = cluster.row("");
+      int copyNumber = 6 - withoutData(cluster) - RunningCluster.number(row.primary());
+      try (RespConnection primary =
+              new RespConnection(cluster.plain(RunningCluster.number(row.primary())));
+          RespConnection copy = new RespConnection(cluster.plain(copyNumber))) {
+        primary.call("CLIENT", "CONSISTENCY", "WRITE", "ALL", "READ", "QUORUM");
+        for (long seed = SEED; seed < SEED + COMMANDS / 100; seed++) {
+          for (Step step : sequences.sequence(seed)) {
+            if (!step.dialogue()) {
+              step.commands().forEach(command -> primary.request(command.words()));
+              primary.flush();
+              step.commands().forEach(_ -> primary.read());
+            }
+          }
+          assertThat(haveOneDigest(primary, copy)).as("after sequence %d", seed).isTrue();
+        }
+      }
+      assertThat(cluster.sum("ring_failed_effects_total")).isZero();
+      assertThat(cluster.sum("ring_read_repairs_total")).isZero();
+      assertThat(cluster.sum("ring_differences_total")).isZero();
+    }
+  }
+
+  /** A key may expire between the two questions. */
+  private static boolean haveOneDigest(RespConnection one, RespConnection other) {
+    return IntStream.range(0, 50)
+        .anyMatch(_ ->
+            one.call("DEBUG", "DIGEST").string().equals(other.call("DEBUG", "DIGEST").string()));
+  }
+}
