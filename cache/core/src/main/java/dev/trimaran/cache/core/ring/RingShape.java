@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.ring;
 import dev.trimaran.base.Checks;
 
 /**
- * What a cluster is made with; all its nodes must agree on it.
+ * What a cluster is made with. Its first node decides; later ones must have the same slots.
  *
  * @param copies how many nodes hold a virtual node, its primary included
  * @param founders how many nodes the cluster begins with: the voters of its table
