@@ -184,9 +184,8 @@ final class Membership {
         .forEach(
             seed -> peers.send(seed, Bus.Channel.CONTROL, peers.frame(FrameKind.HELLO, 0).copy()));
     if (facts.voter() || (table.id() != 0 && (loaded || host.clusterId() != 0))) {
-      RingNode before = table.nodes().get(facts.name());
-      propose(
-          new TableCommand.Join(facts, nonce, before == null ? 0 : before.run(), settings.shape()));
+
+      propose(new TableCommand.Join(facts, nonce, table.previousRun(facts), settings.shape()));
     }
   }
 

@@ -105,11 +105,20 @@ public record OwnershipTable(
     };
   }
 
+  /**
+   * What a node must name to join. A new one that is no voter names the last run of all, so a late
+   * copy of its command cannot bring it back after it was forgotten.
+   */
+  public int previousRun(NodeFacts joining) {
+    RingNode before = nodes.get(joining.name());
+    return before != null ? before.run() : joining.voter() ? 0 : lastRun;
+  }
+
   private OwnershipTable join(TableCommand.Join join) {
     RingNode before = nodes.get(join.facts().name());
     boolean fits =
         join.shape().slots().equals(shape.slots())
-            && join.previousRun() == (before == null ? 0 : before.run());
+            && join.previousRun() == previousRun(join.facts());
     if (!fits) {
       return this;
     }

@@ -9,7 +9,7 @@ public sealed interface TableCommand {
   /**
    * A process has started, and gets a run id. The first of all gives the cluster its shape and id.
    *
-   * @param previousRun the run that the table has for this name, or 0; else nothing happens
+   * @param previousRun {@link OwnershipTable#previousRun}; else nothing happens
    */
   record Join(NodeFacts facts, long nonce, int previousRun, RingShape shape)
       implements TableCommand {}

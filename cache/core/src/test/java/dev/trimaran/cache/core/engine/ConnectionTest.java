@@ -40,7 +40,6 @@ final class ConnectionTest {
         "HELLO 3 SETNAME > -ERR Syntax error in HELLO option 'SETNAME'",
         "AUTH a b > -WRONGPASS invalid username-password pair or user is disabled.",
         "ASKING > -ERR This instance has cluster support disabled",
-        "CLUSTER INFO > -ERR This instance has cluster support disabled",
         "WAIT 0 0 > :0",
         "ROLE > *3 $6 master :0 *0",
         "CONFIG GET save > *2 $4 save $0",

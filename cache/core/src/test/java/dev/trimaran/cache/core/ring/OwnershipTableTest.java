@@ -70,6 +70,17 @@ class OwnershipTableTest {
   }
 
   @Test
+  void aLateJoinDoesNotBringBackANodeThatWasForgotten() {
+    Join join =
+        new Join(new NodeFacts("c", "", "", "", "", 1, false, NodeFacts.RELEASE), 0, 2, SHAPE);
+    changes(join);
+    Member member = node("c").member();
+    changes(new TableCommand.SetState(member, RingNode.State.LEAVING));
+    changes(new TableCommand.Forget(member));
+    changesNothing(join);
+  }
+
+  @Test
   void aNodeWithOtherVirtualNodesCannotJoin() {
     changesNothing(new Join(facts("c"), 0, 0, new RingShape(new Slots(1), 2, 3)));
   }

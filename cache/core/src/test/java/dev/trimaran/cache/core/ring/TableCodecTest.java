@@ -23,7 +23,7 @@ class TableCodecTest {
       List.of(
           new TableCommand.Join(
               new NodeFacts("a", "h:1", "h:2", "h:3", "east", 7, true, 1), -2, 0, WHOLE),
-          new TableCommand.Join(new NodeFacts("ß", "", "", "", "", 1, false, 1), 5, 0, WHOLE),
+          new TableCommand.Join(new NodeFacts("ß", "", "", "", "", 1, false, 1), 5, 1, WHOLE),
           new TableCommand.SetRows(new TreeMap<>(Map.of(0, new Row(1, 300, A, List.of(A, B))))),
           new TableCommand.SetState(A, RingNode.State.STOPPING),
           new TableCommand.SetState(B, RingNode.State.LEAVING),
@@ -36,7 +36,7 @@ class TableCodecTest {
   private static final String COMMANDS_IN_FORMAT_1 =
       """
       0101016103683a3103683a3203683a330465617374070101fffffffffffffffe00010203
-      010102c39f00000000010001000000000000000500010203
+      010102c39f00000000010001000000000000000501010203
       0102010001ac020161010201610102c39f02
       010301016101
       01030202c39f02

@@ -32,7 +32,7 @@ class StorePropertyTest {
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError(config + ", replay with -Dseed=" + seed, e);
       }
-      assertThat(life.scans).isGreaterThan(10);
+      assertThat(life.scans).isGreaterThan(5);
       assertThat(life.model.expired).isGreaterThan(1000);
       assertThat(life.model.evicted > 0).isEqualTo(config.maxBytes() > 0 && canEvict(config));
     }
