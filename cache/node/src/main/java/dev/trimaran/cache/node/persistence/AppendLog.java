@@ -36,6 +36,10 @@ final class AppendLog {
   private @Nullable LogFile file;
   private long generation;
   private Batch filling = new Batch();
+
+  /** Steps that still need the files which the start has read. */
+  private int unfinishedOfStart;
+
   private long lastTimeMs;
   private long firstTimeMs;
 
@@ -123,7 +127,8 @@ final class AppendLog {
             read.sync(all::last);
             read.close();
           };
-      steps.add(null, again, () -> {});
+      unfinishedOfStart++;
+      steps.add(null, again, () -> unfinishedOfStart--);
     }
     long upTo = ++appended;
     steps.add(null, this::syncNames, () -> safe(upTo));
@@ -146,7 +151,14 @@ final class AppendLog {
           }
           resumed.now().sync(all::last);
         };
-    steps.add(resumed, cut, () -> synced(resumed, end));
+    unfinishedOfStart++;
+    steps.add(
+        resumed,
+        cut,
+        () -> {
+          unfinishedOfStart--;
+          synced(resumed, end);
+        });
     steps.go();
   }
 
@@ -175,6 +187,15 @@ final class AppendLog {
     durablePosition = position;
     dirty = false;
     steps.go();
+  }
+
+  /** Runs a task once the files that the start has read may be deleted. */
+  void afterStart(Runnable task) {
+    if (unfinishedOfStart == 0) {
+      task.run();
+    } else {
+      steps.add(null, completion -> completion.done(null), task);
+    }
   }
 
   private void syncNames(Completion completion) {

@@ -416,7 +416,8 @@ public final class Persistence {
     earlierBytes = 0;
     snapshot = generation;
     LOG.info("snapshot of generation {} took {} ms", generation, now - startedMs);
-    obsoleteFiles.before(generation);
+    long complete = generation;
+    log.afterStart(() -> obsoleteFiles.before(complete));
   }
 
   private void failed(IOException e) {
