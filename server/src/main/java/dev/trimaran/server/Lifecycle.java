@@ -1,5 +1,6 @@
 package dev.trimaran.server;
 
+import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.CacheServer;
@@ -53,18 +54,24 @@ final class Lifecycle {
         node.anyStopped()
             .whenComplete((_, failure) -> {
               if (failure == null) {
-                // A client has asked for the end: the other roles end with it.
+                // A client has asked for the end, or removed the node from its ring: the other
+                // roles end with it.
                 Thread.ofPlatform().start(() -> System.exit(0));
               } else if (stopping.compareAndSet(false, true)) {
-                LOG.error(
-                    "{} has stopped by a fault and ends this process: {}",
-                    name,
-                    failure.toString());
+                report(name, failure);
                 Thread.ofPlatform().start(() -> Runtime.getRuntime().halt(1));
               }
             });
     var unusedPublished = node.ready().thenRun(() -> announce(config, node, dialect, out));
     return true;
+  }
+
+  private static void report(String name, Throwable failure) {
+    if (failure instanceof RefusedByClusterException) {
+      LOG.error("{} is refused by the cache's cluster: {}", name, failure.getMessage());
+    } else {
+      LOG.error("{} has stopped by a fault and ends this process: {}", name, failure.toString());
+    }
   }
 
   /**
@@ -91,7 +98,20 @@ final class Lifecycle {
     String name = config.member().name();
     CacheServer cache = node.cache();
     if (cache != null) {
-      out.printf("ready: %s serves Redis clients on %s%n", name, addresses(cache));
+      String cluster =
+          config
+              .cache()
+              .ring()
+              .map(ring -> ", cluster clients on " + ring.clusterListen())
+              .orElse("");
+      var unused =
+          cache
+              .ready()
+              .thenRun(() ->
+                  out.printf(
+                          "ready: %s serves Redis clients on %s%s%n",
+                          name, addresses(cache), cluster)
+                      .flush());
     }
     EventServer events = node.events();
     if (events != null) {
@@ -157,7 +177,7 @@ final class Lifecycle {
     }
   }
 
-  /** Waits for the limit, and for as long as the cache writes its last snapshot. */
+  /** Waits for the limit, and for as long as the cache hands over or writes its last snapshot. */
   private static void await(RunningRoles node)
       throws InterruptedException, ExecutionException, TimeoutException {
     while (true) {

@@ -11,8 +11,10 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What runs in this process, by its roles. */
@@ -43,15 +45,17 @@ final class RunningRoles implements AutoCloseable {
 
   private void startAll(ServerConfig config) throws IOException {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
+    Map<String, Supplier<String>> checks = Map.of();
     // First, as it refuses a data directory that is the wrong one, and a cache makes files there.
     RaftHost opened = config.replicates() ? RaftHost.open(config) : null;
     host = opened;
     if (config.roles().contains(Role.CACHE)) {
-      CacheServer started = CacheServer.start(config);
+      CacheServer started = CacheServer.start(config, opened);
       cache = started;
       metrics.add(started.metrics()::register);
+      checks = started.checks();
       HostPort probes = config.client().metricsListen().orElse(null);
-      if (probes != null && opened == null) {
+      if (probes != null && config.roles().size() == 1) {
         started.probes(probes);
       }
     }
@@ -59,12 +63,12 @@ final class RunningRoles implements AutoCloseable {
       return;
     }
     if (config.roles().contains(Role.EVENTS)) {
-      EventServer started = EventServer.start(opened, config, List.copyOf(metrics));
+      EventServer started = EventServer.start(opened, config, List.copyOf(metrics), checks);
       events = started;
       metrics.add(started.metrics()::register);
     }
     if (config.roles().contains(Role.KV)) {
-      store = KvServer.start(opened, config, List.copyOf(metrics));
+      store = KvServer.start(opened, config, List.copyOf(metrics), checks);
     }
   }
 
@@ -84,8 +88,8 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Completes when all serves and is known to the cluster; exceptionally when a part has stopped
-   * before, as one that the cluster refuses does.
+   * Completes when the stores serve and are known to the cluster; exceptionally when a part has
+   * stopped before, as one that the cluster refuses does.
    */
   CompletableFuture<Void> ready() {
     CompletableFuture<Void> first =
@@ -134,19 +138,28 @@ final class RunningRoles implements AutoCloseable {
     return stops;
   }
 
-  /** Whether {@link #close} still writes what the cache holds. */
+  /** Whether {@link #close} still gives away or writes what the cache holds. */
   boolean isSaving() {
-    return cache != null && cache.isSaving();
+    return cache != null && (cache.isLeaving() || cache.isSaving());
   }
 
-  /** Stops all; the cache last, for its last snapshot may take longer than a leader may be away. */
+  /**
+   * Stops all. The cache gives its virtual nodes away while the stores stop, and ends last, for its
+   * last snapshot may take longer than a leader may be away.
+   */
   @Override
   public void close() {
+    if (cache != null) {
+      cache.leave();
+    }
     if (events != null) {
       events.close();
     }
     if (store != null) {
       store.close();
+    }
+    if (cache != null) {
+      cache.awaitLeft();
     }
     if (host != null) {
       host.close();

@@ -38,12 +38,13 @@ final class CacheConfigReader {
     this.parser = parser;
   }
 
-  ServerConfig.Cache read(Path dataDir) {
+  ServerConfig.Cache read(Path dataDir, Optional<ServerConfig.Ring> ring) {
     Optional<String> password = password();
     Optional<CacheConfig.Tls> tls = tls();
     List<HostPort> listen = parser.addresses(Setting.CACHE_LISTEN);
     if (password.isEmpty()) {
-      listen.forEach(address -> checkBind(address, tls));
+      listen.forEach(address -> checkBind(Setting.CACHE_LISTEN, address, tls));
+      ring.ifPresent(node -> checkBind(Setting.CACHE_CLUSTER_LISTEN, node.clusterListen(), tls));
     }
     String directory = from.text(Setting.CACHE_DIR);
     return new ServerConfig.Cache(
@@ -59,7 +60,8 @@ final class CacheConfigReader {
             durability(),
             password,
             keyspaceEvents(),
-            parser.oneOf(Setting.CACHE_DEBUG_COMMAND, Set.of("no", "local", "yes"))));
+            parser.oneOf(Setting.CACHE_DEBUG_COMMAND, Set.of("no", "local", "yes"))),
+        ring);
   }
 
   private CacheConfig.Memory memory() {
@@ -159,14 +161,14 @@ final class CacheConfigReader {
             authority.isEmpty() ? Optional.empty() : Optional.of(Path.of(authority))));
   }
 
-  private void checkBind(HostPort address, Optional<CacheConfig.Tls> tls) {
+  private void checkBind(Setting setting, HostPort address, Optional<CacheConfig.Tls> tls) {
     boolean allowed =
         parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false")).equals("true");
     boolean known = tls.isPresent() && tls.get().clientAuthority().isPresent();
     if (!allowed && !known && !address.isLoopback()) {
       throw new ConfigException(
           "%s is %s, which other machines can reach, and nobody needs a password; set"
-                  .formatted(from.named(Setting.CACHE_LISTEN), address)
+                  .formatted(from.named(setting), address)
               + " TRIMARAN_CACHE_PASSWORD or --cache-password-file, listen on 127.0.0.1, or say"
               + " --insecure-bind where the network is trusted");
     }

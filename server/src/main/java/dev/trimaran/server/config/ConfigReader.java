@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -59,22 +60,48 @@ public final class ConfigReader {
               .formatted(from.named(Setting.NAME), name));
     }
     HostPort peerListen = parser.single(Setting.PEER_LISTEN);
-    ServerConfig.Cluster cluster =
-        new ServerConfig.Cluster(members(name, peerListen), token(), start());
+    List<MemberSpec> members = members(name, peerListen);
+    RingConfigReader rings = new RingConfigReader(from, parser);
+    boolean votes = !rings.isNoVoter(name, members);
+    if (votes && from.isGiven(Setting.CLUSTER_INITIAL)) {
+      checkMembers(name, members, parser.addresses(Setting.PEER_ADVERTISE));
+    }
+    ServerConfig.Cluster cluster = new ServerConfig.Cluster(members, token(), start());
     ServerConfig.Client client = client();
     checkBinds(peerListen, client);
     String text = from.text(Setting.DATA_DIR);
     Path dataDir = Path.of(text.isEmpty() ? name + ".trimaran" : text);
+    Optional<ServerConfig.Ring> ring = rings.read(name, votes ? members : List.of());
     return new ServerConfig(
-        roles(),
+        ring.isPresent() ? rolesInRing(votes) : roles(),
         new ServerConfig.Member(name, dataDir, peerListen),
         cluster,
         client,
         raft(),
         store(),
-        new CacheConfigReader(from, parser).read(dataDir),
+        new CacheConfigReader(from, parser).read(dataDir, ring),
         new EventsConfigReader(from, parser).read(),
         log());
+  }
+
+  /** A node that is no voter has no Raft, so it can be nothing but a cache. */
+  private Set<Role> rolesInRing(boolean votes) {
+    Set<Role> roles = votes || from.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
+    if (!votes && !roles.equals(Set.of(Role.CACHE))) {
+      throw new ConfigException(
+          "%s is '%s', but a node that joins by %s runs only the cache; say --roles cache, or name it in %s"
+              .formatted(
+                  from.named(Setting.ROLES),
+                  from.text(Setting.ROLES),
+                  from.named(Setting.CACHE_SEEDS),
+                  from.named(Setting.CLUSTER_INITIAL)));
+    }
+    if (!roles.contains(Role.CACHE)) {
+      throw new ConfigException(
+          "%s is set, and this node runs no cache; add cache to %s"
+              .formatted(from.named(Setting.CACHE_VNODES), from.named(Setting.ROLES)));
+    }
+    return roles;
   }
 
   private Set<Role> roles() {
@@ -111,10 +138,7 @@ public final class ConfigReader {
           .computeIfAbsent(part.substring(0, equals).strip(), _ -> new ArrayList<>())
           .add(HostPort.parse(from.named(Setting.CLUSTER_INITIAL), part.substring(equals + 1)));
     }
-    List<MemberSpec> specs =
-        members.entrySet().stream().map(e -> new MemberSpec(e.getKey(), e.getValue())).toList();
-    checkMembers(name, specs, advertised);
-    return specs;
+    return members.entrySet().stream().map(e -> new MemberSpec(e.getKey(), e.getValue())).toList();
   }
 
   private void checkMembers(String name, List<MemberSpec> specs, List<HostPort> advertised) {

@@ -1,10 +1,7 @@
 package dev.trimaran.server.config;
 
-import dev.trimaran.base.file.TextInput;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;
-import java.io.IOException;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +43,8 @@ final class EventsConfigReader {
   }
 
   private Optional<MasterKeys> masterKeys() {
-    List<String> lines = secret(Setting.EVENTS_MASTER_KEY, Setting.EVENTS_MASTER_KEY_FILE, ",");
+    List<String> lines =
+        parser.secret(Setting.EVENTS_MASTER_KEY, Setting.EVENTS_MASTER_KEY_FILE, ",");
     try {
       return lines.isEmpty() ? Optional.empty() : Optional.of(MasterKeys.parse(lines));
     } catch (IllegalArgumentException e) {
@@ -64,7 +62,7 @@ final class EventsConfigReader {
 
   private Optional<ServerConfig.Secret> adminPassword() {
     List<String> lines =
-        secret(Setting.EVENTS_ADMIN_PASSWORD, Setting.EVENTS_ADMIN_PASSWORD_FILE, "\n");
+        parser.secret(Setting.EVENTS_ADMIN_PASSWORD, Setting.EVENTS_ADMIN_PASSWORD_FILE, "\n");
     if (lines.isEmpty()) {
       return Optional.empty();
     }
@@ -78,37 +76,6 @@ final class EventsConfigReader {
               + "; choose a password that nobody else knows");
     }
     return Optional.of(new ServerConfig.Secret(password));
-  }
-
-  /**
-   * The lines of a secret; none when it is not set. On a command line it could be read by everybody
-   * on the machine.
-   *
-   * @param separator of lines that are not in a file
-   */
-  private List<String> secret(Setting given, Setting file, String separator) {
-    String text = from.text(given);
-    String path = from.text(file);
-    if (!text.isEmpty() && from.value(given).origin() instanceof SettingSource.Flag) {
-      throw new ConfigException(
-          "--%s can be read by everybody on this machine; put it into a file and name that by --%s, or"
-                  .formatted(given.flag(), file.flag())
-              + " set "
-              + Setting.variable("TRIMARAN_", given.flag()));
-    }
-    if (!text.isEmpty() && !path.isEmpty()) {
-      throw new ConfigException(
-          "both %s and %s are set; leave one out".formatted(from.named(given), from.named(file)));
-    }
-    if (path.isEmpty()) {
-      return text.isEmpty() ? List.of() : List.of(text.split(separator));
-    }
-    try {
-      List<String> lines = TextInput.lines(Path.of(path));
-      return lines.isEmpty() ? List.of("") : lines;
-    } catch (IOException | InvalidPathException e) {
-      throw new ConfigException(from.named(file) + ": " + e.getMessage());
-    }
   }
 
   private Optional<ServerConfig.Tls> tls() {

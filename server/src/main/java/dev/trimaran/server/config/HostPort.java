@@ -70,6 +70,11 @@ public record HostPort(String host, int port) {
     return InetSocketAddress.createUnresolved(host, port);
   }
 
+  /** Whether it stands for all addresses of the machine. */
+  boolean isEveryAddress() {
+    return host.matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
+  }
+
   boolean isLoopback() {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();

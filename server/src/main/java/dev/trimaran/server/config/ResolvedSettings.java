@@ -115,6 +115,11 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     return value(setting).text().strip();
   }
 
+  /** Whether somebody has given it a value that is not empty. */
+  boolean isGiven(Setting setting) {
+    return !(value(setting).origin() instanceof SettingSource.Default) && !text(setting).isEmpty();
+  }
+
   /** How a message names a setting: by what gave it its value. */
   String named(Setting setting) {
     SettingSource origin = value(setting).origin();

@@ -1,6 +1,7 @@
 package dev.trimaran.server.config;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.core.cluster.NodeSettings;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;
@@ -52,7 +53,9 @@ public record ServerConfig(
 
   /** Whether it replicates anything by Raft. */
   public boolean replicates() {
-    return roles.contains(Role.KV) || roles.contains(Role.EVENTS);
+    return roles.contains(Role.KV)
+        || roles.contains(Role.EVENTS)
+        || cache.ring().filter(ring -> ring.node().facts().voter()).isPresent();
   }
 
   /**
@@ -92,8 +95,19 @@ public record ServerConfig(
   /**
    * @param directory where its files live
    * @param config what the cache itself is told
+   * @param ring empty for a cache that is alone
    */
-  public record Cache(Path directory, CacheConfig config) {}
+  public record Cache(Path directory, CacheConfig config, Optional<Ring> ring) {}
+
+  /**
+   * The cache as a node of a cluster.
+   *
+   * @param clusterListen where clients of Redis Cluster connect to
+   * @param busListen where other nodes connect to
+   * @param secret that all nodes share; may be empty on loopback
+   */
+  public record Ring(
+      NodeSettings node, HostPort clusterListen, HostPort busListen, Secret secret) {}
 
   /**
    * @param name unique in the cluster

@@ -107,6 +107,82 @@ public enum Setting {
   CACHE_DEBUG_COMMAND(
       "cache.debug-command", "cache-debug-command", "no", "who may use DEBUG: no, local or yes"),
   CACHE_TRANSPORT("cache.transport", "cache-transport", "auto", "auto, epoll, io_uring or nio"),
+  CACHE_VNODES(
+      "cache.vnodes",
+      "cache-vnodes",
+      "",
+      "makes the cache a node of a cluster: 1 keeps all keys together, 256 spreads them"),
+  // From here to CACHE_DISCARD_DATA: refused without CACHE_VNODES.
+  CACHE_COPIES(
+      "cache.copies", "cache-copies", "2", "nodes that hold each key, its primary included"),
+  CACHE_MIN_COPIES(
+      "cache.min-copies", "cache-min-copies", "1", "fewest copies with which a write is taken"),
+  CACHE_CLUSTER_LISTEN(
+      "cache.cluster-listen",
+      "cache-cluster-listen",
+      "127.0.0.1:7001",
+      "address that clients of Redis Cluster connect to"),
+  CACHE_BUS_LISTEN(
+      "cache.bus-listen",
+      "cache-bus-listen",
+      "",
+      "address that other nodes connect to (default: the former, its port + 10000)"),
+  CACHE_ADVERTISE("cache.advertise", "cache-advertise", "", "--cache-listen as others reach it"),
+  CACHE_CLUSTER_ADVERTISE(
+      "cache.cluster-advertise",
+      "cache-cluster-advertise",
+      "",
+      "--cache-cluster-listen as clients reach it"),
+  CACHE_BUS_ADVERTISE(
+      "cache.bus-advertise",
+      "cache-bus-advertise",
+      "",
+      "--cache-bus-listen as other nodes reach it"),
+  CACHE_SEEDS(
+      "cache.seeds",
+      "cache-seeds",
+      "",
+      "buses of other nodes, by which one outside --initial-cluster joins"),
+  CACHE_ZONE("cache.zone", "cache-zone", "", "copies of a key lie in different zones"),
+  CACHE_WEIGHT(
+      "cache.weight", "cache-weight", "1", "scales this node's share of the ring, 1 to 100"),
+  CACHE_FAILURE_TIMEOUT(
+      "cache.failure-timeout",
+      "cache-failure-timeout",
+      "1s",
+      "after which a silent node is replaced"),
+  CACHE_MOVE_RATE(
+      "cache.move-rate", "cache-move-rate", "64mb", "bytes a second that it sends to make copies"),
+  CACHE_BACKLOG(
+      "cache.backlog",
+      "cache-backlog",
+      "auto",
+      "bytes of the latest changes, kept for copies that are behind; auto: 64mb, less in a small heap"),
+  CACHE_WRITE_CONSISTENCY(
+      "cache.write-consistency",
+      "cache-write-consistency",
+      "quorum",
+      "copies that have a write before its reply: one, quorum or all"),
+  CACHE_READ_CONSISTENCY(
+      "cache.read-consistency",
+      "cache-read-consistency",
+      "one",
+      "copies that confirm a read: one or quorum"),
+  CACHE_DISCARD_DATA(
+      "cache.discard-data",
+      "cache-discard-data",
+      "false",
+      "drop data that is not this cluster's, and join"),
+  CACHE_CLUSTER_SECRET(
+      "cache.cluster-secret",
+      "cache-cluster-secret",
+      "",
+      "that nodes prove to each other; not on a command line"),
+  CACHE_CLUSTER_SECRET_FILE(
+      "cache.cluster-secret-file",
+      "cache-cluster-secret-file",
+      "",
+      "a file whose first line is that secret"),
   EVENTS_LISTEN(
       "events.listen",
       "events-listen",
@@ -195,12 +271,17 @@ public enum Setting {
 
   /** Whether its flag may stand without a value. */
   boolean isSwitch() {
-    return this == SECURITY_INSECURE_BIND || this == CACHE_APPEND_ONLY;
+    return this == SECURITY_INSECURE_BIND
+        || this == CACHE_APPEND_ONLY
+        || this == CACHE_DISCARD_DATA;
   }
 
   /** Whether its value is nobody's to read. */
   boolean isSecret() {
-    return this == CACHE_PASSWORD || this == EVENTS_MASTER_KEY || this == EVENTS_ADMIN_PASSWORD;
+    return this == CACHE_PASSWORD
+        || this == CACHE_CLUSTER_SECRET
+        || this == EVENTS_MASTER_KEY
+        || this == EVENTS_ADMIN_PASSWORD;
   }
 
   static String variable(String prefix, String flag) {

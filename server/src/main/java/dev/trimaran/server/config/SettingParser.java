@@ -1,5 +1,9 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.file.TextInput;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +72,37 @@ final class SettingParser {
     throw new ConfigException(
         "%s is '%s'; it is one of %s"
             .formatted(from.named(setting), text, allowed.stream().sorted().toList()));
+  }
+
+  /**
+   * The lines of a secret; none when it is not set. On a command line it could be read by everybody
+   * on the machine.
+   *
+   * @param separator of lines that are not in a file
+   */
+  List<String> secret(Setting given, Setting file, String separator) {
+    String text = from.text(given);
+    String path = from.text(file);
+    if (!text.isEmpty() && from.value(given).origin() instanceof SettingSource.Flag) {
+      throw new ConfigException(
+          "--%s can be read by everybody on this machine; put it into a file and name that by --%s, or"
+                  .formatted(given.flag(), file.flag())
+              + " set "
+              + Setting.variable("TRIMARAN_", given.flag()));
+    }
+    if (!text.isEmpty() && !path.isEmpty()) {
+      throw new ConfigException(
+          "both %s and %s are set; leave one out".formatted(from.named(given), from.named(file)));
+    }
+    if (path.isEmpty()) {
+      return text.isEmpty() ? List.of() : List.of(text.split(separator));
+    }
+    try {
+      List<String> lines = TextInput.lines(Path.of(path));
+      return lines.isEmpty() ? List.of("") : lines;
+    } catch (IOException | InvalidPathException e) {
+      throw new ConfigException(from.named(file) + ": " + e.getMessage());
+    }
   }
 
   /** A time as Go writes it: {@code 500ms}, {@code 10s}, {@code 1h30m}; 0 needs no unit. */

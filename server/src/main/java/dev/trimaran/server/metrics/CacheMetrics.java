@@ -4,6 +4,7 @@ import dev.trimaran.cache.node.model.CacheStats;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -11,9 +12,14 @@ import java.util.function.ToLongFunction;
 public final class CacheMetrics {
 
   private final Supplier<CacheStats> from;
+  private final RingMetrics ring;
 
-  public CacheMetrics(Supplier<CacheStats> from) {
+  /**
+   * @param ring the numbers of {@code INFO ring}
+   */
+  public CacheMetrics(Supplier<CacheStats> from, Supplier<Map<String, Long>> ring) {
     this.from = from;
+    this.ring = new RingMetrics(ring);
   }
 
   /** Puts all metrics into a registry. */
@@ -40,6 +46,7 @@ public final class CacheMetrics {
         "last_save_timestamp_seconds",
         "When the last good snapshot was begun.",
         stats -> stats.lastSaveMs() / 1000);
+    registry.register(ring);
   }
 
   private void gauge(

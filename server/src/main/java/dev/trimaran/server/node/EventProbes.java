@@ -2,9 +2,11 @@ package dev.trimaran.server.node;
 
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.server.http.HttpReply;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,9 +22,14 @@ final class EventProbes {
   private static final Pattern CODE = Pattern.compile("(?:^|&)liveCode=(2\\d\\d)(?:&|$)");
 
   private final EventNode node;
+  private final Collection<Supplier<String>> others;
   private volatile boolean draining;
 
-  EventProbes(EventNode node) {
+  /**
+   * @param others why another role of the process is not ready, or an empty text
+   */
+  EventProbes(EventNode node, Collection<Supplier<String>> others) {
+    this.others = others;
     this.node = node;
   }
 
@@ -49,6 +56,17 @@ final class EventProbes {
             failure == null
                 ? yes(query)
                 : HttpReply.text(NO, "no majority of the nodes answers\n"));
+  }
+
+  /** As {@link #ready}, and the other roles are ready too. */
+  CompletionStage<HttpReply> allReady(String query) {
+    for (Supplier<String> other : others) {
+      String obstacle = other.get();
+      if (!obstacle.isEmpty()) {
+        return CompletableFuture.completedFuture(HttpReply.text(NO, obstacle + "\n"));
+      }
+    }
+    return ready(query);
   }
 
   private static HttpReply yes(String query) {

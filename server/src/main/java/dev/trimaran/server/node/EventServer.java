@@ -48,6 +48,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +81,11 @@ public final class EventServer implements AutoCloseable {
   private final Ports ports;
   private final ServerConfig.Events config;
 
-  private EventServer(RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
+  private EventServer(
+      RaftHost host,
+      ServerConfig config,
+      List<Consumer<PrometheusRegistry>> others,
+      Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config.events();
     HostPort advertised = config.events().advertise();
@@ -95,7 +100,7 @@ public final class EventServer implements AutoCloseable {
         vault == null
             ? null
             : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
-    this.probes = new EventProbes(node);
+    this.probes = new EventProbes(node, checks.values());
     this.members =
         new MemberDiscovery(
             node.raft(),
@@ -258,7 +263,21 @@ public final class EventServer implements AutoCloseable {
   public static EventServer start(
       RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
       throws IOException {
-    return new EventServer(host, config, others);
+    return start(host, config, others, Map.of());
+  }
+
+  /**
+   * As the other, in a process whose readiness depends on more.
+   *
+   * @param checks of {@code /readyz} by name: why one fails, or an empty text
+   */
+  public static EventServer start(
+      RaftHost host,
+      ServerConfig config,
+      List<Consumer<PrometheusRegistry>> others,
+      Map<String, Supplier<String>> checks)
+      throws IOException {
+    return new EventServer(host, config, others, checks);
   }
 
   private HttpRoutes routes(List<Consumer<PrometheusRegistry>> others, Access access) {
@@ -272,7 +291,7 @@ public final class EventServer implements AutoCloseable {
     routes.put("/health/live", probes::live);
     routes.put("/health/ready", probes::ready);
     routes.put("/livez", probes::live);
-    routes.put("/readyz", probes::ready);
+    routes.put("/readyz", probes::allReady);
     routes.put("/gossip", _ -> now(pages.gossip()));
     routes.put("/info", _ -> now(pages.info()));
     routes.put("/stats", _ -> now(pages.stats()));

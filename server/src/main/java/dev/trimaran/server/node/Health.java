@@ -24,9 +24,14 @@ final class Health {
 
   private final RaftNode node;
   private final KvReader reader;
+  private final Map<String, Supplier<String>> others;
   private volatile boolean draining;
 
-  Health(RaftNode node, KvReader reader) {
+  /**
+   * @param others further checks of readiness by name: why one fails, or an empty text
+   */
+  Health(RaftNode node, KvReader reader, Map<String, Supplier<String>> others) {
+    this.others = others;
     this.node = node;
     this.reader = reader;
   }
@@ -47,6 +52,8 @@ final class Health {
     ready.put("serializable_read", this::serializableRead);
     ready.put("linearizable_read", this::linearizableRead);
     ready.put("non_learner", () -> holds(!isLearner(), "not supported for learner"));
+    others.forEach(
+        (name, check) -> ready.put(name, () -> CompletableFuture.completedFuture(check.get())));
     Map<String, HttpRoute> routes = new LinkedHashMap<>();
     routes.put("/health", this::health);
     route(routes, "/livez", alive);

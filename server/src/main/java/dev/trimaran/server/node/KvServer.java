@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +56,11 @@ public final class KvServer implements AutoCloseable {
   private final Topology topology;
   private final ServerConfig config;
 
-  private KvServer(ServerConfig config, RaftHost host, List<Consumer<PrometheusRegistry>> others)
+  private KvServer(
+      ServerConfig config,
+      RaftHost host,
+      List<Consumer<PrometheusRegistry>> others,
+      Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config;
     this.topology = host.topology();
@@ -78,7 +83,7 @@ public final class KvServer implements AutoCloseable {
                 ETCD_VERSION,
                 apiLimits(config),
                 config.store().retention()));
-    this.health = new Health(node, machine.reader());
+    this.health = new Health(node, machine.reader(), checks);
     KvMetrics metrics =
         new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), ETCD_VERSION);
     GrpcMetrics calls = new GrpcMetrics(api.services());
@@ -144,7 +149,21 @@ public final class KvServer implements AutoCloseable {
   public static KvServer start(
       RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
       throws IOException {
-    return new KvServer(config, host, others);
+    return start(host, config, others, Map.of());
+  }
+
+  /**
+   * As the other, in a process whose readiness depends on more.
+   *
+   * @param checks of {@code /readyz} by name: why one fails, or an empty text
+   */
+  public static KvServer start(
+      RaftHost host,
+      ServerConfig config,
+      List<Consumer<PrometheusRegistry>> others,
+      Map<String, Supplier<String>> checks)
+      throws IOException {
+    return new KvServer(config, host, others, checks);
   }
 
   private static RaftNodeConfig nodeConfig(ServerConfig config, RaftHost host) {

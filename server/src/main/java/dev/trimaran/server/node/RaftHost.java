@@ -14,12 +14,12 @@ import java.time.Duration;
 
 /**
  * What the Raft groups of a server have in common: the data directory, the connections to the other
- * members, and the times of the protocol. The key-value store is group 1, the event store group 2.
+ * members, and the times of the protocol. The key-value store is group 1, the event store group 2,
+ * the keys of subjects group 3, the cache's table group 4.
  */
 public final class RaftHost implements AutoCloseable {
 
-  /** The key-value store, the events, the keys of subjects. */
-  private static final int GROUPS = 3;
+  private static final int GROUPS = 4;
 
   /**
    * The log since the last snapshot is in memory: one part in so many of the heap makes one due.
@@ -38,7 +38,18 @@ public final class RaftHost implements AutoCloseable {
     this.raft = config.raft();
     this.rejoin =
         config.cluster().start() == ServerConfig.Start.REJOIN && !takesPart(topology, world);
-    this.groups = RaftGroups.open(world.world(), raft.heartbeat());
+    this.groups = RaftGroups.open(world.world(), shortestHeartbeat(config));
+  }
+
+  /** Idle heartbeats wait for each other, but none longer than its own group allows. */
+  private static Duration shortestHeartbeat(ServerConfig config) {
+    Duration stores = config.raft().heartbeat();
+    return config
+        .cache()
+        .ring()
+        .map(ring -> RaftTable.heartbeat(ring.node().rules()))
+        .filter(table -> table.compareTo(stores) < 0)
+        .orElse(stores);
   }
 
   /**
@@ -106,11 +117,16 @@ public final class RaftHost implements AutoCloseable {
 
   /** Of group 1, with what is configured for all groups. */
   RaftNodeConfig nodeConfig() {
+    return nodeConfig(raft.heartbeat(), raft.election());
+  }
+
+  /** The same with other times. */
+  RaftNodeConfig nodeConfig(Duration heartbeat, Duration election) {
     RaftLimits defaults = RaftLimits.DEFAULT;
-    Duration tick = raft.heartbeat().dividedBy(defaults.heartbeatTicks());
+    Duration tick = heartbeat.dividedBy(defaults.heartbeatTicks());
     RaftLimits limits =
         new RaftLimits(
-            (int) raft.election().dividedBy(tick),
+            (int) election.dividedBy(tick),
             defaults.heartbeatTicks(),
             defaults.maxBatchBytes(),
             defaults.maxBatchEntries(),

@@ -263,12 +263,12 @@ class ConfigTest {
   void aCacheThatOthersReachHasAPassword() throws IOException {
     assertThatThrownBy(() -> read("--cache-listen", "0.0.0.0:6379"))
         .hasMessageContaining("nobody needs a password");
-    assertThatThrownBy(() -> read("--cache-password", "secret"))
+    assertThatThrownBy(() -> read("--cache-password", "sesame"))
         .hasMessageContaining("can be read by everybody");
     ResolvedSettings secret =
-        resolve(Map.of("TRIMARAN_CACHE_PASSWORD", "secret"), "--cache-listen", "0.0.0.0:6379");
-    assertThat(ConfigReader.read(secret).cache().config().password()).contains("secret");
-    assertThat(secret.describe()).doesNotContain("secret");
+        resolve(Map.of("TRIMARAN_CACHE_PASSWORD", "sesame"), "--cache-listen", "0.0.0.0:6379");
+    assertThat(ConfigReader.read(secret).cache().config().password()).contains("sesame");
+    assertThat(secret.describe()).doesNotContain("sesame");
     Path file = Files.writeString(directory.resolve("password"), "hush\n");
     ServerConfig read =
         read("--cache-password-file", file.toString(), "--cache-listen", "0.0.0.0:6379");

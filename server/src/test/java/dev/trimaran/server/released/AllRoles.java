@@ -39,7 +39,7 @@ record AllRoles(CacheServer cache, RaftHost host, EventServer events, KvServer s
   }
 
   static AllRoles start(ServerConfig config) throws IOException {
-    CacheServer cache = CacheServer.start(config);
+    CacheServer cache = CacheServer.start(config, null);
     RaftHost host = RaftHost.open(config);
     EventServer events = EventServer.start(host, config, List.of());
     KvServer store = KvServer.start(host, config, List.of());

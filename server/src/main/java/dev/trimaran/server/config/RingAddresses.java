@@ -1,0 +1,153 @@
+package dev.trimaran.server.config;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Where a node of a cache's cluster listens, and what it tells others of its three ports. */
+final class RingAddresses {
+
+  /** From the cluster port to the bus, as in Redis Cluster. */
+  private static final int BUS_DISTANCE = 10_000;
+
+  private static final int LAST_PORT = 65_535;
+
+  private final ResolvedSettings from;
+  private final SettingParser parser;
+  private final String name;
+  private final List<MemberSpec> voters;
+  private final HostPort plainListen;
+  private final HostPort clusterListen;
+  private final HostPort busListen;
+
+  RingAddresses(ResolvedSettings from, SettingParser parser, String name, List<MemberSpec> voters) {
+    this.from = from;
+    this.parser = parser;
+    this.name = name;
+    this.voters = voters;
+    List<HostPort> plain = parser.addresses(Setting.CACHE_LISTEN);
+    if (plain.isEmpty()) {
+      throw new ConfigException(
+          from.named(Setting.CACHE_LISTEN) + " is empty; a node of a cluster needs this port");
+    }
+    plainListen = fixed(Setting.CACHE_LISTEN, plain.getFirst());
+    clusterListen = fixed(Setting.CACHE_CLUSTER_LISTEN);
+    busListen = given(Setting.CACHE_BUS_LISTEN).orElseGet(this::usualBus);
+    plain.forEach(address -> requireApart(Setting.CACHE_LISTEN, address));
+    requireApart(Setting.CACHE_BUS_LISTEN, busListen);
+  }
+
+  HostPort clusterListen() {
+    return clusterListen;
+  }
+
+  HostPort busListen() {
+    return busListen;
+  }
+
+  HostPort plain() {
+    return announced(Setting.CACHE_ADVERTISE, plainListen);
+  }
+
+  HostPort cluster() {
+    return announced(Setting.CACHE_CLUSTER_ADVERTISE, clusterListen);
+  }
+
+  HostPort bus() {
+    if (given(Setting.CACHE_BUS_ADVERTISE).isEmpty() && busListen.isLoopback()) {
+      requireNobodyElsewhere();
+    }
+    return announced(Setting.CACHE_BUS_ADVERTISE, busListen);
+  }
+
+  List<HostPort> seeds() {
+    return parser.addresses(Setting.CACHE_SEEDS).stream()
+        .map(seed -> reachable(Setting.CACHE_SEEDS, seed))
+        .toList();
+  }
+
+  private HostPort usualBus() {
+    if (clusterListen.port() + BUS_DISTANCE > LAST_PORT) {
+      throw new ConfigException(
+          "%s is %s, and the bus is 10000 above it, where no port is; choose one by --cache-bus-listen"
+              .formatted(from.named(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
+    }
+    return new HostPort(clusterListen.host(), clusterListen.port() + BUS_DISTANCE);
+  }
+
+  /** A connection is told from those of the other ports by its number alone. */
+  private void requireApart(Setting setting, HostPort address) {
+    if (address.port() == clusterListen.port()) {
+      throw new ConfigException(
+          "%s and %s both have the port %s; give each its own"
+              .formatted(
+                  from.named(setting), from.named(Setting.CACHE_CLUSTER_LISTEN), address.port()));
+    }
+  }
+
+  /** Such a node would join, and then nobody could answer it. */
+  private void requireNobodyElsewhere() {
+    Optional<HostPort> other =
+        Stream.concat(seeds().stream(), voters.stream().flatMap(voter -> voter.peers().stream()))
+            .filter(address -> !address.isLoopback() && !address.isEveryAddress())
+            .findFirst();
+    if (other.isPresent()) {
+      throw new ConfigException(
+          "the cache's bus is at %s, which a node at %s cannot reach; set --cache-cluster-listen to"
+                  .formatted(busListen, other.get().host())
+              + " an address of this machine in their network");
+    }
+  }
+
+  /** What listens on every address takes the host of another address that is announced. */
+  private HostPort announced(Setting setting, HostPort listen) {
+    Optional<HostPort> given = given(setting);
+    if (given.isPresent() || !listen.isEveryAddress()) {
+      return reachable(setting, given.orElse(listen));
+    }
+    Stream<HostPort> announced =
+        Stream.of(
+                Setting.CACHE_CLUSTER_ADVERTISE,
+                Setting.CACHE_ADVERTISE,
+                Setting.CACHE_BUS_ADVERTISE)
+            .flatMap(other -> given(other).stream());
+    Stream<HostPort> asMember =
+        voters.stream()
+            .filter(voter -> voter.name().equals(name) && from.isGiven(Setting.CLUSTER_INITIAL))
+            .flatMap(voter -> voter.peers().stream());
+    return Stream.concat(announced, asMember)
+        .filter(address -> !address.isEveryAddress())
+        .findFirst()
+        .map(address -> new HostPort(address.host(), listen.port()))
+        .orElseThrow(() ->
+            new ConfigException(
+                "the cache listens on %s, and others need one address of it; set %s to HOST:%s"
+                    .formatted(listen, from.named(setting), listen.port())));
+  }
+
+  private Optional<HostPort> given(Setting setting) {
+    return from.text(setting).isEmpty() ? Optional.empty() : Optional.of(fixed(setting));
+  }
+
+  private HostPort fixed(Setting setting) {
+    return fixed(setting, parser.single(setting));
+  }
+
+  private HostPort fixed(Setting setting, HostPort address) {
+    if (address.port() == 0) {
+      throw new ConfigException(
+          "%s is %s; other nodes must know this port, so choose one"
+              .formatted(from.named(setting), address));
+    }
+    return address;
+  }
+
+  private HostPort reachable(Setting setting, HostPort address) {
+    if (address.isEveryAddress()) {
+      throw new ConfigException(
+          "%s is %s, to which nobody can connect; name a host"
+              .formatted(from.named(setting), address));
+    }
+    return fixed(setting, address);
+  }
+}

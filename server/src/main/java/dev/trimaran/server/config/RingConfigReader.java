@@ -1,0 +1,167 @@
+package dev.trimaran.server.config;
+
+import dev.trimaran.cache.core.cluster.NodeSettings;
+import dev.trimaran.cache.core.ring.NodeFacts;
+import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.core.ring.RingShape;
+import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.session.Consistency;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the settings that make a cache a node of a cluster. */
+final class RingConfigReader {
+
+  private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
+  private static final long LEAST_BYTES = 64 << 10;
+
+  /** One part in so many of the heap is the most for the backlog: by default, and at all. */
+  private static final int USUAL_HEAP_SHARE = 16;
+
+  private static final int MOST_HEAP_SHARE = 4;
+
+  private final ResolvedSettings from;
+  private final SettingParser parser;
+
+  RingConfigReader(ResolvedSettings from, SettingParser parser) {
+    this.from = from;
+    this.parser = parser;
+  }
+
+  /** Whether the node finds its cluster by seeds, and is no member of {@code --initial-cluster}. */
+  boolean isNoVoter(String name, List<MemberSpec> members) {
+    return !parser.addresses(Setting.CACHE_SEEDS).isEmpty()
+        && (from.text(Setting.CLUSTER_INITIAL).isEmpty()
+            || members.stream().noneMatch(member -> member.name().equals(name)));
+  }
+
+  /**
+   * Empty for a cache that is alone.
+   *
+   * @param voters empty where this node is none of them
+   */
+  Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters) {
+    if (from.text(Setting.CACHE_VNODES).isEmpty()) {
+      requireAlone();
+      return Optional.empty();
+    }
+    if (voters.isEmpty() && !from.isGiven(Setting.NAME)) {
+      throw new ConfigException(
+          "this node joins by %s and has no name; give it one that no other node has, by --name"
+              .formatted(from.named(Setting.CACHE_SEEDS)));
+    }
+    int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
+    int copies = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MOST_COPIES);
+    RingAddresses addresses = new RingAddresses(from, parser, name, voters);
+    NodeSettings node =
+        new NodeSettings(
+            new NodeFacts(
+                name,
+                addresses.plain().toString(),
+                addresses.cluster().toString(),
+                addresses.bus().toString(),
+                from.text(Setting.CACHE_ZONE),
+                (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MOST_WEIGHT),
+                !voters.isEmpty(),
+                NodeFacts.RELEASE),
+            new RingShape(new Slots(vnodes), copies, Math.max(1, voters.size())),
+            addresses.seeds().stream().map(HostPort::toString).toList(),
+            rules(copies),
+            new Consistency(
+                level(Setting.CACHE_WRITE_CONSISTENCY, Set.of("one", "quorum", "all")),
+                level(Setting.CACHE_READ_CONSISTENCY, Set.of("one", "quorum"))),
+            parser.oneOf(Setting.CACHE_DISCARD_DATA, Set.of("true", "false")).equals("true"));
+    return Optional.of(
+        new ServerConfig.Ring(
+            node, addresses.clusterListen(), addresses.busListen(), secret(addresses.busListen())));
+  }
+
+  /** Who sets these expects copies, and must not get a cache without any. */
+  private void requireAlone() {
+    for (Setting setting : EnumSet.range(Setting.CACHE_COPIES, Setting.CACHE_DISCARD_DATA)) {
+      if (from.isGiven(setting)) {
+        throw new ConfigException(
+            from.named(setting)
+                + " is for a cache in a cluster, and this one is alone; add --cache-vnodes 1 or"
+                + " --cache-vnodes 256, or leave it out");
+      }
+    }
+  }
+
+  private Consistency.Level level(Setting setting, Set<String> allowed) {
+    return Consistency.Level.valueOf(parser.oneOf(setting, allowed).toUpperCase(Locale.ROOT));
+  }
+
+  private RingRules rules(int copies) {
+    int least = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MOST_COPIES);
+    if (least > copies) {
+      throw new ConfigException(
+          "%s is %s, more than the %s of %s, so every write would be refused; lower it, or keep more copies"
+              .formatted(
+                  from.named(Setting.CACHE_MIN_COPIES),
+                  least,
+                  copies,
+                  from.named(Setting.CACHE_COPIES)));
+    }
+    Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
+    if (timeout.compareTo(SHORTEST_TIMEOUT) < 0 || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
+      throw wrong(Setting.CACHE_FAILURE_TIMEOUT, "from 200ms to 1m");
+    }
+    return new RingRules(
+        least, timeout.toMillis(), bytes(Setting.CACHE_MOVE_RATE), backlogBytes(), Set.of());
+  }
+
+  private long backlogBytes() {
+    long heap = Runtime.getRuntime().maxMemory();
+    if (from.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
+      return Math.min(RingRules.USUAL.backlogBytes(), heap / USUAL_HEAP_SHARE);
+    }
+    long bytes = bytes(Setting.CACHE_BACKLOG);
+    if (bytes > heap / MOST_HEAP_SHARE) {
+      throw wrong(
+          Setting.CACHE_BACKLOG,
+          "a quarter of the heap at most, %smb; for more set TRIMARAN_JAVA_OPTS=-Xmx..."
+              .formatted((heap / MOST_HEAP_SHARE) >> 20));
+    }
+    return bytes;
+  }
+
+  private long bytes(Setting setting) {
+    long bytes = parser.bytes(setting);
+    if (bytes < LEAST_BYTES) {
+      throw wrong(setting, "at least 64kb");
+    }
+    return bytes;
+  }
+
+  private ConfigException wrong(Setting setting, String right) {
+    return new ConfigException(
+        "%s is '%s'; it is %s".formatted(from.named(setting), from.text(setting), right));
+  }
+
+  /** Nothing lifts this check: who reaches the bus reads and writes all keys, without a login. */
+  private ServerConfig.Secret secret(HostPort bus) {
+    Setting file = Setting.CACHE_CLUSTER_SECRET_FILE;
+    List<String> lines = parser.secret(Setting.CACHE_CLUSTER_SECRET, file, "\n");
+    String secret =
+        lines.stream().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
+    if (secret.isEmpty() && !lines.isEmpty()) {
+      throw new ConfigException(
+          "%s is %s, which holds no secret; make one with: openssl rand -hex 32"
+              .formatted(from.named(file), from.text(file)));
+    }
+    if (secret.isEmpty() && !bus.isLoopback()) {
+      throw new ConfigException(
+          "the cache's bus is at %s, which other machines can reach, and there is no cluster secret;"
+                  .formatted(bus)
+              + " give all nodes the same by --cache-cluster-secret-file or"
+              + " TRIMARAN_CACHE_CLUSTER_SECRET");
+    }
+    return new ServerConfig.Secret(secret);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.trimaran.server.metrics;
+
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The numbers of {@code INFO ring} as metrics; there are none while the cache is alone. */
+final class RingMetrics implements MultiCollector {
+
+  private static final String PREFIX = "trimaran_cache_";
+  private static final String COUNTER = "_total";
+
+  private final Supplier<Map<String, Long>> numbers;
+
+  RingMetrics(Supplier<Map<String, Long>> numbers) {
+    this.numbers = numbers;
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    MetricSnapshots.Builder all = MetricSnapshots.builder();
+    numbers.get().forEach((field, value) -> all.metricSnapshot(metric(field, value)));
+    return all.build();
+  }
+
+  private static MetricSnapshot metric(String field, long value) {
+    String help = "The field " + field + " of INFO ring.";
+    if (field.endsWith(COUNTER)) {
+      return CounterSnapshot.builder()
+          .name(PREFIX + field.substring(0, field.length() - COUNTER.length()))
+          .help(help)
+          .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder().value(value).build())
+          .build();
+    }
+    return GaugeSnapshot.builder()
+        .name(PREFIX + field)
+        .help(help)
+        .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder().value(value).build())
+        .build();
+  }
+}

@@ -1,0 +1,189 @@
+package dev.trimaran.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.cache.core.cluster.NodeSettings;
+import dev.trimaran.cache.core.ring.NodeFacts;
+import dev.trimaran.cache.core.ring.RingRules;
+import dev.trimaran.cache.core.ring.RingShape;
+import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.session.Consistency;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The settings of a cache in a cluster. Nothing here opens a socket or looks a name up. */
+class RingConfigTest {
+
+  private static final String NODE = "--name n1 --roles cache --cache-vnodes 1 ";
+  private static final String THREE =
+      "--initial-cluster n1=127.0.0.1:1,n2=127.0.0.1:2,n3=127.0.0.1:3 ";
+  private static final Map<String, String> SECRETS =
+      Map.of("TRIMARAN_CACHE_CLUSTER_SECRET", "sesame", "TRIMARAN_CACHE_PASSWORD", "word");
+
+  @TempDir Path directory;
+
+  private static ResolvedSettings resolve(String line, Map<String, String> environment) {
+    return ResolvedSettings.of(Dialect.TRIMARAN, List.of(line.strip().split(" +")), environment);
+  }
+
+  private static ServerConfig read(String line) {
+    return ConfigReader.read(resolve(line, Map.of()));
+  }
+
+  private static ServerConfig.Ring ring(String line) {
+    return read(line).cache().ring().orElseThrow();
+  }
+
+  private static NodeFacts facts(String line) {
+    return ConfigReader.read(resolve(line, SECRETS)).cache().ring().orElseThrow().node().facts();
+  }
+
+  @Test
+  void aCacheIsAloneUnlessItHasVirtualNodes() {
+    ServerConfig config = ConfigReader.read(resolve("--name n1 --roles cache " + THREE, SECRETS));
+    assertThat(config.cache().ring()).isEmpty();
+    assertThat(config.replicates()).isFalse();
+  }
+
+  @Test
+  void theMembersOfTheInitialClusterVote() {
+    NodeSettings node = ring(NODE + THREE).node();
+    assertThat(read(NODE + THREE).replicates()).isTrue();
+    assertThat(node.shape()).isEqualTo(new RingShape(new Slots(1), 2, 3));
+    assertThat(node.facts())
+        .isEqualTo(
+            new NodeFacts(
+                "n1",
+                "127.0.0.1:6379",
+                "127.0.0.1:7001",
+                "127.0.0.1:17001",
+                "",
+                1,
+                true,
+                NodeFacts.RELEASE));
+    assertThat(node.usual()).isEqualTo(Consistency.USUAL);
+    assertThat(node.rules().timeoutMs()).isEqualTo(1000);
+    assertThat(node.rules().backlogBytes()).isBetween(1L, 64L << 20);
+    assertThat(ring(NODE + THREE + "--cache-seeds 127.0.0.1:9").node().facts().voter()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"--log-level info", THREE})
+  void anyOtherNodeJoinsBySeedsAndIsOnlyACache(String more) {
+    String line = "--name n4 --cache-vnodes 256 --cache-seeds 127.0.0.1:17001,[::1]:17011 " + more;
+    assertThat(read(line).roles()).containsExactly(ServerConfig.Role.CACHE);
+    assertThat(read(line).replicates()).isFalse();
+    assertThat(ring(line).node().seeds()).containsExactly("127.0.0.1:17001", "[::1]:17011");
+  }
+
+  @Test
+  void aFileSetsEverything() throws IOException {
+    Path secret = Files.writeString(directory.resolve("secret"), "sesame\r\n");
+    Path file =
+        Files.writeString(
+            directory.resolve("n1.toml"),
+            """
+            [cache]
+            vnodes = 256
+            copies = 3
+            min-copies = 2
+            zone = "east"
+            weight = 4
+            failure-timeout = "2s"
+            move-rate = "1mb"
+            backlog = "2mb"
+            write-consistency = "ALL"
+            read-consistency = "quorum"
+            discard-data = true
+            bus-listen = "127.0.0.1:9000"
+            bus-advertise = "127.0.0.1:9001"
+            cluster-secret-file = '%s'
+            """
+                .formatted(secret));
+    ServerConfig.Ring ring = ring("--roles cache --config " + file);
+    assertThat(ring.node().shape()).isEqualTo(new RingShape(new Slots(256), 3, 1));
+    assertThat(ring.node().rules()).isEqualTo(new RingRules(2, 2000, 1 << 20, 2 << 20, Set.of()));
+    assertThat(ring.node().usual())
+        .isEqualTo(new Consistency(Consistency.Level.ALL, Consistency.Level.QUORUM));
+    assertThat(ring.node().discardsData()).isTrue();
+    assertThat(ring.node().facts())
+        .extracting(NodeFacts::zone, NodeFacts::weight, NodeFacts::bus)
+        .containsExactly("east", 4, "127.0.0.1:9001");
+    assertThat(ring.busListen().port()).isEqualTo(9000);
+    assertThat(ring.secret().value()).isEqualTo("sesame");
+  }
+
+  @Test
+  void whatListensOnEveryAddressAnnouncesOneThatIsKnown() {
+    String everywhere = NODE + "--cache-listen :6379 --cache-cluster-listen :7001 ";
+    assertThat(facts(everywhere + "--cache-cluster-advertise 192.0.2.1:7002"))
+        .extracting(NodeFacts::plain, NodeFacts::cluster, NodeFacts::bus)
+        .containsExactly("192.0.2.1:6379", "192.0.2.1:7002", "192.0.2.1:17001");
+    assertThat(facts(everywhere + "--initial-cluster n1=192.0.2.7:2380").bus())
+        .isEqualTo("192.0.2.7:17001");
+    assertThatThrownBy(() -> facts(everywhere))
+        .hasMessageContaining("set --cache-advertise to HOST:6379");
+  }
+
+  @Test
+  void theSecretIsNeverShown() throws IOException {
+    ResolvedSettings settings = resolve(NODE, SECRETS);
+    assertThat(settings.describe()).doesNotContain("sesame");
+    assertThat(ConfigReader.read(settings).cache().ring().toString()).doesNotContain("sesame");
+    Path empty = Files.writeString(directory.resolve("empty"), "\n");
+    assertThatThrownBy(() -> read(NODE + "--cache-cluster-secret-file " + empty))
+        .hasMessageContaining("holds no secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          --cache-vnodes 16                       | it is one of [1, 256]
+          --cache-vnodes= --cache-copies 3        | --cache-copies is for a cache in a cluster
+          --roles kv                              | add cache to --roles
+          --roles kv,cache --cache-seeds [::1]:1  | runs only the cache
+          --initial-cluster n2=127.0.0.1:2        | does not name this node
+          --cache-copies 8                        | a number from 1 to 7
+          --cache-min-copies 3                    | every write would be refused
+          --cache-weight 0                        | a number from 1 to 100
+          --cache-failure-timeout 10ms            | from 200ms to 1m
+          --cache-failure-timeout 5               | it is a duration
+          --cache-move-rate 0                     | at least 64kb
+          --cache-backlog 9tb                     | a quarter of the heap
+          --cache-read-consistency all            | one of [one, quorum]
+          --cache-cluster-listen 127.0.0.1:0      | other nodes must know this port
+          --cache-cluster-listen 127.0.0.1:6379   | give each its own
+          --cache-cluster-listen 127.0.0.1:60000  | choose one by --cache-bus-listen
+          --cache-listen=                         | needs this port
+          --cache-bus-advertise :17001            | name a host
+          --cache-seeds 192.0.2.1:17001           | which a node at 192.0.2.1 cannot reach
+          --cache-cluster-secret sesame           | can be read by everybody
+          --cache-bus-listen 192.0.2.1:1 --insecure-bind | there is no cluster secret
+          --cache-cluster-listen 192.0.2.1:1 --cache-bus-listen [::1]:2 | nobody needs a password
+          """)
+  void whatCannotWorkIsRefusedWithItsRemedy(String flags, String message) {
+    assertThatThrownBy(() -> read(NODE + flags))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void aNodeThatJoinsNeedsAName() {
+    assertThatThrownBy(() -> read("--cache-vnodes 1 --cache-seeds 127.0.0.1:1"))
+        .hasMessageContaining("by --name");
+  }
+}
