@@ -14,6 +14,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.cli.projection.ProjectionVerbs;
+import dev.trimaran.cli.ring.RingVerbs;
 import dev.trimaran.cli.status.MemberCommand;
 import dev.trimaran.cli.status.MemberListCommand;
 import dev.trimaran.cli.status.StatusCommand;
@@ -47,6 +48,7 @@ final class Cli {
             Verb.leaf("status", () -> new StatusCommand(console)),
             KvVerbs.of(console),
             CacheVerbs.of(console),
+            RingVerbs.of(console),
             StreamVerbs.of(console),
             SubscriptionVerbs.of(console),
             ProjectionVerbs.of(console),

@@ -90,6 +90,13 @@ class CliTest {
         "up --nodes 0",
         "up --port-base 65535",
         "up --host 0.0.0.0",
+        "up --cache-vnodes 16",
+        "up --cache-vnodes 256 --no-cache",
+        "up --nodes 1 --cache-cluster-port 7001",
+        "up --cache-cluster-port 65530",
+        "ring lookup",
+        "ring remove",
+        "ring show --endpoint nowhere",
         "completion csh"
       })
   void aCommandLineThatMakesNoSense(String line) {
@@ -130,7 +137,7 @@ class CliTest {
 
   @Test
   void noClusterInTheDirectory() {
-    for (String verb : new String[] {"ps", "down", "logs n1", "status", "kv get k"}) {
+    for (String verb : new String[] {"ps", "down", "logs n1", "status", "kv get k", "ring add"}) {
       assertThat(run((verb + " --dir " + temporary.resolve("none")).split(" "))).isEqualTo(4);
     }
     assertThat(err()).contains("there is no cluster in", "trimaran up --dir");
@@ -157,12 +164,12 @@ class CliTest {
   @Test
   void aLayoutOfANewerFormatIsRefusedAndStays() throws IOException {
     Path file = temporary.resolve("cluster.properties");
-    String newer = "\uFEFFformat=2\r\nnodes=3\r\nport-base=2379\r\n";
+    String newer = "\uFEFFformat=3\r\nnodes=3\r\nport-base=2379\r\n";
     Files.writeString(file, newer);
     for (String verb : new String[] {"up", "ps", "down", "kv get k"}) {
       assertThat(run((verb + " --dir " + temporary).split(" "))).isEqualTo(1);
     }
-    assertThat(err()).contains("has format 2, and this trimaran knows 1");
+    assertThat(err()).contains("has format 3, and this trimaran knows 2");
     assertThat(file).hasContent(newer);
   }
 

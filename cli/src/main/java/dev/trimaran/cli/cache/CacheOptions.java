@@ -6,7 +6,11 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.transport.Authorities;
 import dev.trimaran.cli.transport.TransportErrors;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import redis.clients.jedis.Connection;
@@ -19,9 +23,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /**
  * Which cache a command speaks to: {@code --endpoint}, else the environment's {@code
  * TRIMARAN_CACHE_ENDPOINT}, else the cluster in {@code --dir}, else port 6379 of this machine. The
- * password is that of the environment's {@code TRIMARAN_CACHE_PASSWORD}.
+ * password is that of the environment's {@code TRIMARAN_CACHE_PASSWORD}. Of several nodes the first
+ * that takes the connection is asked; a request is never sent twice.
  */
-final class CacheOptions {
+public final class CacheOptions {
 
   private static final String ENDPOINT = "TRIMARAN_CACHE_ENDPOINT";
   private static final String PASSWORD = "TRIMARAN_CACHE_PASSWORD";
@@ -31,8 +36,8 @@ final class CacheOptions {
       names = "--endpoint",
       paramLabel = "HOST:PORT",
       description = {
-        "Where the cache serves (default: $TRIMARAN_CACHE_ENDPOINT, else the cluster in --dir, else",
-        "127.0.0.1:6379)."
+        "Where the cache serves, several with commas (default: $TRIMARAN_CACHE_ENDPOINT, else the",
+        "cluster in --dir, else 127.0.0.1:6379)."
       })
   @Nullable String endpoint;
 
@@ -74,31 +79,70 @@ final class CacheOptions {
       description = "How long a request may take (default: 5).")
   double timeoutSeconds = 5;
 
-  private String endpoint() {
-    if (endpoint != null) {
-      return endpoint;
+  private List<String> fallbacks = List.of();
+
+  /** The directory whose cluster is spoken to; empty where an endpoint is named. */
+  public Optional<Path> localDirectory() {
+    return named().isPresent()
+        ? Optional.empty()
+        : Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
+  }
+
+  private Optional<String> named() {
+    return endpoint != null || directory != null
+        ? Optional.ofNullable(endpoint)
+        : Optional.ofNullable(System.getenv(ENDPOINT)).filter(text -> !text.isBlank());
+  }
+
+  /** Further nodes of the same cluster, for when none of the others takes a connection. */
+  public void fallBackTo(List<String> others) {
+    fallbacks = others;
+  }
+
+  private List<String> endpoints() {
+    Optional<String> named = named();
+    if (named.isPresent()) {
+      return Stream.of(named.get().split(",", -1)).map(String::strip).toList();
     }
-    if (directory != null) {
-      return LocalCluster.cacheEndpoint(directory)
-          .orElseThrow(() ->
-              new CliError(
-                  ExitCode.NOT_FOUND,
-                  "NO_CACHE",
-                  "no local cluster with a cache lives in " + directory,
-                  "start one with: trimaran up --dir " + directory));
+    List<String> local = LocalCluster.cacheEndpoints(localDirectory().orElseThrow());
+    if (local.isEmpty() && directory != null) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NO_CACHE",
+          "no local cluster with a cache lives in " + directory,
+          "start one with: trimaran up --dir " + directory);
     }
-    String variable = System.getenv(ENDPOINT);
-    if (variable != null && !variable.isBlank()) {
-      return variable.strip();
-    }
-    return LocalCluster.cacheEndpoint(LocalCluster.DEFAULT_DIRECTORY).orElse(HERE);
+    return local.isEmpty() ? List.of(HERE) : local;
   }
 
   /** Connects, has {@code work} done, and turns what fails into the error to report. */
-  <T extends @Nullable Object> T ask(Function<Connection, T> work) {
-    String address = endpoint();
-    try (Connection connection = connect(address)) {
-      return work.apply(connection);
+  public <T extends @Nullable Object> T ask(Function<Connection, T> work) {
+    List<String> all = Stream.concat(endpoints().stream(), fallbacks.stream()).distinct().toList();
+    all.forEach(CacheOptions::parse);
+    for (int i = 0; ; i++) {
+      String address = all.get(i);
+      Connection connection;
+      try {
+        connection = reported(address, () -> connect(address));
+      } catch (CliError e) {
+        if (e.exit() != ExitCode.UNREACHABLE || i == all.size() - 1) {
+          throw e;
+        }
+        continue;
+      }
+      return reported(
+          address,
+          () -> {
+            try (connection) {
+              return work.apply(connection);
+            }
+          });
+    }
+  }
+
+  private static <T extends @Nullable Object> T reported(String address, Supplier<T> work) {
+    try {
+      return work.get();
     } catch (JedisAccessControlException e) {
       throw new CliError(
           ExitCode.DENIED,
@@ -147,6 +191,10 @@ final class CacheOptions {
   }
 
   private static CliError refused(String text) {
+    if (text.contains("may or may not last")) {
+      return new CliError(
+          ExitCode.INDEFINITE, "INDEFINITE", text, "look whether it was done before you repeat it");
+    }
     boolean denied =
         text.startsWith("NOAUTH") || text.startsWith("WRONGPASS") || text.startsWith("NOPERM");
     return denied

@@ -3,11 +3,12 @@ package dev.trimaran.cli.cache;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a cache says of itself, in numbers.
  *
- * @param keys in all databases
+ * @param keys in all databases; in a cluster, on all nodes
  * @param usedBytes by entries and indexes
  * @param maxBytes the limit, 0 for none
  * @param clients connected, the one that asks included
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param misses lookups that did not
  * @param expiryLagMs how long after their deadlines 99 of 100 keys expired at most
  * @param isLogged whether each change is logged
+ * @param inRing empty for a cache that is alone
  */
 public record CacheStatus(
     String endpoint,
@@ -27,7 +29,24 @@ public record CacheStatus(
     long hits,
     long misses,
     long expiryLagMs,
-    boolean isLogged) {
+    boolean isLogged,
+    Optional<InRing> inRing) {
+
+  /**
+   * A node's part in its cluster.
+   *
+   * @param heldKeys as primary or copy
+   * @param primaryOf so many virtual nodes
+   * @param holds so many virtual nodes, as primary or copy
+   * @param tableVersion of the ownership table by which it judges {@code health}
+   */
+  public record InRing(
+      String name,
+      long heldKeys,
+      long primaryOf,
+      long holds,
+      long tableVersion,
+      RingHealth health) {}
 
   /**
    * Asks the cache at {@code host:port}.
@@ -59,7 +78,24 @@ public record CacheStatus(
         number(info, "keyspace_hits"),
         number(info, "keyspace_misses"),
         number(info, "expiry_lag_p99_ms"),
-        number(info, "aof_enabled") == 1);
+        number(info, "aof_enabled") == 1,
+        Optional.ofNullable(info.get("ring_node")).map(name -> inRing(name, info)));
+  }
+
+  private static InRing inRing(String name, Map<String, String> info) {
+    return new InRing(
+        name,
+        number(info, "ring_keys_held"),
+        number(info, "ring_primary_of"),
+        number(info, "ring_in_sets_of"),
+        number(info, "ring_table_version"),
+        new RingHealth(
+            number(info, "ring_nodes"),
+            number(info, "ring_nodes_alive"),
+            number(info, "ring_vnodes"),
+            number(info, "ring_vnodes_unavailable"),
+            number(info, "ring_vnodes_degraded"),
+            number(info, "ring_vnodes_moving")));
   }
 
   private static long number(Map<String, String> info, String field) {
@@ -85,6 +121,12 @@ public record CacheStatus(
     data.put("misses", misses);
     data.put("expiry_lag_p99_ms", expiryLagMs);
     data.put("append_only", isLogged);
+    inRing.ifPresent(node -> {
+      data.put("name", node.name());
+      data.put("held_keys", node.heldKeys());
+      data.put("primary_of", node.primaryOf());
+      data.put("in_sets_of", node.holds());
+    });
     return data;
   }
 }

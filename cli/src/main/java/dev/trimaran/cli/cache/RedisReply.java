@@ -13,12 +13,12 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * One request and its reply, as plain data: text, number, null, or a list of such. Bytes that are
  * not UTF-8 are shown with replacement characters.
  */
-final class RedisReply {
+public final class RedisReply {
 
   private RedisReply() {}
 
   /** Sends a command with its arguments, and waits for the reply. */
-  static @Nullable Object of(Connection connection, String command, List<String> arguments) {
+  public static @Nullable Object of(Connection connection, String command, List<String> arguments) {
     ProtocolCommand name = () -> command.getBytes(UTF_8);
     connection.sendCommand(
         name, arguments.stream().map(text -> text.getBytes(UTF_8)).toArray(byte[][]::new));

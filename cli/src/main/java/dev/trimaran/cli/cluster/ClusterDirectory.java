@@ -11,10 +11,16 @@ import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.Writer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -24,11 +30,13 @@ import java.util.stream.Stream;
  * The directory of a local cluster.
  *
  * <pre>
- *   D/cluster.properties   the layout, written once
+ *   D/cluster.properties   the layout
+ *   D/cache-secret         what the caches prove to each other; only its owner reads it
  *   D/unfinished-restore   the backup, until all nodes are restored
  *   D/n1/process           pid and start time of the process, while it should run
  *   D/n1/server.log        what it wrote
  *   D/n1/data/             its data directory
+ *   D/n4/leaving           an added node was removed: once its process has ended, it is gone
  * </pre>
  */
 final class ClusterDirectory {
@@ -36,11 +44,18 @@ final class ClusterDirectory {
   /** Of cluster.properties; a file without one is older, and says the same. */
   private static final int FORMAT_VERSION = 1;
 
+  /** With a ring: an older release would start the cache of node 1 alone. */
+  private static final int RING_VERSION = 2;
+
+  private static final int SECRET_BYTES = 32;
   private static final String FORMAT = "format";
   private static final String NODES = "nodes";
   private static final String HOST = "host";
   private static final String PORT_BASE = "port-base";
   private static final String CACHE_PORT = "cache-port";
+  private static final String VNODES = "cache-vnodes";
+  private static final String CLUSTER_PORT = "cache-cluster-port";
+  private static final String ADDED = "cache-added";
   private static final String EVENTS_PORT = "events-port";
   private static final String EVENTS_AUTHORITY = "events-tls-ca";
 
@@ -98,13 +113,85 @@ final class ClusterDirectory {
       return Optional.empty();
     }
     Properties properties = properties();
-    return Optional.of(
+    Layout layout =
         new Layout(
             number(properties, NODES),
             properties.getProperty(HOST, "127.0.0.1"),
             number(properties, PORT_BASE),
             properties.containsKey(CACHE_PORT) ? number(properties, CACHE_PORT) : 0,
-            properties.containsKey(EVENTS_PORT) ? number(properties, EVENTS_PORT) : 0));
+            properties.containsKey(EVENTS_PORT) ? number(properties, EVENTS_PORT) : 0);
+    return Optional.of(
+        properties.containsKey(VNODES) ? layout.with(ring(properties, layout)) : layout);
+  }
+
+  private Layout.Ring ring(Properties properties, Layout layout) {
+    List<Integer> added = new ArrayList<>();
+    for (String text : properties.getProperty(ADDED, "").split(",", -1)) {
+      int number = text.strip().matches("\\d{1,2}") ? Integer.parseInt(text.strip()) : 0;
+      if (number > layout.nodes() && number <= Layout.MOST_WITH_ADDED) {
+        added.add(number);
+      } else if (!text.isBlank()) {
+        throw badFile(
+            layoutFile() + " has '" + text + "' in " + ADDED + ", which is no added node");
+      }
+    }
+    added.removeIf(number -> isGone(layout.member(number)));
+    return new Layout.Ring(number(properties, VNODES), number(properties, CLUSTER_PORT), added);
+  }
+
+  /** One that {@code down} has stopped while its data moved is not: it may have the only copy. */
+  private boolean isGone(Member member) {
+    return isLeaving(member) && process(member).state() == NodeProcess.State.DEAD;
+  }
+
+  boolean isLeaving(Member member) {
+    return Files.exists(home(member).resolve("leaving"));
+  }
+
+  void leaves(Member member, boolean leaves) throws IOException {
+    Path mark = home(member).resolve("leaving");
+    if (leaves) {
+      Files.write(mark, new byte[0]);
+    } else {
+      Files.deleteIfExists(mark);
+    }
+  }
+
+  private Path secretFile() {
+    return path.resolve("cache-secret");
+  }
+
+  /** The file of the cluster secret; it is made where there is none. */
+  Path secret() throws IOException {
+    if (!Files.exists(secretFile())) {
+      byte[] secret = new byte[SECRET_BYTES];
+      new SecureRandom().nextBytes(secret);
+      Path draft =
+          Files.createTempFile(
+              path,
+              "cache-secret",
+              ".new",
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.writeString(draft, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.SYNC);
+      Files.move(draft, secretFile(), StandardCopyOption.ATOMIC_MOVE);
+    }
+    return secretFile();
+  }
+
+  /** Keeps other commands from starting nodes here, until the result is closed. */
+  FileChannel lock() throws IOException {
+    Files.createDirectories(path);
+    FileChannel lock =
+        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (lock.tryLock() == null) {
+      lock.close();
+      throw new CliError(
+          ExitCode.FAILED,
+          "BUSY",
+          "another trimaran up works on " + path,
+          "wait for it, or choose another --dir");
+    }
+    return lock;
   }
 
   private Properties properties() {
@@ -115,7 +202,7 @@ final class ClusterDirectory {
       throw badFile(layoutFile() + " cannot be read: " + e.getMessage());
     }
     int format = properties.containsKey(FORMAT) ? number(properties, FORMAT) : FORMAT_VERSION;
-    if (format > FORMAT_VERSION) {
+    if (format > RING_VERSION) {
       throw new CliError(
           ExitCode.FAILED,
           "NEWER_CLUSTER",
@@ -123,7 +210,7 @@ final class ClusterDirectory {
               + " has format "
               + format
               + ", and this trimaran knows "
-              + FORMAT_VERSION
+              + RING_VERSION
               + ": a newer one has made the cluster",
           "use that trimaran, or a later one; leave the file as it is");
     }
@@ -150,8 +237,8 @@ final class ClusterDirectory {
         ExitCode.FAILED,
         "BAD_CLUSTER_FILE",
         message,
-        "correct the file: nodes=3, host=127.0.0.1, port-base=2379, cache-port=6379 and"
-            + " events-port=2113 are what trimaran up writes by default");
+        "correct the file: nodes=3, host=127.0.0.1, port-base=2379, cache-port=6379,"
+            + " cache-vnodes=1, cache-cluster-port=7001 and events-port=2113 are what trimaran up writes by default");
   }
 
   private Path unfinishedRestore() {
@@ -212,6 +299,7 @@ final class ClusterDirectory {
   /** Forgets the layout, so that the next cluster here may have another. */
   void forgetLayout() throws IOException {
     Files.deleteIfExists(layoutFile());
+    Files.deleteIfExists(secretFile());
   }
 
   /** The layout, or the error that says how to get one. */
@@ -227,12 +315,20 @@ final class ClusterDirectory {
 
   void write(Layout layout, Transport events) throws IOException {
     Properties properties = new Properties();
-    properties.setProperty(FORMAT, Integer.toString(FORMAT_VERSION));
+    properties.setProperty(
+        FORMAT, Integer.toString(layout.hasRing() ? RING_VERSION : FORMAT_VERSION));
     properties.setProperty(NODES, Integer.toString(layout.nodes()));
     properties.setProperty(HOST, layout.host());
     properties.setProperty(PORT_BASE, Integer.toString(layout.portBase()));
     properties.setProperty(CACHE_PORT, Integer.toString(layout.cachePort()));
     properties.setProperty(EVENTS_PORT, Integer.toString(layout.eventsPort()));
+    if (layout.hasRing()) {
+      Layout.Ring ring = layout.ring();
+      properties.setProperty(VNODES, Integer.toString(ring.vnodes()));
+      properties.setProperty(CLUSTER_PORT, Integer.toString(ring.clusterPort()));
+      properties.setProperty(
+          ADDED, String.join(",", ring.added().stream().map(String::valueOf).toList()));
+    }
     if (events instanceof Transport.Private(Path authority)) {
       properties.setProperty(EVENTS_AUTHORITY, authority.toAbsolutePath().normalize().toString());
     }
@@ -256,6 +352,7 @@ final class ClusterDirectory {
                 ExitCode.USAGE,
                 "NO_SUCH_NODE",
                 "there is no node " + name + " in " + path,
-                "the nodes are n1 to n" + layout.nodes()));
+                "the nodes are "
+                    + String.join(", ", layout.members().stream().map(Member::name).toList())));
   }
 }

@@ -4,7 +4,6 @@ import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.transport.Transport;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** Where the nodes of the cluster in a directory serve clients. */
 public final class LocalCluster {
@@ -14,27 +13,31 @@ public final class LocalCluster {
 
   private LocalCluster() {}
 
-  /** {@code host:port} of each node; empty when no cluster lives in {@code directory}. */
+  /**
+   * {@code host:port} of each key-value store; empty when no cluster lives in {@code directory}.
+   */
   public static List<String> endpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
-        .map(layout -> layout.members().stream().map(Member::client).toList())
+        .map(layout -> layout.founders().stream().map(Member::client).toList())
         .orElse(List.of());
   }
 
-  /** {@code host:port} of the cache; empty when no cluster with one lives in {@code directory}. */
-  public static Optional<String> cacheEndpoint(Path directory) {
+  /** {@code host:port} of each cache; empty when no cluster with one lives in {@code directory}. */
+  public static List<String> cacheEndpoints(Path directory) {
     return new ClusterDirectory(directory)
-        .layout()
-        .map(layout -> layout.members().getFirst().cache())
-        .filter(address -> !address.isEmpty());
+        .layout().stream()
+            .flatMap(layout -> layout.members().stream())
+            .map(Member::cache)
+            .filter(address -> !address.isEmpty())
+            .toList();
   }
 
   /** {@code host:port} of the event store on each node; empty where no cluster serves one. */
   public static List<String> eventsEndpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
-        .map(layout -> layout.members().stream().map(Member::events).toList())
+        .map(layout -> layout.founders().stream().map(Member::events).toList())
         .filter(addresses -> !addresses.getFirst().isEmpty())
         .orElse(List.of());
   }
@@ -47,6 +50,6 @@ public final class LocalCluster {
   /** As {@link #endpoints}, or the error that says how to get a cluster. */
   public static List<String> existingEndpoints(Path directory) {
     return new ClusterDirectory(directory)
-        .existing().members().stream().map(Member::client).toList();
+        .existing().founders().stream().map(Member::client).toList();
   }
 }

@@ -7,52 +7,77 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Looks before nodes are started whether their ports are free. */
 final class PortCheck {
 
   private PortCheck() {}
 
-  /** Fails with the first port of {@code members} that is taken, and the flag that moves it. */
-  static void requireFree(Layout layout, List<Member> members) {
-    for (Member member : members) {
-      requireFree(layout, member, member.clientPort(), "etcd API");
-      requireFree(layout, member, member.peerPort(), "peers");
-      if (member.cachePort() != 0) {
-        requireFree(layout, member, member.cachePort(), "cache");
-      }
-      if (member.eventsPort() != 0) {
-        requireFree(layout, member, member.eventsPort(), "event store");
-      }
+  /**
+   * @param remedy what moves this port alone; empty for nothing
+   */
+  private record Port(Member member, int number, String use, String remedy) {
+
+    @Override
+    public String toString() {
+      return "port " + number + " of " + member.name() + " (" + use + ")";
     }
   }
 
-  private static void requireFree(Layout layout, Member member, int port, String use) {
+  private static List<Port> ports(Member member) {
+    String ring = ", choose --cache-cluster-port";
+    return Stream.of(
+            new Port(member, member.clientPort(), member.isAdded() ? "metrics" : "etcd API", ""),
+            new Port(member, member.peerPort(), "peers", ""),
+            new Port(
+                member,
+                member.cachePort(),
+                "cache",
+                ", choose --cache-port, leave it out by --no-cache"),
+            new Port(member, member.clusterPort(), "cluster clients of the cache", ring),
+            new Port(member, member.busPort(), "bus of the cache", ring),
+            new Port(
+                member,
+                member.eventsPort(),
+                "event store",
+                ", choose --events-port, leave it out by --no-events"))
+        .filter(port -> port.number() != 0)
+        .toList();
+  }
+
+  /** Fails with the first port of {@code members} that is taken, and the flag that moves it. */
+  static void requireFree(Layout layout, List<Member> members) {
+    Map<Integer, Port> all = new HashMap<>();
+    for (Member member : layout.members()) {
+      for (Port port : ports(member)) {
+        Port other = all.put(port.number(), port);
+        if (other != null) {
+          throw new CliError(
+              ExitCode.USAGE,
+              "USAGE",
+              port + " is also " + other + ": node i adds 10(i-1) to each port",
+              "choose a --cache-port, --cache-cluster-port and --events-port that are further apart");
+        }
+      }
+    }
+    members.forEach(member -> ports(member).forEach(port -> requireFree(layout, port)));
+  }
+
+  private static void requireFree(Layout layout, Port port) {
     try (ServerSocket socket = new ServerSocket()) {
-      InetAddress address = InetAddress.getByName(member.host());
-      socket.bind(new InetSocketAddress(address, port));
+      socket.bind(new InetSocketAddress(InetAddress.getByName(layout.host()), port.number()));
     } catch (IOException e) {
       int base = layout.portBase() > 50_000 ? 12_379 : layout.portBase() + 10_000;
-      String other = "";
-      if (port == member.cachePort()) {
-        other = ", choose --cache-port, leave it out by --no-cache";
-      } else if (port == member.eventsPort()) {
-        other = ", choose --events-port, leave it out by --no-events";
-      }
       throw new CliError(
           ExitCode.FAILED,
           "PORT_TAKEN",
-          String.format(
-              Locale.ROOT,
-              "port %d of %s (%s) cannot be opened: %s",
-              port,
-              member.name(),
-              use,
-              String.valueOf(e.getMessage())),
+          port + " cannot be opened: " + e.getMessage(),
           "stop what listens there"
-              + other
+              + port.remedy()
               + ", or move all ports of a new cluster: --port-base "
               + base);
     }

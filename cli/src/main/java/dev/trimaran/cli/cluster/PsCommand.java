@@ -47,14 +47,7 @@ public final class PsCommand implements Runnable {
       node.put("state", state);
       handle.ifPresent(h -> node.put("pid", h.pid()));
       seconds.ifPresent(s -> node.put("uptime_seconds", s));
-      node.put("client", member.client());
-      node.put("peer", member.peer());
-      if (member.cachePort() != 0) {
-        node.put("cache", member.cache());
-      }
-      if (member.eventsPort() != 0) {
-        node.put("events", member.events());
-      }
+      node.putAll(member.addresses());
       node.put("log", cluster.log(member).toString());
       nodes.add(node);
       table.row(
@@ -62,8 +55,8 @@ public final class PsCommand implements Runnable {
           state,
           handle.map(h -> Long.toString(h.pid())).orElse("-"),
           seconds.map(s -> s + "s").orElse("-"),
-          member.client(),
-          member.peer(),
+          member.isAdded() ? "-" : member.client(),
+          member.isAdded() ? "-" : member.peer(),
           member.cachePort() == 0 ? "-" : member.cache(),
           member.eventsPort() == 0 ? "-" : member.events(),
           cluster.log(member));

@@ -15,12 +15,16 @@ import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Waits until every node serves: each answers a linearizable read, of each store it has. */
+/**
+ * Waits until every node serves: each answers a linearizable read, of each store it has, and holds
+ * its share of the cache. A node that leaves the ring is not waited for, and may end.
+ */
 final class Readiness {
 
   /** The code of the error when a node ends instead. */
@@ -55,13 +59,20 @@ final class Readiness {
   /** Waits up to {@code limit}; an error names the node that does not serve, and its last words. */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    List<Probe> probes = layout.members().stream().map(Probe::of).toList();
+    List<Probe> probes = layout.founders().stream().map(Probe::of).toList();
     for (Probe probe : probes) {
       awaitRead(probe, deadline);
     }
     for (Member member : layout.members()) {
       if (member.eventsPort() != 0) {
-        awaitEvents(member, deadline);
+        await(member, new EventHttpClient(member.events(), events, "", ATTEMPT), READY, deadline);
+      }
+    }
+    for (Member member : layout.members()) {
+      if (layout.hasRing() && !cluster.isLeaving(member)) {
+        // Probes need neither the cache's password nor its certificates.
+        var pages = new EventHttpClient(member.client(), new Transport.Clear(), "", ATTEMPT);
+        await(member, pages, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
       }
     }
     return awaitLeader(probes, deadline);
@@ -89,18 +100,24 @@ final class Readiness {
     }
   }
 
-  private void awaitEvents(Member member, long deadline) throws InterruptedException, IOException {
-    try (EventHttpClient pages = new EventHttpClient(member.events(), events, "", ATTEMPT)) {
+  /** Asks for a page until it succeeds, and closes the client. */
+  private void await(Member member, EventHttpClient pages, String path, long deadline)
+      throws InterruptedException, IOException {
+    try (pages) {
       while (true) {
         String why;
         try {
-          int status = pages.get(READY).statusCode();
-          if (status < 300) {
+          HttpResponse<String> page = pages.get(path);
+          if (page.statusCode() < 300) {
             return;
           }
-          why = pages.address(READY) + " answers " + status;
+          why = (pages.address(path) + " answers " + page.statusCode() + " " + page.body()).strip();
         } catch (IOException e) {
-          why = pages.address(READY) + ": " + e + (isEncrypted(e) ? ENCRYPTED : "");
+          why =
+              pages.address(path)
+                  + ": "
+                  + e
+                  + (path.equals(READY) && isEncrypted(e) ? ENCRYPTED : "");
         }
         pause(member, why, deadline);
       }
@@ -133,17 +150,8 @@ final class Readiness {
   private void pause(Member member, String why, long deadline)
       throws InterruptedException, IOException {
     for (Map.Entry<Member, Process> entry : started.entrySet()) {
-      if (!entry.getValue().isAlive()) {
-        throw new CliError(
-            ExitCode.FAILED,
-            NODE_EXITED,
-            String.format(
-                Locale.ROOT,
-                "%s stopped with code %d:\n%s",
-                entry.getKey().name(),
-                entry.getValue().exitValue(),
-                lastWords(entry.getKey())),
-            "its whole log: " + cluster.log(entry.getKey()));
+      if (!entry.getValue().isAlive() && !cluster.isLeaving(entry.getKey())) {
+        throw exited(cluster, entry.getKey(), entry.getValue());
       }
     }
     if (System.nanoTime() >= deadline) {
@@ -158,7 +166,22 @@ final class Readiness {
     Thread.sleep(PAUSE_MILLIS);
   }
 
-  private String lastWords(Member member) throws IOException {
+  /** The error for a node that has ended, with its last words. */
+  static CliError exited(ClusterDirectory cluster, Member member, Process process)
+      throws IOException {
+    return new CliError(
+        ExitCode.FAILED,
+        NODE_EXITED,
+        String.format(
+            Locale.ROOT,
+            "%s stopped with code %d:\n%s",
+            member.name(),
+            process.exitValue(),
+            lastWords(cluster, member)),
+        "its whole log: " + cluster.log(member));
+  }
+
+  private static String lastWords(ClusterDirectory cluster, Member member) throws IOException {
     List<String> lines = cluster.logged(member);
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size()))
         .indent(4)

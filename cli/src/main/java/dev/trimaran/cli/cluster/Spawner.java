@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Starts nodes as processes that outlive this one. */
 final class Spawner {
+
+  private static final String HERE = "127.0.0.1:";
 
   private final ClusterDirectory cluster;
   private final Layout layout;
@@ -55,6 +58,7 @@ final class Spawner {
     command.addAll(serverFlags);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
+    builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // The directory has its own.
     builder.redirectErrorStream(true);
     builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(cluster.log(member).toFile()));
@@ -62,18 +66,23 @@ final class Spawner {
   }
 
   private List<String> flags(Member member) throws IOException {
-    String peers =
-        layout.members().stream()
-            .map(peer -> peer.name() + "=" + peer.peer())
-            .collect(Collectors.joining(","));
     List<String> flags = new ArrayList<>();
     flags.addAll(List.of("--name", member.name()));
-    flags.addAll(
-        List.of("--data-dir", cluster.data(member).toAbsolutePath().normalize().toString()));
-    flags.addAll(List.of("--listen-client", member.client()));
-    flags.addAll(List.of("--listen-peer", member.peer()));
-    flags.addAll(List.of("--initial-cluster", peers));
-    List<String> roles = new ArrayList<>(List.of("kv"));
+    flags.addAll(List.of("--data-dir", absolute(cluster.data(member))));
+    boolean isEverywhere = InetAddress.getByName(member.host()).isAnyLocalAddress();
+    List<String> roles = new ArrayList<>();
+    if (member.isAdded()) {
+      flags.addAll(List.of("--listen-metrics", member.client()));
+      flags.addAll(
+          List.of(
+              "--cache-seeds",
+              founders(seed -> isEverywhere ? HERE + seed.busPort() : seed.bus())));
+    } else {
+      roles.add("kv");
+      flags.addAll(List.of("--listen-client", member.client()));
+      flags.addAll(List.of("--listen-peer", member.peer()));
+      flags.addAll(List.of("--initial-cluster", founders(peer -> peer.name() + "=" + peer.peer())));
+    }
     if (member.eventsPort() != 0) {
       roles.add("events");
       flags.addAll(List.of("--events-listen", member.events()));
@@ -82,11 +91,36 @@ final class Spawner {
       roles.add("cache");
       flags.addAll(List.of("--cache-listen", member.cache()));
     }
+    if (layout.hasRing()) {
+      flags.addAll(List.of("--cache-vnodes", Integer.toString(layout.ring().vnodes())));
+      flags.addAll(List.of("--cache-cluster-listen", member.cluster()));
+      flags.addAll(List.of("--cache-bus-listen", member.bus()));
+      flags.addAll(List.of("--cache-cluster-secret-file", absolute(cluster.secret())));
+      if (isEverywhere) {
+        // The nodes listen on every address, and name each other by one that is certainly there.
+        flags.addAll(List.of("--cache-bus-advertise", HERE + member.busPort()));
+      }
+    }
     flags.addAll(List.of("--roles", String.join(",", roles)));
     if (!InetAddress.getByName(member.host()).isLoopbackAddress()) {
       flags.add("--insecure-bind");
     }
     return flags;
+  }
+
+  private String founders(Function<Member, String> word) {
+    return layout.founders().stream().map(word).collect(Collectors.joining(","));
+  }
+
+  private static String absolute(Path path) {
+    return path.toAbsolutePath().normalize().toString();
+  }
+
+  /** What follows no -- is a slip, such as {@code up 3}. */
+  static void requireFlags(List<String> flags, String hint) {
+    if (!flags.isEmpty() && !flags.getFirst().startsWith("-")) {
+      throw new CliError(ExitCode.USAGE, "USAGE", "'" + flags.getFirst() + "' is no flag", hint);
+    }
   }
 
   /** What a flag is given among those for {@code trimaran server}; the last one counts. */

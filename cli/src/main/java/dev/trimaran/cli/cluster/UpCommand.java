@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +38,7 @@ public final class UpCommand implements Callable<Integer> {
   private final Console console;
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
+  @Mixin private final RingOptions ring = new RingOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
@@ -59,7 +59,10 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--cache-port",
       paramLabel = "P",
-      description = "Port of the cache, which node 1 serves (default: --port-base + 4000, 6379).")
+      description = {
+        "Port of the cache on node 1; node i adds 10(i-1)",
+        "(default: --port-base + 4000, 6379)."
+      })
   @Nullable Integer cachePort;
 
   @Option(names = "--no-cache", description = "Serve no cache.")
@@ -117,21 +120,13 @@ public final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    requireFlags();
+    Spawner.requireFlags(
+        serverFlags, "trimaran up --nodes 3 starts three nodes; flags for the servers follow --");
+    ring.check(serverFlags);
     Output answers = output.on(console);
     ClusterDirectory cluster = directory.open();
     cluster.requireRestored();
-    Files.createDirectories(cluster.path());
-    try (FileChannel lock =
-        FileChannel.open(
-            cluster.path().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      if (lock.tryLock() == null) {
-        throw new CliError(
-            ExitCode.FAILED,
-            "BUSY",
-            "another trimaran up works on " + cluster.path(),
-            "wait for it, or choose another --dir");
-      }
+    try (FileChannel _ = cluster.lock()) {
       start(cluster, answers);
     }
     return ExitCode.OK.number();
@@ -141,13 +136,13 @@ public final class UpCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     Optional<Layout> existing = cluster.layout();
-    Layout layout = layout(existing);
+    Layout stored = layout(existing);
+    boolean isDown = stored.members().stream().noneMatch(member -> runs(cluster, member));
+    Layout layout = ring.applyTo(stored, isDown);
     List<Member> absent =
-        layout.members().stream()
-            .filter(member -> cluster.process(member).state() != NodeProcess.State.RUNNING)
-            .toList();
+        layout.members().stream().filter(member -> !runs(cluster, member)).toList();
     PortCheck.requireFree(layout, absent);
-    Transport events = events(cluster, absent.size() == layout.nodes());
+    Transport events = events(cluster, isDown);
     List<Member> fresh =
         layout.members().stream()
             .filter(member -> existing.isEmpty() && !Files.exists(cluster.data(member)))
@@ -174,15 +169,8 @@ public final class UpCommand implements Callable<Integer> {
     new UpSummary(cluster, layout, names, leader, seconds).answer(answers);
   }
 
-  /** What follows no -- is a slip, such as {@code up 3}. */
-  private void requireFlags() {
-    if (!serverFlags.isEmpty() && !serverFlags.getFirst().startsWith("-")) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          "'" + serverFlags.getFirst() + "' is no flag",
-          "trimaran up --nodes 3 starts three nodes; flags for the servers follow --");
-    }
+  private static boolean runs(ClusterDirectory cluster, Member member) {
+    return cluster.process(member).state() == NodeProcess.State.RUNNING;
   }
 
   /** A cluster that has never served decides nothing about the next one here; its logs stay. */

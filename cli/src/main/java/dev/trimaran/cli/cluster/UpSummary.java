@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -34,18 +35,14 @@ record UpSummary(
       Map<String, Object> node = new LinkedHashMap<>();
       node.put("name", member.name());
       cluster.process(member).running().ifPresent(handle -> node.put("pid", handle.pid()));
-      node.put("client", member.client());
-      node.put("peer", member.peer());
-      if (member.cachePort() != 0) {
-        node.put("cache", member.cache());
-      }
-      if (member.eventsPort() != 0) {
-        node.put("events", member.events());
-      }
+      node.putAll(member.addresses());
       nodes.add(node);
     }
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("nodes", nodes);
+    if (layout.hasRing()) {
+      data.put("cache_vnodes", layout.ring().vnodes());
+    }
     data.put("started", started);
     data.put("leader", leader.name());
     data.put("term", leader.term());
@@ -54,10 +51,14 @@ record UpSummary(
     return data;
   }
 
+  private static String join(List<Member> members, Function<Member, String> address) {
+    return members.stream().map(address).collect(Collectors.joining(","));
+  }
+
   private void print(PrintStream out) {
     List<Member> members = layout.members();
     String nodes = members.size() == 1 ? "1 node" : members.size() + " nodes";
-    String endpoints = members.stream().map(Member::client).collect(Collectors.joining(","));
+    String endpoints = join(layout.founders(), Member::client);
     String flag =
         cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.option();
     out.printf(
@@ -70,11 +71,19 @@ record UpSummary(
         cluster.path());
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();
-    if (first.cachePort() != 0) {
+    if (layout.hasRing()) {
+      boolean isWhole = layout.ring().vnodes() == 1;
+      out.printf(
+          "  Redis     %s   (%s)%n",
+          join(members, Member::cache), isWhole ? "one cache" : "one cache, spread");
+      if (!isWhole) {
+        out.printf("            %s   (for cluster clients)%n", join(members, Member::cluster));
+      }
+    } else if (first.cachePort() != 0) {
       out.printf("  Redis     %s   (on %s)%n", first.cache(), first.name());
     }
     if (first.eventsPort() != 0) {
-      String events = members.stream().map(Member::events).collect(Collectors.joining(","));
+      String events = join(layout.founders(), Member::events);
       String tls =
           cluster.eventsTransport() instanceof Transport.Private(Path authority)
               ? "true&tlsCaFile=" + authority

@@ -12,7 +12,6 @@ import dev.trimaran.raft.client.KvException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -63,11 +62,11 @@ public final class ConnectionOptions {
     return local.isEmpty() ? List.of("127.0.0.1:2379") : local;
   }
 
-  /** The cache of the cluster, where the endpoints are those of a local one. */
-  public Optional<String> cache() {
+  /** The caches of the cluster, where the endpoints are those of a local one. */
+  public List<String> caches() {
     return isElsewhere()
-        ? Optional.empty()
-        : LocalCluster.cacheEndpoint(
+        ? List.of()
+        : LocalCluster.cacheEndpoints(
             directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 

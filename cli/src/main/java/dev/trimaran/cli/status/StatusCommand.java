@@ -6,6 +6,7 @@ import dev.trimaran.cli.etcd.EndpointStatus;
 import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,7 +57,8 @@ public final class StatusCommand implements Callable<Integer> {
 
   private boolean report() {
     Map<String, EndpointStatus> reports = EndpointStatus.ofEach(connection.config());
-    Optional<CacheStatusReport> cache = connection.cache().map(this::ask);
+    CacheStatusReport cache =
+        CacheStatusReport.of(connection.caches(), connection.timeout().toNanos() / 1e9);
     EventStatusReport events =
         EventStatusReport.of(
             connection.events(),
@@ -73,13 +74,13 @@ public final class StatusCommand implements Callable<Integer> {
         data,
         out -> {
           table(reports).print(out);
-          cache.ifPresent(report -> report.print(out));
+          cache.print(out);
           if (!events.isEmpty()) {
             events.print(out);
           }
         });
     events.silent().values().forEach(answers::error);
-    cache.flatMap(CacheStatusReport::error).ifPresent(answers::error);
+    cache.errors().forEach(answers::error);
     boolean answered = reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
     reports.forEach((endpoint, report) -> {
       if (report instanceof EndpointStatus.NoAnswer(KvException reason)) {
@@ -92,12 +93,8 @@ public final class StatusCommand implements Callable<Integer> {
     return answered;
   }
 
-  private CacheStatusReport ask(String endpoint) {
-    return CacheStatusReport.of(endpoint, connection.timeout().toNanos() / 1e9);
-  }
-
   private static Map<String, Object> data(
-      Map<String, EndpointStatus> reports, Optional<CacheStatusReport> cache) {
+      Map<String, EndpointStatus> reports, CacheStatusReport cache) {
     List<Map<String, Object>> nodes = new ArrayList<>();
     reports.forEach((endpoint, report) -> {
       Map<String, Object> node = new LinkedHashMap<>();
@@ -110,7 +107,7 @@ public final class StatusCommand implements Callable<Integer> {
     });
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("nodes", nodes);
-    cache.ifPresent(report -> data.put("cache", report.data()));
+    cache.describe(data);
     return data;
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.cli.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What is read from the text of {@code INFO}. */
@@ -31,7 +32,8 @@ final class CacheStatusTest {
   @Test
   void itsNumbersAreRead() {
     CacheStatus status = CacheStatus.of("h:1", InfoFields.of(TEXT));
-    assertThat(status).isEqualTo(new CacheStatus("h:1", 15, 5000, 9000, 3, 7, 3, 1, 4, true));
+    assertThat(status)
+        .isEqualTo(new CacheStatus("h:1", 15, 5000, 9000, 3, 7, 3, 1, 4, true, Optional.empty()));
     assertThat(status.hitShare()).isEqualTo("75 %");
     assertThat(status.data()).containsEntry("keys", 15L).containsEntry("append_only", true);
   }
@@ -39,7 +41,8 @@ final class CacheStatusTest {
   @Test
   void whatIsNotToldIsNothing() {
     CacheStatus status = CacheStatus.of("h:1", InfoFields.of("redis_version:7.0.15\r\n"));
-    assertThat(status).isEqualTo(new CacheStatus("h:1", 0, 0, 0, 0, 0, 0, 0, 0, false));
+    assertThat(status)
+        .isEqualTo(new CacheStatus("h:1", 0, 0, 0, 0, 0, 0, 0, 0, false, Optional.empty()));
     assertThat(status.hitShare()).isEqualTo("-");
   }
 }

@@ -1,14 +1,14 @@
-package dev.trimaran.cli.status;
+package dev.trimaran.cli.output;
 
 import java.util.Locale;
 
 /** Sizes as people write them. */
-final class ByteSize {
+public final class ByteSize {
 
   private ByteSize() {}
 
   /** Bytes with the unit that leaves the fewest digits before the point. */
-  static String text(long bytes) {
+  public static String text(long bytes) {
     if (bytes < 1000) {
       return bytes + " B";
     }

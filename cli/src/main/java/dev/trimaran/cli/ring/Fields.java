@@ -1,0 +1,72 @@
+package dev.trimaran.cli.ring;
+
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.cache.RedisReply;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reply of {@code RING}, or a part of one.
+ *
+ * @param data by names with underscores, as programs read them
+ */
+record Fields(Map<String, Object> data) {
+
+  /** Sends {@code RING} with these words. */
+  static Fields ask(CacheOptions connection, List<String> words) {
+    try {
+      return of(connection.ask(open -> RedisReply.of(open, "RING", words)));
+    } catch (CliError e) {
+      if (e.message().startsWith("ERR unknown command")) {
+        throw new CliError(
+            ExitCode.FAILED,
+            "REFUSED",
+            "this server has no ring: it is Redis, or an older Trimaran",
+            "name a node of a cluster by --endpoint or --dir");
+      }
+      throw e;
+    }
+  }
+
+  /** Of names and values in turn. */
+  static Fields of(@Nullable Object reply) {
+    Map<String, Object> data = new LinkedHashMap<>();
+    List<?> flat = reply instanceof List<?> list ? list : List.of();
+    for (int i = 0; i + 1 < flat.size(); i += 2) {
+      data.put(String.valueOf(flat.get(i)).replace('-', '_'), value(flat.get(i + 1)));
+    }
+    return new Fields(data);
+  }
+
+  /** A list in a list is names and values again. */
+  private static Object value(Object value) {
+    return value instanceof List<?> list
+        ? list.stream().map(each -> each instanceof List<?> ? of(each).data() : each).toList()
+        : value;
+  }
+
+  long number(String name) {
+    return data.get(name) instanceof Number number ? number.longValue() : 0;
+  }
+
+  String text(String name) {
+    return String.valueOf(data.getOrDefault(name, ""));
+  }
+
+  List<String> texts(String name) {
+    return list(name).stream().map(String::valueOf).toList();
+  }
+
+  @SuppressWarnings("unchecked") // made by value()
+  List<Fields> parts(String name) {
+    return list(name).stream().map(each -> new Fields((Map<String, Object>) each)).toList();
+  }
+
+  List<?> list(String name) {
+    return data.get(name) instanceof List<?> list ? list : List.of();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.trimaran.cli.ring;
+
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.cluster.LocalRing;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputOptions;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs that add and remove a node. */
+abstract sealed class RingChange implements Callable<Integer> {
+
+  private final Console console;
+
+  @Mixin final CacheOptions connection = new CacheOptions();
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  @Option(names = "--no-wait", description = "Return at once; the data moves by itself.")
+  boolean noWait;
+
+  RingChange(Console console) {
+    this.console = console;
+  }
+
+  Output answers() {
+    return output.on(console);
+  }
+
+  /** The directory of the cluster, where that is how the command has found it. */
+  Optional<LocalRing> local() {
+    return connection.localDirectory().flatMap(LocalRing::in);
+  }
+
+  /** {@code trimaran ring add}. */
+  @Command(
+      name = "add",
+      description = {
+        "Starts one more node of a local cluster, which runs only the cache, and waits until it has",
+        "its share. With a name: gives a node that was removed its share again."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Add extends RingChange {
+
+    @Parameters(
+        paramLabel = "[NODE] [-- SERVER_FLAG]",
+        arity = "0..*",
+        hideParamSyntax = true,
+        description = "A node that was removed; after --, flags for the node that is started.")
+    List<String> words = List.of();
+
+    Add(Console console) {
+      super(console);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      boolean isNamed = !words.isEmpty() && !words.getFirst().startsWith("-");
+      RingState before = RingState.ask(connection);
+      String name = isNamed ? words.getFirst() : freeName(before);
+      List<String> flags = words.subList(isNamed ? 1 : 0, words.size());
+      Optional<LocalRing> starter = local().filter(ring -> !isNamed || ring.mayStart(name));
+      if (starter.isEmpty() && !flags.isEmpty()) {
+        throw new CliError(
+            ExitCode.USAGE,
+            "USAGE",
+            "'" + flags.getFirst() + "' is for a node that this command starts, and it starts none",
+            "trimaran ring add " + name);
+      }
+      Optional<Fields> known = before.node(name);
+      if (starter.isEmpty()
+          || known.filter(node -> node.text("state").equals("leaving")).isPresent()) {
+        Fields.ask(connection, List.of("ADD", name));
+      }
+      Move move = new Move(connection, answers(), before, name);
+      if (starter.isPresent()) {
+        answers().progress("starting " + name + " ...");
+        move.awaitJoin(
+            starter.get().start(name, flags), known.map(node -> node.number("run")).orElse(0L));
+      } else if (local().isPresent()) {
+        local().get().leaves(name, false);
+      }
+      answer(name, noWait ? move.last() : move.awaitShare());
+      return ExitCode.OK.number();
+    }
+
+    private String freeName(RingState ring) {
+      return local()
+          .orElseThrow(() ->
+              new CliError(
+                  ExitCode.USAGE,
+                  "NOT_LOCAL",
+                  "without a name this starts a node, which it can only in a directory of trimaran up",
+                  "give --dir, or start the node on its machine: trimaran server --name NAME --cache-vnodes "
+                      + ring.vnodes().size()
+                      + " --cache-seeds "
+                      + ring.nodes().getFirst().text("bus")
+                      + " ..."))
+          .freeName(
+              ring.nodes().stream().map(node -> node.text("name")).collect(Collectors.toSet()));
+    }
+
+    private void answer(String name, RingState ring) {
+      Fields node = ring.node(name).orElseGet(() -> Fields.of(null));
+      long holds = node.number("in_sets_of");
+      String what;
+      if (noWait) {
+        what = "its share moves to it: trimaran ring show";
+      } else if (ring.vnodes().size() > 1) {
+        what =
+            "it holds "
+                + holds
+                + " of "
+                + ring.vnodes().size()
+                + " virtual nodes, "
+                + node.number("primary_of")
+                + " as primary";
+      } else {
+        what =
+            holds > 0
+                ? "it holds all keys"
+                : "it serves clients, and gets a copy when another node fails";
+      }
+      Map<String, Object> data = new LinkedHashMap<>();
+      data.put("added", name);
+      data.put("waited", !noWait);
+      data.put("node", node.data());
+      answers().answer(data, "added " + name + " at " + node.text("plain") + "; " + what);
+    }
+  }
+
+  /** {@code trimaran ring remove}. */
+  @Command(
+      name = "remove",
+      description =
+          "Moves all data off a node, and waits for that. A node that is no voter then ends.",
+      mixinStandardHelpOptions = true)
+  static final class Remove extends RingChange {
+
+    @Parameters(paramLabel = "NODE")
+    String name = "";
+
+    @Option(names = "--lost", description = "The node is gone for good: give up what only it has.")
+    boolean lost;
+
+    Remove(Console console) {
+      super(console);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      RingState before = RingState.ask(connection);
+      boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
+      Fields.ask(connection, lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
+      Optional<LocalRing> local = local();
+      if (local.isPresent()) {
+        local.get().leaves(name, true);
+      }
+      if (!noWait) {
+        new Move(connection, answers(), before, name)
+            .awaitEmpty(() -> !lost && local.filter(ring -> ring.runs(name)).isPresent());
+      }
+      Map<String, Object> data = new LinkedHashMap<>();
+      data.put("removed", name);
+      data.put("waited", !noWait);
+      data.put("voter", isVoter);
+      String done =
+          noWait
+              ? name + " leaves the ring; see how far it is: trimaran ring show"
+              : "removed "
+                  + name
+                  + (lost ? "; what only it had is given up" : "; the other nodes have its data");
+      String duty = lost ? "start it again" : "its process must stay";
+      answers()
+          .answer(
+              data,
+              isVoter ? done + "\n" + name + " is a voter of the ring's table: " + duty : done);
+      return ExitCode.OK.number();
+    }
+  }
+}

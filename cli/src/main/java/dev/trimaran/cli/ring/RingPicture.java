@@ -1,0 +1,141 @@
+package dev.trimaran.cli.ring;
+
+import dev.trimaran.cli.output.ByteSize;
+import dev.trimaran.cli.output.Table;
+import java.io.PrintStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The ring for people: its nodes, then its ranges as a list or, where they are many, as a map. */
+final class RingPicture {
+
+  private static final int MOST_LISTED = 16;
+  private static final int SIGNS_IN_A_LINE = 64;
+  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+  private final RingState ring;
+
+  RingPicture(RingState ring) {
+    this.ring = ring;
+  }
+
+  /**
+   * @param listed whether the ranges are listed, however many they are
+   */
+  void print(PrintStream out, boolean listed) {
+    nodes().print(out);
+    out.println();
+    if (listed || ring.ranges().size() <= MOST_LISTED || ring.nodes().size() > LETTERS.length()) {
+      ranges().print(out);
+    } else {
+      map(out);
+    }
+    out.println();
+    out.println(ring.health().line());
+  }
+
+  private Table nodes() {
+    Table table =
+        new Table(
+            "NODE",
+            "STATE",
+            "ADDRESS",
+            "VOTER",
+            "ZONE",
+            "PRIMARY OF",
+            "HOLDS",
+            "SHARE",
+            "KEYS",
+            "MEMORY");
+    long held = ring.nodes().stream().mapToLong(node -> node.number("in_sets_of")).sum();
+    for (Fields node : ring.nodes()) {
+      boolean isAlive = RingState.isAlive(node);
+      table.row(
+          node.text("name"),
+          state(node),
+          node.text("plain"),
+          node.number("voter") == 1 ? "yes" : "no",
+          orDash(node.text("zone")),
+          node.number("primary_of"),
+          node.number("in_sets_of"),
+          Math.round(100.0 * node.number("in_sets_of") / Math.max(1, held)) + " %",
+          isAlive ? node.number("held_keys") : "-",
+          isAlive ? ByteSize.text(node.number("bytes")) : "-");
+    }
+    return table;
+  }
+
+  /** A voter that has left stays in the ring, without data. */
+  private static String state(Fields node) {
+    String state = node.text("state");
+    if (state.equals("active")) {
+      return node.text("health");
+    }
+    boolean isOut = state.equals("leaving") && node.number("in_sets_of") == 0;
+    return (isOut ? "removed" : state)
+        + (RingState.isAlive(node) ? "" : ", " + node.text("health"));
+  }
+
+  private Table ranges() {
+    Table table = new Table("SLOTS", "PRIMARY", "COPIES");
+    for (RingState.Range range : ring.ranges()) {
+      table.row(
+          range.firstSlot() + "-" + range.lastSlot(),
+          orDash(range.primary()),
+          orDash(String.join(",", range.copies())));
+    }
+    return table;
+  }
+
+  /** One sign for each virtual node: a line of primaries, and below it one for each copy. */
+  private void map(PrintStream out) {
+    Map<String, String> signs = signs();
+    List<Fields> vnodes = ring.vnodes();
+    int width = RingState.SLOTS / vnodes.size();
+    String legend =
+        signs.entrySet().stream()
+            .map(sign -> sign.getValue() + " = " + sign.getKey())
+            .collect(Collectors.joining(", "));
+    Table table = new Table("SLOTS", "", "VIRTUAL NODES (" + legend + ")");
+    for (int first = 0; first < vnodes.size(); first += SIGNS_IN_A_LINE) {
+      List<Fields> line = vnodes.subList(first, Math.min(vnodes.size(), first + SIGNS_IN_A_LINE));
+      String slots = first * width + "-" + ((first + line.size()) * width - 1);
+      table.row(slots, "primary", line(line, signs, vnode -> vnode.text("primary")));
+      int copies = line.stream().mapToInt(vnode -> RingState.copies(vnode).size()).max().orElse(0);
+      for (int i = 0; i < copies; i++) {
+        int before = i;
+        Function<Fields, String> copy =
+            vnode -> RingState.copies(vnode).stream().skip(before).findFirst().orElse("");
+        table.row("", "copy", line(line, signs, copy));
+      }
+    }
+    table.print(out);
+  }
+
+  private static String line(
+      List<Fields> vnodes, Map<String, String> signs, Function<Fields, String> holder) {
+    return vnodes.stream()
+        .map(vnode -> signs.getOrDefault(holder.apply(vnode), "."))
+        .collect(Collectors.joining());
+  }
+
+  /** The last letters of the names where these differ, else the alphabet. */
+  private Map<String, String> signs() {
+    List<String> names = ring.nodes().stream().map(node -> node.text("name")).toList();
+    List<String> ends = names.stream().map(name -> name.substring(name.length() - 1)).toList();
+    boolean differ =
+        ends.stream().filter(end -> end.matches("\\p{Alnum}")).distinct().count() == names.size();
+    Map<String, String> signs = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      signs.put(names.get(i), differ ? ends.get(i) : LETTERS.substring(i, i + 1));
+    }
+    return signs;
+  }
+
+  static String orDash(String text) {
+    return text.isEmpty() ? "-" : text;
+  }
+}

@@ -1,0 +1,89 @@
+package dev.trimaran.cli.ring;
+
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.cache.RingHealth;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The ring as one node sees it: the reply to {@code RING SHOW}. */
+record RingState(Fields reply) {
+
+  static final int SLOTS = 16_384;
+
+  /** Slots that follow each other and have the same holders; both ends belong to it. */
+  record Range(int firstSlot, int lastSlot, String primary, List<String> copies) {}
+
+  static RingState ask(CacheOptions connection) {
+    return new RingState(Fields.ask(connection, List.of("SHOW")));
+  }
+
+  List<Fields> nodes() {
+    return reply.parts("nodes");
+  }
+
+  Optional<Fields> node(String name) {
+    return nodes().stream().filter(node -> node.text("name").equals(name)).findFirst();
+  }
+
+  List<Fields> vnodes() {
+    return reply.parts("vnodes");
+  }
+
+  static boolean isAlive(Fields node) {
+    return node.text("health").equals("alive");
+  }
+
+  /** The members of a virtual node's set, but for its primary. */
+  static List<String> copies(Fields vnode) {
+    return vnode.texts("in_sync").stream()
+        .filter(name -> !name.equals(vnode.text("primary")))
+        .sorted()
+        .toList();
+  }
+
+  RingHealth health() {
+    return new RingHealth(
+        nodes().size(),
+        nodes().stream().filter(RingState::isAlive).count(),
+        reply.list("vnodes").size(),
+        reply.list("unavailable").size(),
+        reply.list("degraded").size(),
+        reply.list("moving").size());
+  }
+
+  List<Range> ranges() {
+    List<Fields> vnodes = vnodes();
+    List<Range> ranges = new ArrayList<>();
+    for (int vnode = 0; vnode < vnodes.size(); vnode++) {
+      int width = SLOTS / vnodes.size();
+      String primary = vnodes.get(vnode).text("primary");
+      List<String> copies = copies(vnodes.get(vnode));
+      boolean goesOn =
+          vnode > 0
+              && ranges.getLast().primary().equals(primary)
+              && ranges.getLast().copies().equals(copies);
+      int first = goesOn ? ranges.removeLast().firstSlot() : vnode * width;
+      ranges.add(new Range(first, (vnode + 1) * width - 1, primary, copies));
+    }
+    return ranges;
+  }
+
+  /** What programs read: the reply, and its ranges. */
+  Map<String, Object> data() {
+    List<Map<String, Object>> ranges = new ArrayList<>();
+    for (Range range : ranges()) {
+      Map<String, Object> each = new LinkedHashMap<>();
+      each.put("first_slot", range.firstSlot());
+      each.put("last_slot", range.lastSlot());
+      each.put("primary", range.primary());
+      each.put("copies", range.copies());
+      ranges.add(each);
+    }
+    Map<String, Object> data = new LinkedHashMap<>(reply.data());
+    data.put("ranges", ranges);
+    return data;
+  }
+}

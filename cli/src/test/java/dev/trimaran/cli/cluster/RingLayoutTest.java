@@ -1,0 +1,89 @@
+package dev.trimaran.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.cli.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which ring a local cluster gets, and what its directory remembers of it. */
+class RingLayoutTest {
+
+  private static final Layout THREE = new Layout(3, "127.0.0.1", 2379, 6379, 2113);
+
+  @TempDir private Path temporary = Path.of("");
+
+  private final RingOptions options = new RingOptions();
+
+  @Test
+  void severalNodesAreAWholeClusterAndOneIsAlone() {
+    Layout layout = options.applyTo(THREE, true);
+    assertThat(layout.ring().vnodes()).isEqualTo(1);
+    assertThat(layout.members()).extracting(Member::cachePort).containsExactly(6379, 6389, 6399);
+    assertThat(layout.members()).extracting(Member::clusterPort).containsExactly(7001, 7011, 7021);
+    assertThat(options.applyTo(new Layout(1, "127.0.0.1", 2379, 6379, 0), true).hasRing())
+        .isFalse();
+    assertThat(options.applyTo(new Layout(3, "127.0.0.1", 2379, 0, 0), true).hasRing()).isFalse();
+  }
+
+  @Test
+  void aCacheOnNodeOneStaysAloneWhileAnyNodeRuns() {
+    assertThat(options.applyTo(THREE, false).members())
+        .extracting(Member::cachePort)
+        .containsExactly(6379, 0, 0);
+    options.vnodes = 256;
+    assertThatThrownBy(() -> options.applyTo(THREE, false))
+        .hasMessageContaining("nodes of this cluster run");
+    assertThat(options.applyTo(THREE, true).ring().vnodes()).isEqualTo(256);
+  }
+
+  @Test
+  void theVirtualNodesNeverChangeAndTheClusterPortMay() {
+    Layout spread = THREE.with(new Layout.Ring(256, 7001, List.of(4)));
+    assertThat(options.applyTo(spread, true)).isEqualTo(spread);
+    options.clusterPort = 8001;
+    assertThat(options.applyTo(spread, true).ring())
+        .isEqualTo(new Layout.Ring(256, 8001, List.of(4)));
+    options.vnodes = 1;
+    assertThatThrownBy(() -> options.applyTo(spread, true))
+        .hasMessageContaining("made with --cache-vnodes 256");
+  }
+
+  @Test
+  void portsThatOverlapAreRefused() {
+    Layout layout = THREE.with(new Layout.Ring(1, 6389, List.of()));
+    assertThatThrownBy(() -> PortCheck.requireFree(layout, List.of()))
+        .hasMessageContaining("port 6389 of n2 (cache) is also port 6389 of n1");
+  }
+
+  @Test
+  void aRemovedNodeIsGoneOnceItsProcessHasEndedByItself() throws IOException {
+    ClusterDirectory cluster = new ClusterDirectory(temporary);
+    Layout layout = THREE.with(new Layout.Ring(256, 7001, List.of(4, 5)));
+    cluster.write(layout, new Transport.Clear());
+    assertThat(temporary.resolve("cluster.properties")).content().contains("format=2");
+    Files.createDirectories(temporary.resolve("n4"));
+    LocalRing ring = LocalRing.in(temporary).orElseThrow();
+    ring.leaves("n4", true);
+    assertThat(cluster.existing()).as("stopped while its data moved").isEqualTo(layout);
+    assertThat(ring.freeName(Set.of())).isEqualTo("n6");
+
+    Files.writeString(
+        temporary.resolve("n4/process"),
+        ProcessHandle.current().pid() + "\n2001-01-01T00:00:00Z\n");
+    assertThat(cluster.existing().members())
+        .extracting(Member::name)
+        .containsExactly("n1", "n2", "n3", "n5");
+    assertThat(ring.freeName(Set.of())).isEqualTo("n4");
+    assertThat(ring.freeName(Set.of("n4"))).isEqualTo("n6");
+    assertThat(LocalCluster.endpoints(temporary)).hasSize(3);
+    assertThat(LocalCluster.cacheEndpoints(temporary)).hasSize(4);
+  }
+}

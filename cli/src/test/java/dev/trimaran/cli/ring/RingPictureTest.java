@@ -1,0 +1,62 @@
+package dev.trimaran.cli.ring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class RingPictureTest {
+
+  private static List<Object> node(String name, String health) {
+    return List.of("name", name, "state", "active", "health", health, "in-sets-of", 256L);
+  }
+
+  /**
+   * The first node is primary where it is chosen; the other is primary elsewhere, without a copy.
+   */
+  private static String picture(String first, String second, IntPredicate chosen, boolean listed) {
+    List<List<Object>> vnodes =
+        IntStream.range(0, 256)
+            .mapToObj(vnode ->
+                chosen.test(vnode)
+                    ? List.<Object>of("primary", first, "in-sync", List.of(second, first))
+                    : List.<Object>of("primary", second, "in-sync", List.of(second)))
+            .toList();
+    List<Object> reply =
+        List.of(
+            "degraded",
+            List.of(1L, 3L),
+            "nodes",
+            List.of(node(first, "alive"), node(second, "dead")),
+            "vnodes",
+            vnodes);
+    var out = new ByteArrayOutputStream();
+    new RingPicture(new RingState(Fields.of(reply)))
+        .print(new PrintStream(out, true, UTF_8), listed);
+    return out.toString(UTF_8);
+  }
+
+  @Test
+  void fewRangesAreListed() {
+    assertThat(picture("n1", "n2", vnode -> vnode < 64, false))
+        .containsPattern("0-4095 +n1 +n2\n4096-16383 +n2 +-\n")
+        .contains("50 %")
+        .contains(
+            "ring: 1 of 2 nodes alive; 256 virtual nodes: 0 unavailable, 2 with fewer copies");
+  }
+
+  @Test
+  void manyRangesAreAMapUnlessTheListIsAskedFor() {
+    assertThat(picture("n1", "n2", vnode -> vnode % 2 == 0, false))
+        .contains("1 = n1, 2 = n2", "primary  " + "12".repeat(32), "copy     " + "2.".repeat(32))
+        .hasLineCount(15);
+    assertThat(picture("east-1", "west-1", vnode -> vnode % 2 == 0, false))
+        .contains("a = east-1, b = west-1");
+    assertThat(picture("n1", "n2", vnode -> vnode % 2 == 0, true)).containsPattern("64-127 +n2");
+  }
+}
