@@ -181,7 +181,7 @@ public final class CacheOptions {
   private static HostAndPort parse(String address) {
     try {
       return HostAndPort.from(address);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new CliError(
           ExitCode.USAGE,
           "BAD_ENDPOINT",
