@@ -130,13 +130,15 @@ train() {
   log=$new/training.log
   : >"$log"
   join
-  port=$((20000 + $$ % 2500 * 4))
+  port=$((20000 + $$ % 1600 * 6))
   choose server
   # shellcheck disable=SC2086 # flags are words
   "$jdk/bin/java" $flags "-XX:ArchiveClassesAtExit=$new/server.draft" -cp "$classpath" "$main" \
     server --name n1 --data-dir "$new/training" --roles kv,events,cache \
     --listen-client "127.0.0.1:$port" --listen-peer "127.0.0.1:$((port + 1))" \
     --events-listen "127.0.0.1:$((port + 2))" --cache-listen "127.0.0.1:$((port + 3))" \
+    --cache-vnodes 1 --cache-cluster-listen "127.0.0.1:$((port + 4))" \
+    --cache-bus-listen "127.0.0.1:$((port + 5))" \
     >>"$log" 2>&1 </dev/null &
   trained=$!
   # Another's node may have the port: only this one is written to.
@@ -158,6 +160,7 @@ kv lease grant 60
 kv lease revoke 1
 cache set hello world
 cache get hello
+ring show
 member list
 status
 help
