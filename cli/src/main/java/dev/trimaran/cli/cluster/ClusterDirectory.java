@@ -238,7 +238,8 @@ final class ClusterDirectory {
         "BAD_CLUSTER_FILE",
         message,
         "correct the file: nodes=3, host=127.0.0.1, port-base=2379, cache-port=6379,"
-            + " cache-vnodes=1, cache-cluster-port=7001 and events-port=2113 are what trimaran up writes by default");
+            + " cache-vnodes=1, cache-cluster-port=7001 and events-port=2113"
+            + " are what trimaran up writes by default");
   }
 
   private Path unfinishedRestore() {

@@ -260,7 +260,8 @@ public final class ClusterCommands {
         .verbatim(
             String.format(
                 Locale.ROOT,
-                "cluster_state:%s\r\ncluster_slots_assigned:%d\r\ncluster_slots_ok:%d\r\ncluster_slots_pfail:0\r\n"
+                "cluster_state:%s\r\ncluster_slots_assigned:%d\r\ncluster_slots_ok:%d\r\n"
+                    + "cluster_slots_pfail:0\r\n"
                     + "cluster_slots_fail:%d\r\ncluster_known_nodes:%d\r\ncluster_size:%d\r\n"
                     + "cluster_current_epoch:%d\r\ncluster_my_epoch:%d\r\n",
                 failed == Slots.COUNT ? "fail" : "ok",

@@ -69,7 +69,7 @@ public final class ClusterNode {
     RoutedEngine routed = engine.routed();
     holdings = new Holdings(store.vnodes(), routed, host, settings.rules().backlogBytes());
     holdings.belongsTo(host.clusterId());
-    membership = new Membership(settings, host, peers, holdings, routed, randomness.nextLong());
+    membership = new Membership(this, host, peers, holdings, randomness.nextLong());
     primaries =
         new Primaries(
             peers,

@@ -40,18 +40,12 @@ final class Membership {
   private long leavingSinceMs;
   private int nextVoter;
 
-  Membership(
-      NodeSettings settings,
-      ClusterHost host,
-      Peers peers,
-      Holdings holdings,
-      RoutedEngine engine,
-      long nonce) {
-    this.settings = settings;
+  Membership(ClusterNode node, ClusterHost host, Peers peers, Holdings holdings, long nonce) {
+    settings = node.settings();
     this.host = host;
     this.peers = peers;
     this.holdings = holdings;
-    this.engine = engine;
+    engine = node.parts().engine().routed();
     this.nonce = nonce;
   }
 

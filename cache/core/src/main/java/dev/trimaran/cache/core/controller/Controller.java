@@ -140,7 +140,8 @@ public final class Controller {
       notices.warn(
           "no member of the in-sync sets of virtual nodes "
               + Notices.ranges(recovered)
-              + " has run on; they open with the newest copy on a disk or in memory, and writes since that may be missing");
+              + " has run on; they open with the newest copy on a disk or in memory,"
+              + " and writes since that may be missing");
     }
     if (!empty.isEmpty()) {
       notices.warn(

@@ -274,12 +274,8 @@ public final class CacheEngine {
 
   /** As {@link #request}, for one that is refused with {@code error}, or else runs elsewhere. */
   boolean divert(
-      Client client,
-      CommandSpec spec,
-      Arguments request,
-      Reply reply,
-      long nowMs,
-      @Nullable CommandException error) {
+      Client client, Arguments request, Reply reply, long nowMs, @Nullable CommandException error) {
+    CommandSpec spec = dispatcher.find(request);
     int mark = reply.length();
     boolean admitted = false;
     tracking.begin(client.tracker);

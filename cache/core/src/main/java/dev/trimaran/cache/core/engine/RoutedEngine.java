@@ -94,15 +94,14 @@ public final class RoutedEngine {
    *
    * @return whether it may run; else its error is written
    */
-  public boolean admit(
-      Client client, CommandSpec spec, Arguments request, Reply reply, long nowMs) {
-    return engine.divert(client, spec, request, reply, nowMs, null);
+  public boolean admit(Client client, Arguments request, Reply reply, long nowMs) {
+    return engine.divert(client, request, reply, nowMs, null);
   }
 
   /** Answers a request with an error; an open transaction fails by it. */
   public void refuse(
       Client client, Arguments request, Reply reply, CommandException error, long nowMs) {
-    engine.divert(client, requireNonNull(find(request)), request, reply, nowMs, error);
+    engine.divert(client, request, reply, nowMs, error);
   }
 
   /** The requests of the client's open transaction. */

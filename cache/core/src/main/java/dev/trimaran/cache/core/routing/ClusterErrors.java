@@ -21,7 +21,8 @@ final class ClusterErrors {
   /** A plain error, which no client takes as a reason to send an {@code INCR} again. */
   static final CommandException UNSURE =
       new CommandException(
-          "ERR the write may or may not last: its primary or its copies were lost before they acknowledged it");
+          "ERR the write may or may not last: its primary or its copies were lost"
+              + " before they acknowledged it");
 
   static final CommandException NOT_IN_A_CLUSTER =
       new CommandException("ERR this command is not allowed in cluster mode");
@@ -35,7 +36,8 @@ final class ClusterErrors {
 
   static final CommandException FOREIGN_KEY =
       new CommandException(
-          "ERR Script attempted to access a non local key in a cluster node: a script may use only the slot of its KEYS");
+          "ERR Script attempted to access a non local key in a cluster node:"
+              + " a script may use only the slot of its KEYS");
 
   static final CommandException NO_USER =
       new CommandException("NOPERM the node that has these keys does not know this user");

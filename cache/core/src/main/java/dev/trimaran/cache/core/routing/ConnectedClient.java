@@ -242,14 +242,14 @@ public final class ConnectedClient extends RoutedClient {
       return false;
     }
     boolean silent = router.routed.dropsReply(client);
-    if (admit(spec, request)) {
+    if (admit(request)) {
       new Scatter(this, spec, request.detached(), silent).begin(route);
     }
     return true;
   }
 
-  private boolean admit(CommandSpec spec, Arguments request) {
-    boolean admitted = router.routed.admit(client, spec, request, staged, peers.wallMs());
+  private boolean admit(Arguments request) {
+    boolean admitted = router.routed.admit(client, request, staged, peers.wallMs());
     if (!admitted) {
       answerStaged();
     }
@@ -371,7 +371,7 @@ public final class ConnectedClient extends RoutedClient {
     boolean isExec = client.queued() >= 0;
     List<Arguments> requests = isExec ? wholeTransaction(request) : List.of(request.detached());
     boolean silent = router.routed.dropsReply(client);
-    if (!admit(spec, request)) {
+    if (!admit(request)) {
       return;
     }
     PendingRequest pending = forwarding.add(vnode, requests, writes, forwarding.context());

@@ -49,7 +49,8 @@ enum Route {
               Map.entry(EVERY_NODE, "script|exists client|kill client|unblock"),
               Map.entry(
                   DEFINITION,
-                  "acl|setuser acl|deluser acl|load function|load function|delete function|flush function|restore"),
+                  "acl|setuser acl|deluser acl|load"
+                      + " function|load function|delete function|flush function|restore"),
               Map.entry(SHARD, "spublish ssubscribe"),
               Map.entry(EXEC, "exec"),
               Map.entry(WATCH, "watch"),

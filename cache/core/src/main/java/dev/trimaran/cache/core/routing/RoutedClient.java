@@ -162,13 +162,13 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
    */
   final @Nullable PendingRequest runAt(
       Primary primary, CommandSpec spec, Arguments request, boolean writes) {
-    int database = client.session().database();
+
     long before = primary.last();
     boolean silent = router.routed.dropsReply(client);
     router.units.begin(primary);
     router.run(this, request);
     boolean isBlocked = client.isBlocked();
-    Awaited awaited = isBlocked ? null : awaited(primary, spec, request, writes, database, before);
+    Awaited awaited = isBlocked ? null : awaited(primary, spec, request, writes, before);
     if (awaited != null && awaited.holds() && queue.isEmpty()) {
       deliverStaged();
       return null;
@@ -193,12 +193,8 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   }
 
   private Awaited awaited(
-      Primary primary,
-      CommandSpec spec,
-      Arguments request,
-      boolean writes,
-      int database,
-      long before) {
+      Primary primary, CommandSpec spec, Arguments request, boolean writes, long before) {
+    int database = client.session().database();
     Consistency levels = consistency();
     boolean isOfKeys =
         !writes

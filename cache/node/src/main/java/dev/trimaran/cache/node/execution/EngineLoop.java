@@ -188,7 +188,8 @@ public final class EngineLoop implements RequestHandler {
     } else if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
       throw new IOException(
           disk.place()
-              + " belongs to a cache cluster: start with the --cache-vnodes that it had. For a node alone, put a snapshot of it into an empty directory as dump.rdb");
+              + " belongs to a cache cluster: start with the --cache-vnodes that it had."
+              + " For a node alone, put a snapshot of it into an empty directory as dump.rdb");
     }
     if (disk != null) {
       Persistence.PersistenceContext context =

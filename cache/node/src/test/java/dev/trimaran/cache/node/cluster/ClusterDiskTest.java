@@ -46,7 +46,8 @@ final class ClusterDiskTest {
       assertThat(client.ask("SET mortal x PXAT 4102444800000")).isEqualTo("+OK");
       assertThat(
               client.text(
-                  "FUNCTION LOAD \"#!lua name=lib\\nredis.register_function('one', function() return 1 end)\""))
+                  "FUNCTION LOAD \"#!lua name=lib\\nredis.register_function('one',"
+                      + " function() return 1 end)\""))
           .isEqualTo("lib");
     }
   }
