@@ -81,6 +81,12 @@ public final class Peers {
   public void time(long monotonicMs, long sinceEpochMs) {
     nowMs = monotonicMs;
     wallMs = sinceEpochMs;
+    // Not at the next tick: a flush may come first, and would blame the copies for the silence.
+    if (nowMs - tickedMs > rules.timeoutMs() / 2) {
+      pausedUntilMs = nowMs;
+      byRun.values().forEach(Peer::forgive);
+      toldMs.clear();
+    }
   }
 
   /** Milliseconds of a monotonic clock. */
@@ -233,11 +239,6 @@ public final class Peers {
   }
 
   public void tick() {
-    if (nowMs - tickedMs > rules.timeoutMs() / 2) {
-      pausedUntilMs = nowMs;
-      byRun.values().forEach(Peer::forgive);
-      toldMs.clear();
-    }
     tickedMs = nowMs;
     byRun.values().forEach(Peer::tick);
   }
