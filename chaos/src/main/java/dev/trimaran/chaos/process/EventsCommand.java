@@ -40,7 +40,7 @@ final class EventsCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     EventPlan plan =
         new EventPlan(
-            Program.events(options.launcher),
+            Program.server(options.launcher),
             options.length(),
             options.every(),
             Duration.ofMillis(pause),

@@ -1,12 +1,12 @@
 package dev.trimaran.benchmarks.cache.expiry;
 
 import dev.trimaran.benchmarks.cache.resp.Loader;
-import dev.trimaran.benchmarks.cache.resp.RespClient;
 import dev.trimaran.benchmarks.cache.resp.SetRequests;
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
 import dev.trimaran.benchmarks.machine.CpuMeter;
 import dev.trimaran.benchmarks.machine.CpuReading;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

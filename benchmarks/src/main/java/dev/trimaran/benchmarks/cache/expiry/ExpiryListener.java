@@ -1,6 +1,6 @@
 package dev.trimaran.benchmarks.cache.expiry;
 
-import dev.trimaran.benchmarks.cache.resp.RespClient;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.trimaran.benchmarks.cache.memory;
 
-import dev.trimaran.benchmarks.cache.resp.RespClient;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,4 @@
-/**
- * A small client of our own: one request and its reply, and a pipeline as fast as a server takes
- * it, for both protocols.
- */
+/** Fills a server by a pipeline, as fast as it takes it, in both protocols. */
 @NullMarked
 package dev.trimaran.benchmarks.cache.resp;
 

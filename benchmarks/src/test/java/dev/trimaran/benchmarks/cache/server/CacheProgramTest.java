@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.cache.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.benchmarks.cache.resp.RespClient;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,9 @@ package dev.trimaran.chaos.process.cluster;
 import dev.trimaran.base.Checks;
 import dev.trimaran.raft.client.etcd.StatusResponse;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,14 +18,13 @@ public final class ClusterUnderTest implements AutoCloseable {
   private static final long POLL_MILLIS = 50;
 
   private final Program program;
-  private final Path directory;
+  private final ServerGroup group;
   private final List<ServerProcess> servers = new ArrayList<>();
   private final List<NodeProbe> probes = new ArrayList<>();
-  private final Thread hook = new Thread(this::killAndDelete, "chaos-last-kill");
 
-  private ClusterUnderTest(Program program, Path directory) {
+  private ClusterUnderTest(Program program, ServerGroup group) {
     this.program = program;
-    this.directory = directory;
+    this.group = group;
   }
 
   /**
@@ -38,17 +35,15 @@ public final class ClusterUnderTest implements AutoCloseable {
   public static ClusterUnderTest start(Program program, int nodes, Path directory)
       throws IOException {
     Checks.argument(nodes >= 1, "a cluster has at least one node");
-    Path home = Files.createTempDirectory(directory, "trimaran-chaos-" + program.name() + "-");
-    ClusterUnderTest cluster = new ClusterUnderTest(program, home);
-    Runtime.getRuntime().addShutdownHook(cluster.hook);
+    ServerGroup group = ServerGroup.in(directory, program.name());
+    ClusterUnderTest cluster = new ClusterUnderTest(program, group);
     List<Member> members = freePlaces(nodes);
     for (Member member : members) {
       cluster.servers.add(
-          new ServerProcess(
+          group.add(
               member,
-              program.commandLine(member, members, cluster.data(member)),
-              program.environment(),
-              home.resolve(member.name() + ".log")));
+              program.commandLine(member, members, group.data(member)),
+              program.environment()));
       cluster.probes.add(new NodeProbe(member.endpoint()));
     }
     cluster.servers.forEach(ServerProcess::start);
@@ -67,7 +62,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Where logs and data are. */
   public Path directory() {
-    return directory;
+    return group.directory();
   }
 
   public Program program() {
@@ -147,66 +142,23 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Removes what a dead server stored. */
   public void wipe(ServerProcess server) throws IOException {
     Checks.that(!server.isAlive(), "only a dead server is wiped");
-    delete(data(server.member()));
-  }
-
-  private Path data(Member member) {
-    return directory.resolve(member.name());
+    ServerGroup.delete(group.data(server.member()));
   }
 
   /** The end of a server's log. */
   public String tail(ServerProcess server) {
-    try {
-      List<String> lines = Files.readAllLines(server.log());
-      return "  "
-          + String.join("\n  ", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
-    } catch (IOException e) {
-      return "  (its log cannot be read: " + e.getMessage() + ")";
-    }
+    return server.tail();
   }
 
   /** Removes logs and data; the servers must be gone. */
   public void deleteFiles() throws IOException {
-    delete(directory);
-  }
-
-  private static void delete(Path tree) throws IOException {
-    if (!Files.exists(tree)) {
-      return;
-    }
-    List<Path> paths;
-    try (var walk = Files.walk(tree)) {
-      paths = walk.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : paths) {
-      Files.deleteIfExists(path);
-    }
-  }
-
-  private void killForGood() {
-    servers.forEach(ServerProcess::close);
-    servers.forEach(ServerProcess::awaitDeath);
-  }
-
-  /** Somebody broke the run off: nothing of it is left. */
-  private void killAndDelete() {
-    killForGood();
-    try {
-      deleteFiles();
-    } catch (IOException _) {
-      // Whoever writes there too finds it; nobody is left to be told.
-    }
+    group.deleteFiles();
   }
 
   /** Kills every server and waits until all are gone. The files stay. */
   @Override
   public void close() {
-    killForGood();
+    group.close();
     probes.forEach(NodeProbe::close);
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException _) {
-      // The JVM ends, and the hook with it.
-    }
   }
 }

@@ -53,8 +53,8 @@ public record Program(
     return new Program("trimaran", launched(launcher, "etcd"), NO_BUILD);
   }
 
-  /** The same, with the event store. */
-  public static Program events(Path launcher) {
+  /** The same as {@code trimaran server}, which has all roles. */
+  public static Program server(Path launcher) {
     return new Program("trimaran", launched(launcher, "server"), NO_BUILD, Flags.EVENTS);
   }
 

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,8 +118,15 @@ public final class ServerProcess {
     signalKill();
   }
 
-  Path log() {
-    return log;
+  /** The end of its log. */
+  public String tail() {
+    try {
+      List<String> lines = Files.readAllLines(log);
+      return "  "
+          + String.join("\n  ", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
+    } catch (IOException e) {
+      return "  (its log cannot be read: " + e.getMessage() + ")";
+    }
   }
 
   private void signal(String name) {

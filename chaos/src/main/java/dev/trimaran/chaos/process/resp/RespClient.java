@@ -1,14 +1,18 @@
-package dev.trimaran.benchmarks.cache.resp;
+package dev.trimaran.chaos.process.resp;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One connection: a request, its reply as text. Not for measuring. */
 public final class RespClient implements AutoCloseable {
@@ -44,28 +48,37 @@ public final class RespClient implements AutoCloseable {
   /**
    * Waits for one reply or push; nested arrays are flattened, a null is an empty word.
    *
-   * @throws IOException when the reply is an error, with its text
+   * @throws ErrorReply when the reply is one
    */
   public List<String> reply() throws IOException {
-    List<String> words = new ArrayList<>();
-    read(words);
-    return words;
+    return words(tree()).toList();
   }
 
-  private void read(List<String> words) throws IOException {
+  private static Stream<String> words(Object reply) {
+    return reply instanceof List<?> list
+        ? list.stream().flatMap(RespClient::words)
+        : Stream.of((String) reply);
+  }
+
+  /** As {@link #reply}, with its shape: a string, or a list of such replies. */
+  public Object tree() throws IOException {
     String line = line();
     String rest = line.substring(1);
-    switch (line.charAt(0)) {
-      case '+', ':' -> words.add(rest);
-      case '-' -> throw new IOException("the server refused: " + rest);
-      case '$' -> words.add(bulk(Integer.parseInt(rest)));
-      case '*' -> {
-        for (int left = Integer.parseInt(rest); left > 0; left--) {
-          read(words);
-        }
-      }
-      default -> throw new IOException("not a reply of RESP2: " + line);
+    return switch (line.charAt(0)) {
+      case '+', ':' -> rest;
+      case '-' -> throw new ErrorReply(rest);
+      case '$' -> bulk(Integer.parseInt(rest));
+      case '*' -> array(Integer.parseInt(rest));
+      default -> throw new ProtocolException("not a reply of RESP2: " + line);
+    };
+  }
+
+  private List<Object> array(int length) throws IOException {
+    List<Object> elements = new ArrayList<>();
+    while (elements.size() < length) {
+      elements.add(tree());
     }
+    return elements;
   }
 
   private String bulk(int length) throws IOException {
@@ -73,7 +86,7 @@ public final class RespClient implements AutoCloseable {
       return "";
     }
     byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length || in.skip(2) < 2) {
+    if (bytes.length < length || in.readNBytes(2).length < 2) {
       throw new EOFException("the server closed the connection");
     }
     return new String(bytes, StandardCharsets.UTF_8);
@@ -90,9 +103,18 @@ public final class RespClient implements AutoCloseable {
       }
     }
     if (line.isEmpty()) {
-      throw new IOException("an empty line is not a reply");
+      throw new ProtocolException("an empty line is not a reply");
     }
     return line.toString();
+  }
+
+  /** The fields of a reply that has {@code name:value} on each line, as that of {@code INFO}. */
+  public Map<String, String> fields(String... words) throws IOException {
+    return call(words)
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(parts -> parts.length == 2)
+        .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
   }
 
   /** Ends a {@link #reply} that another thread waits for. */

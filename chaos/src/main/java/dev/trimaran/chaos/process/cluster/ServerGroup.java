@@ -1,0 +1,94 @@
+package dev.trimaran.chaos.process.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Servers with one directory for their logs and data. They die with this process, by {@link #close}
+ * or, on Ctrl-C, by a shutdown hook.
+ */
+public final class ServerGroup implements AutoCloseable {
+
+  private final Path directory;
+  private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
+  private final Thread hook = new Thread(this::killAndDelete, "chaos-last-kill");
+
+  private ServerGroup(Path directory) {
+    this.directory = directory;
+  }
+
+  /** A group without servers, in a new directory below {@code parent}. */
+  public static ServerGroup in(Path parent, String name) throws IOException {
+    var group = new ServerGroup(Files.createTempDirectory(parent, "trimaran-chaos-" + name + "-"));
+    Runtime.getRuntime().addShutdownHook(group.hook);
+    return group;
+  }
+
+  /** One more server, which is not started. */
+  public ServerProcess add(
+      Member member, List<String> commandLine, Map<String, String> environment) {
+    var server =
+        new ServerProcess(
+            member, commandLine, environment, directory.resolve(member.name() + ".log"));
+    servers.add(server);
+    return server;
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** The data directory of a server. */
+  public Path data(Member member) {
+    return directory.resolve(member.name());
+  }
+
+  /** Removes logs and data; the servers must be gone. */
+  public void deleteFiles() throws IOException {
+    delete(directory);
+  }
+
+  static void delete(Path tree) throws IOException {
+    if (!Files.exists(tree)) {
+      return;
+    }
+    List<Path> paths;
+    try (var walk = Files.walk(tree)) {
+      paths = walk.sorted(Comparator.reverseOrder()).toList();
+    }
+    for (Path path : paths) {
+      Files.deleteIfExists(path);
+    }
+  }
+
+  private void killForGood() {
+    servers.forEach(ServerProcess::close);
+    servers.forEach(ServerProcess::awaitDeath);
+  }
+
+  /** Somebody broke the run off: nothing of it is left. */
+  private void killAndDelete() {
+    killForGood();
+    try {
+      deleteFiles();
+    } catch (IOException _) {
+      // Whoever writes there too finds it; nobody is left to be told.
+    }
+  }
+
+  /** Kills every server and waits until all are gone. The files stay. */
+  @Override
+  public void close() {
+    killForGood();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException _) {
+      // The JVM ends, and the hook with it.
+    }
+  }
+}
