@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
       Main.KillRandom.class,
       Main.KillStorm.class,
       Main.PauseLeader.class,
-      EventsCommand.class
+      EventsCommand.class,
+      CacheCommand.class
     })
 public final class Main {
 

@@ -7,7 +7,8 @@
  *                      └── verdict    what must hold of the record afterwards
  * </pre>
  *
- * <p>What is tested is any program that takes etcd's flags and speaks its protocol.
+ * <p>What is tested is any program that takes etcd's flags and speaks its protocol. The packages
+ * {@code events} and {@code cache} have the runs of the other two systems.
  */
 @NullMarked
 package dev.trimaran.chaos.process;

@@ -1,0 +1,259 @@
+package dev.trimaran.chaos.process.cache;
+
+import static java.net.InetAddress.getLoopbackAddress;
+import static java.util.stream.Collectors.joining;
+
+import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.cluster.Member;
+import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.chaos.process.resp.RespClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/** Three voters and two more nodes, with {@link Wires} between them. One thread changes it. */
+final class CacheCluster implements AutoCloseable {
+
+  static final int VOTERS = 3;
+  static final Duration LIMIT = Duration.ofSeconds(90);
+
+  private static final int NODES = 5;
+  private static final long POLL_MILLIS = 50;
+
+  /** So low that a move lasts until a fault meets it. */
+  private static final String MOVE_RATE = "512kb";
+
+  private static final List<String> UNSETTLED =
+      List.of("ring_vnodes_unavailable", "ring_vnodes_degraded", "ring_vnodes_moving");
+  private static final List<String> ALARMS =
+      List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
+
+  /** A node's ports; its member has the plain one and that of Raft. */
+  record Node(int number, Member member, int clusterPort, int busPort) {
+
+    String name() {
+      return member.name();
+    }
+
+    InetSocketAddress plain() {
+      return new InetSocketAddress(getLoopbackAddress(), member.clientPort());
+    }
+
+    InetSocketAddress cluster() {
+      return new InetSocketAddress(getLoopbackAddress(), clusterPort);
+    }
+  }
+
+  private final CachePlan plan;
+  private final ServerGroup group;
+  private final Wires wires = new Wires();
+  private final List<Node> nodes = new ArrayList<>();
+  private final List<ServerProcess> processes = new ArrayList<>();
+  private volatile List<Node> members = List.of();
+
+  /** Starts nothing. */
+  CacheCluster(CachePlan plan, ServerGroup group) throws IOException {
+    this.plan = plan;
+    this.group = group;
+    for (int number = 1; number <= NODES; number++) {
+      List<Integer> ports = FreePorts.pick(4);
+      Member member = new Member("n" + number, ports.get(0), ports.get(1), 0);
+      nodes.add(new Node(number, member, ports.get(2), ports.get(3)));
+    }
+    for (Node node : nodes) {
+      processes.add(group.add(node.member(), commandLine(node), environment(node)));
+      for (Node caller : nodes) {
+        wires.add(caller.number(), node.number(), node.busPort());
+        wires.add(caller.number(), node.number(), node.member().peerPort());
+      }
+    }
+  }
+
+  private Map<String, String> environment(Node node) throws IOException {
+    Path hosts = group.directory().resolve(node.name() + ".hosts");
+    Map<String, String> all = new HashMap<>(plan.program().environment());
+    String others = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
+    all.put("JAVA_TOOL_OPTIONS", others + " " + Wires.hostsFlag(node.number(), hosts));
+    return all;
+  }
+
+  private List<String> commandLine(Node node) {
+    List<String> line = new ArrayList<>(plan.program().command());
+    line.addAll(List.of("--name", node.name(), "--data-dir", group.data(node.member()).toString()));
+    line.addAll(List.of("--roles", "cache", "--cache-vnodes", Integer.toString(plan.vnodes())));
+    line.addAll(List.of("--cache-listen", node.member().endpoint()));
+    line.addAll(List.of("--cache-cluster-listen", "127.0.0.1:" + node.clusterPort()));
+    line.addAll(List.of("--cache-bus-listen", "127.0.0.1:" + node.busPort()));
+    line.addAll(List.of("--cache-bus-advertise", Wires.HOST + ":" + node.busPort()));
+    if (line.stream().noneMatch(word -> word.startsWith("--cache-move-rate"))) {
+      line.addAll(List.of("--cache-move-rate", MOVE_RATE));
+    }
+    if (node.number() <= VOTERS) {
+      line.addAll(List.of("--listen-peer", "127.0.0.1:" + node.member().peerPort()));
+      line.addAll(List.of("--initial-cluster", voters(true, voter -> voter.member().peerPort())));
+    } else {
+      line.addAll(List.of("--cache-seeds", voters(false, Node::busPort)));
+    }
+    return line;
+  }
+
+  private String voters(boolean named, ToIntFunction<Node> port) {
+    return nodes.subList(0, VOTERS).stream()
+        .map(node -> (named ? node.name() + "=" : "") + Wires.HOST + ":" + port.applyAsInt(node))
+        .collect(joining(","));
+  }
+
+  List<Node> all() {
+    return List.copyOf(nodes);
+  }
+
+  /** The nodes that should be in the ring now; for any thread. */
+  List<Node> members() {
+    return members;
+  }
+
+  private ServerProcess process(Node node) {
+    return processes.get(node.number() - 1);
+  }
+
+  private void start(Node node) throws IOException {
+    wires.listen(node.number());
+    process(node).start();
+  }
+
+  /** Starts nodes until there are so many, and waits until they have joined. */
+  void growTo(int count) throws IOException, InterruptedException {
+    List<Node> added = nodes.subList(members.size(), count);
+    for (Node node : added) {
+      start(node);
+    }
+    members = List.copyOf(nodes.subList(0, count));
+    for (Node node : added) {
+      await(() ->
+          info(node).getOrDefault("ring_run", "0").equals("0")
+              ? node.name() + " has not joined"
+              : "");
+    }
+  }
+
+  /** Tells all but the voters to leave; they end by themselves when their data has moved. */
+  void shrink() throws IOException {
+    members = List.copyOf(nodes.subList(0, VOTERS));
+    try (var client = new RespClient(nodes.getFirst().plain())) {
+      for (Node node : nodes.subList(VOTERS, NODES)) {
+        client.call("RING", "REMOVE", node.name());
+      }
+    }
+  }
+
+  /** Returns when the fault has begun. */
+  void begin(Fault fault, Node node) {
+    switch (fault) {
+      case KILL -> {
+        wires.refuse(node.number());
+        process(node).signalKill();
+        process(node).awaitDeath();
+      }
+      case HANG -> process(node).pause();
+      case CUT -> wires.cut(node.number(), true);
+    }
+  }
+
+  void end(Fault fault, Node node) throws IOException {
+    switch (fault) {
+      case KILL -> start(node);
+      case HANG -> process(node).resume();
+      case CUT -> wires.cut(node.number(), false);
+    }
+  }
+
+  /** The members of a key's in-sync set, its primary first. */
+  List<Node> holders(String key) throws IOException {
+    try (var client = new RespClient(nodes.getFirst().plain())) {
+      List<String> words = client.call("RING", "LOOKUP", key).lines().toList();
+      return words.subList(words.indexOf("primary"), words.indexOf("planned")).stream()
+          .distinct()
+          .flatMap(word -> nodes.stream().filter(node -> node.name().equals(word)))
+          .toList();
+    }
+  }
+
+  boolean isController(Node node) {
+    return "1".equals(info(node).get("ring_controller"));
+  }
+
+  /** How many virtual nodes are not where the plan wants them. */
+  int moving() {
+    return Integer.parseInt(info(nodes.getFirst()).getOrDefault("ring_vnodes_moving", "0"));
+  }
+
+  /** Empty where the node does not answer. */
+  private static Map<String, String> info(Node node) {
+    try (var client = new RespClient(node.plain())) {
+      return client.fields("INFO", "ring");
+    } catch (IOException _) {
+      return Map.of();
+    }
+  }
+
+  /** Waits until all sets are complete, nothing moves, and nodes that left have ended. */
+  void awaitSettled() throws InterruptedException {
+    await(this::unsettled);
+  }
+
+  private String unsettled() {
+    Set<String> versions = new HashSet<>();
+    for (Node node : members) {
+      Map<String, String> info = info(node);
+      if (!"1".equals(info.get("ring_ready"))
+          || !Integer.toString(members.size()).equals(info.get("ring_nodes"))
+          || !UNSETTLED.stream().allMatch(field -> "0".equals(info.get(field)))) {
+        return node.name() + " is not settled: " + info;
+      }
+      if (!ALARMS.stream().allMatch(field -> "0".equals(info.get(field)))) {
+        throw new NoService(node.name() + " has found copies that differ: " + info);
+      }
+      versions.add(info.get("ring_table_version"));
+    }
+    for (Node node : nodes.subList(members.size(), NODES)) {
+      if (process(node).isAlive()) {
+        return node.name() + " was removed, and has not ended";
+      }
+      wires.refuse(node.number());
+    }
+    return versions.size() == 1 ? "" : "the nodes have different tables: " + versions;
+  }
+
+  /** Waits until nothing is in the way any more. */
+  private void await(Supplier<String> obstacle) throws InterruptedException {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    for (String why = obstacle.get(); !why.isEmpty(); why = obstacle.get()) {
+      for (Node node : members) {
+        if (!process(node).isAlive()) {
+          throw new NoService(node.name() + " died by itself:\n" + process(node).tail());
+        }
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new NoService("after " + LIMIT.toSeconds() + " s " + why);
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  @Override
+  public void close() {
+    group.close();
+    wires.close();
+  }
+}

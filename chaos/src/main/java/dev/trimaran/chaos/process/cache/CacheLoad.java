@@ -1,0 +1,175 @@
+package dev.trimaran.chaos.process.cache;
+
+import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.chaos.process.workload.OutageMeter;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The clients of a run. Each list has two writers on the plain ports of different nodes, so that
+ * one of them is never at the victim, and one on the cluster port. Other keys are written once, at
+ * the start: they give moves something to carry.
+ */
+final class CacheLoad implements AutoCloseable {
+
+  private static final int RESTING_KEYS = 5_000;
+
+  private static final int LISTS = 10;
+  private static final int BATCH = 500;
+  private static final Duration WRITE_PAUSE = Duration.ofMillis(25);
+  private static final Duration SLOTS_PAUSE = Duration.ofMillis(50);
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  private final CacheCluster cluster;
+  private final Errors errors = new Errors();
+  private final SlotWatch slots = new SlotWatch(errors);
+  private final List<ListWriter.Target> lists = new ArrayList<>();
+  private final List<FutureTask<Boolean>> running = new ArrayList<>();
+  private volatile boolean stopped;
+
+  CacheLoad(CacheCluster cluster) {
+    this.cluster = cluster;
+    for (int i = 0; i < LISTS; i++) {
+      lists.add(new ListWriter.Target(new KeyLedger("list:" + i), new OutageMeter(), errors));
+    }
+  }
+
+  private static String restingValue(int number) {
+    return "%08d".formatted(number).repeat(25);
+  }
+
+  void start() throws IOException {
+    try (var client = new RespClient(cluster.members().getFirst().plain())) {
+      for (int first = 0; first < RESTING_KEYS; first += BATCH) {
+        Stream<String> pairs =
+            IntStream.range(first, first + BATCH)
+                .boxed()
+                .flatMap(i -> Stream.of("rest:" + i, restingValue(i)));
+        client.call(Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new));
+      }
+    }
+    for (int i = 0; i < LISTS; i++) {
+      for (int j = 0; j < 3; j++) {
+        var writer = new ListWriter(lists.get(i), cluster::members, i + j, j == 2);
+        repeat(writer::step, WRITE_PAUSE, writer::close);
+      }
+    }
+    for (CacheCluster.Node node : cluster.all()) {
+      repeat(() -> slots.ask(node.name(), node.cluster()), SLOTS_PAUSE, () -> {});
+    }
+  }
+
+  private void repeat(Step step, Duration pause, Step last) {
+    var task =
+        new FutureTask<>(() -> {
+          while (!stopped) {
+            step.run();
+            Thread.sleep(pause);
+          }
+          last.run();
+          return true;
+        });
+    running.add(task);
+    Thread.startVirtualThread(task);
+  }
+
+  List<String> keys() {
+    return lists.stream().map(list -> list.ledger().key()).toList();
+  }
+
+  /**
+   * Waits until each list has taken a write that began after this call.
+   *
+   * @return the time from {@code signalledNanos} to the last of these
+   */
+  Duration awaitService(long signalledNanos) throws InterruptedException {
+    long now = System.nanoTime();
+    lists.forEach(list -> list.meter().hit(signalledNanos, now));
+    List<Duration> outages = new ArrayList<>();
+    for (ListWriter.Target list : lists) {
+      if (!list.meter().awaitService(CacheCluster.LIMIT)) {
+        throw new NoService(
+            list.ledger().key()
+                + " has taken no write for "
+                + CacheCluster.LIMIT.toSeconds()
+                + " s");
+      }
+      outages.add(list.meter().outages().getLast());
+    }
+    return outages.stream().max(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  /** The longest time that a list has taken no write, since the last call. */
+  Duration takeStall() {
+    return lists.stream()
+        .map(list -> list.ledger().takeStall())
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /** Ends the clients, reads all keys at each node, and returns what is wrong. */
+  List<String> judge() throws IOException, InterruptedException {
+    close();
+    for (FutureTask<Boolean> task : running) {
+      try {
+        task.get();
+      } catch (ExecutionException e) {
+        throw new IOException("a client has failed: " + e.getCause(), e);
+      }
+    }
+    List<String> found = new ArrayList<>();
+    for (CacheCluster.Node node : cluster.members()) {
+      try (var client = new RespClient(node.plain())) {
+        for (ListWriter.Target list : lists) {
+          client.send("LRANGE", list.ledger().key(), "0", "-1");
+          found.addAll(list.ledger().violations(client.reply()));
+        }
+        found.addAll(judgeResting(client));
+      }
+    }
+    return found.stream().distinct().toList();
+  }
+
+  private static List<String> judgeResting(RespClient client) throws IOException {
+    Stream<String> keys = IntStream.range(0, RESTING_KEYS).mapToObj(i -> "rest:" + i);
+    client.send(Stream.concat(Stream.of("MGET"), keys).toArray(String[]::new));
+    List<String> values = client.reply();
+    long wrong =
+        IntStream.range(0, RESTING_KEYS)
+            .filter(i -> !values.get(i).equals(restingValue(i)))
+            .count();
+    return wrong == 0 ? List.of() : List.of(wrong + " keys that nobody changed are lost or wrong");
+  }
+
+  CacheReport.Writes writes() {
+    return lists.stream()
+        .map(list -> list.ledger().writes())
+        .reduce(CacheReport.Writes::plus)
+        .orElseThrow();
+  }
+
+  Errors errors() {
+    return errors;
+  }
+
+  SlotWatch slots() {
+    return slots;
+  }
+
+  /** Lets the clients end after their requests. */
+  @Override
+  public void close() {
+    stopped = true;
+  }
+}

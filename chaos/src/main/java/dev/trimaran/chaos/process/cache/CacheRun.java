@@ -1,0 +1,130 @@
+package dev.trimaran.chaos.process.cache;
+
+import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/**
+ * One run: faults on three nodes, while two more join, on five, while those leave, and on three.
+ * All sets are complete before each fault, since two copies promise nothing for two failures.
+ */
+public final class CacheRun {
+
+  private static final int STAGES = 3;
+  private static final Duration WARM_UP = Duration.ofSeconds(3);
+
+  private final CachePlan plan;
+  private final CacheCluster cluster;
+  private final CacheLoad load;
+  private final Consumer<CacheReport.Hit> progress;
+  private final SplittableRandom random;
+  private final List<CacheReport.Hit> hits = new ArrayList<>();
+
+  private CacheRun(
+      CachePlan plan, CacheCluster cluster, CacheLoad load, Consumer<CacheReport.Hit> progress) {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.load = load;
+    this.progress = progress;
+    random = new SplittableRandom(plan.seed());
+  }
+
+  /**
+   * Runs {@code plan}; afterwards no process of it is left.
+   *
+   * @param progress hears of each fault when it is over
+   */
+  public static CacheReport run(CachePlan plan, Consumer<CacheReport.Hit> progress)
+      throws IOException, InterruptedException {
+    try (ServerGroup group = ServerGroup.in(plan.directory(), "cache");
+        CacheCluster cluster = new CacheCluster(plan, group);
+        CacheLoad load = new CacheLoad(cluster)) {
+      CacheRun run = new CacheRun(plan, cluster, load, progress);
+      List<String> violations = new ArrayList<>();
+      try {
+        run.attack();
+        violations.addAll(load.judge());
+        violations.addAll(load.slots().violations());
+      } catch (NoService | IOException e) {
+        violations.add(String.valueOf(e.getMessage()));
+      }
+      violations.addAll(load.errors().violations());
+      load.close();
+      group.close();
+      boolean keeps = plan.keep() || !violations.isEmpty();
+      if (!keeps) {
+        group.deleteFiles();
+      }
+      return new CacheReport(
+          plan,
+          run.hits,
+          load.writes(),
+          load.errors().counts(),
+          load.slots().answers(),
+          violations,
+          keeps ? group.directory() : null);
+    }
+  }
+
+  private void attack() throws IOException, InterruptedException {
+    cluster.growTo(CacheCluster.VOTERS);
+    cluster.awaitSettled();
+    load.start();
+    Thread.sleep(WARM_UP);
+    stage();
+    cluster.growTo(cluster.all().size());
+    hitVoter();
+    stage();
+    cluster.shrink();
+    hitVoter();
+    stage();
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  /** A stage begins with the primary of a list; further rounds also hit copies. */
+  private void stage() throws IOException, InterruptedException {
+    long end = System.nanoTime() + plan.duration().toNanos() / STAGES;
+    for (int round = 0; round == 0 || System.nanoTime() - end < 0; round++) {
+      for (Fault fault : plan.faults()) {
+        List<CacheCluster.Node> holders = cluster.holders(any(load.keys()));
+        CacheCluster.Node victim = round == 0 ? holders.getFirst() : any(holders);
+        hit(fault, victim, victim.equals(holders.getFirst()) ? "a primary" : "a copy");
+      }
+    }
+  }
+
+  /** While data moves; a whole cluster may have nothing to move. */
+  private void hitVoter() throws IOException, InterruptedException {
+    CacheCluster.Node victim = any(cluster.all().subList(0, CacheCluster.VOTERS));
+    hit(any(plan.faults()), victim, "while " + cluster.moving() + " vnodes move");
+  }
+
+  private void hit(Fault fault, CacheCluster.Node victim, String role)
+      throws IOException, InterruptedException {
+    String what =
+        "%s of %s, %s%s"
+            .formatted(
+                victim.name(),
+                cluster.members().size(),
+                role,
+                cluster.isController(victim) ? ", the controller" : "");
+    long signalled = System.nanoTime();
+    cluster.begin(fault, victim);
+    Duration outage = load.awaitService(signalled);
+    load.takeStall();
+    Thread.sleep(plan.every().minusNanos(System.nanoTime() - signalled));
+    cluster.end(fault, victim);
+    cluster.awaitSettled();
+    load.awaitService(System.nanoTime());
+    hits.add(new CacheReport.Hit(fault, what, outage, load.takeStall()));
+    progress.accept(hits.getLast());
+  }
+}

@@ -1,0 +1,121 @@
+package dev.trimaran.chaos.process.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What clients were told of one list, and whether the list agrees with it. For any thread. */
+final class KeyLedger {
+
+  private static final int SHOWN = 3;
+
+  private final String key;
+
+  /** For each word, the length of the list with it. */
+  private final Map<String, Integer> acknowledged = new LinkedHashMap<>();
+
+  private final Set<String> unknown = new HashSet<>();
+  private final List<String> staleReads = new ArrayList<>();
+  private int refused;
+  private int longest;
+  private long acknowledgedNanos = System.nanoTime();
+  private long stallNanos;
+
+  KeyLedger(String key) {
+    this.key = key;
+  }
+
+  String key() {
+    return key;
+  }
+
+  synchronized void acknowledged(String word, int length) {
+    acknowledged.put(word, length);
+    longest = Math.max(longest, length);
+    long now = System.nanoTime();
+    stallNanos = Math.max(stallNanos, now - acknowledgedNanos);
+    acknowledgedNanos = now;
+  }
+
+  /** A write has certainly not happened. */
+  synchronized void refused() {
+    refused++;
+  }
+
+  synchronized void unknown(String word) {
+    unknown.add(word);
+  }
+
+  /** The greatest length that a client was told. */
+  synchronized int longest() {
+    return longest;
+  }
+
+  /**
+   * A read was answered.
+   *
+   * @param before {@link #longest} before it began
+   */
+  synchronized void read(int before, int length) {
+    if (length < before) {
+      staleReads.add(length + " after " + before);
+    }
+    longest = Math.max(longest, length);
+  }
+
+  /** The longest time between two acknowledgements since the last call. */
+  synchronized Duration takeStall() {
+    Duration stall = Duration.ofNanos(stallNanos);
+    stallNanos = 0;
+    return stall;
+  }
+
+  synchronized CacheReport.Writes writes() {
+    return new CacheReport.Writes(acknowledged.size(), refused, unknown.size());
+  }
+
+  /** What is wrong with the list as it is at the end. */
+  synchronized List<String> violations(List<String> list) {
+    Map<String, Integer> lengths = new HashMap<>();
+    List<String> twice = new ArrayList<>();
+    for (int i = 0; i < list.size(); i++) {
+      if (lengths.putIfAbsent(list.get(i), i + 1) != null) {
+        twice.add(list.get(i));
+      }
+    }
+    List<String> lost = new ArrayList<>();
+    List<String> moved = new ArrayList<>();
+    acknowledged.forEach((word, length) -> {
+      if (!length.equals(lengths.get(word))) {
+        (lengths.containsKey(word) ? moved : lost).add(word);
+      }
+    });
+    List<String> found = new ArrayList<>();
+    note(found, "acknowledged writes are lost", lost);
+    note(found, "acknowledged writes are not where their clients were told", moved);
+    note(found, "writes have happened twice", twice);
+    note(
+        found,
+        "writes have happened that were refused",
+        list.stream()
+            .filter(word -> !acknowledged.containsKey(word) && !unknown.contains(word))
+            .toList());
+    note(found, "reads of a quorum gave an old length", staleReads);
+    if (acknowledged.isEmpty()) {
+      found.add(key + ": nothing was written, so the run proves nothing");
+    }
+    return found;
+  }
+
+  private void note(List<String> found, String what, List<String> cases) {
+    if (!cases.isEmpty()) {
+      String some = String.join(", ", cases.subList(0, Math.min(SHOWN, cases.size())));
+      found.add(key + ": " + cases.size() + " " + what + ", such as " + some);
+    }
+  }
+}

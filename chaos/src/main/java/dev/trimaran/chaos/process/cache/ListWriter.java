@@ -1,0 +1,126 @@
+package dev.trimaran.chaos.process.cache;
+
+import dev.trimaran.chaos.process.resp.ErrorReply;
+import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.chaos.process.workload.OutageMeter;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends words to one list, each once, and now and then reads its length. On the plain port it
+ * stays with its node, whatever happens to that; on the cluster port it follows {@code MOVED}, and
+ * tries the next node when its connection fails.
+ */
+final class ListWriter {
+
+  private static final int STEPS_TO_READ = 8;
+
+  /** What the writers of one list share. */
+  record Target(KeyLedger ledger, OutageMeter meter, Errors errors) {}
+
+  private final String name;
+  private final Target target;
+  private final Supplier<List<CacheCluster.Node>> members;
+  private final boolean onClusterPort;
+  private int node;
+  private int steps;
+  private @Nullable InetSocketAddress movedTo;
+  private @Nullable InetSocketAddress connectedTo;
+  private @Nullable RespClient client;
+
+  /**
+   * @param node which of the members it asks, modulo their number
+   */
+  ListWriter(
+      Target target, Supplier<List<CacheCluster.Node>> members, int node, boolean onClusterPort) {
+    this.name = (onClusterPort ? "c" : "p") + node;
+    this.target = target;
+    this.members = members;
+    this.node = node;
+    this.onClusterPort = onClusterPort;
+  }
+
+  /** Makes one request, and records what came of it. */
+  void step() throws IOException {
+    RespClient to;
+    try {
+      to = connection();
+    } catch (IOException _) {
+      failed();
+      return;
+    }
+    if (++steps % STEPS_TO_READ == 0) {
+      read(to);
+    } else {
+      write(to, name + "-" + steps);
+    }
+  }
+
+  private void write(RespClient to, String word) throws IOException {
+    KeyLedger ledger = target.ledger();
+    long began = System.nanoTime();
+    try {
+      int length = Integer.parseInt(to.call("RPUSH", ledger.key(), word));
+      ledger.acknowledged(word, length);
+      target.meter().acknowledged(began, System.nanoTime());
+    } catch (IOException e) {
+      if (note(e)) {
+        ledger.refused();
+      } else {
+        ledger.unknown(word);
+      }
+    }
+  }
+
+  private void read(RespClient to) throws IOException {
+    KeyLedger ledger = target.ledger();
+    int before = ledger.longest();
+    try {
+      ledger.read(before, Integer.parseInt(to.call("LLEN", ledger.key())));
+    } catch (IOException e) {
+      note(e);
+    }
+  }
+
+  private boolean note(IOException failure) throws IOException {
+    if (!(failure instanceof ErrorReply reply)) {
+      failed();
+    } else if (onClusterPort && reply.text().startsWith("MOVED ")) {
+      String port = reply.text().substring(reply.text().lastIndexOf(':') + 1);
+      movedTo = new InetSocketAddress("127.0.0.1", Integer.parseInt(port));
+    }
+    return target.errors().note(failure, onClusterPort);
+  }
+
+  private RespClient connection() throws IOException {
+    List<CacheCluster.Node> all = members.get();
+    CacheCluster.Node home = all.get(node % all.size());
+    InetSocketAddress wanted =
+        movedTo != null ? movedTo : onClusterPort ? home.cluster() : home.plain();
+    RespClient open = client;
+    if (open == null || !wanted.equals(connectedTo)) {
+      close();
+      open = new RespClient(wanted);
+      client = open;
+      connectedTo = wanted;
+      open.call("CLIENT", "CONSISTENCY", "READ", "QUORUM");
+    }
+    return open;
+  }
+
+  private void failed() throws IOException {
+    close();
+    movedTo = null;
+    node += onClusterPort ? 1 : 0;
+  }
+
+  void close() throws IOException {
+    if (client != null) {
+      client.close();
+      client = null;
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package dev.trimaran.chaos.process.cache;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes TCP connections on. While it is cut it holds their bytes and their ends back, and delivers
+ * them afterwards, as TCP does after a cut of the network.
+ */
+final class Relay implements AutoCloseable {
+
+  private static final int BUFFER_BYTES = 32 << 10;
+
+  private final InetSocketAddress at;
+  private final InetSocketAddress target;
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private @Nullable ServerSocket listener;
+  private boolean isCut;
+
+  Relay(InetSocketAddress at, InetSocketAddress target) {
+    this.at = at;
+    this.target = target;
+  }
+
+  synchronized void listen() throws IOException {
+    ServerSocket server = new ServerSocket();
+    listener = server;
+    server.setReuseAddress(true);
+    try {
+      server.bind(at);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot listen on %s (%s); cuts need all of 127.0.0.0/8 on loopback, as Linux has it"
+              .formatted(at, e.getMessage()),
+          e);
+    }
+    Thread.startVirtualThread(() -> accept(server));
+  }
+
+  /** Refuses new connections, as the port of a dead process does, until {@link #listen}. */
+  synchronized void refuse() {
+    if (listener != null) {
+      close(listener);
+    }
+  }
+
+  synchronized void cut(boolean is) {
+    isCut = is;
+    notifyAll();
+  }
+
+  private synchronized void awaitWhole() throws InterruptedException {
+    while (isCut) {
+      wait();
+    }
+  }
+
+  private void accept(ServerSocket server) {
+    try {
+      while (true) {
+        Socket near = server.accept();
+        Thread.startVirtualThread(() -> connect(near));
+      }
+    } catch (IOException e) {
+      if (!server.isClosed()) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private void connect(Socket near) {
+    Socket far = new Socket();
+    sockets.addAll(Set.of(near, far));
+    try {
+      awaitWhole();
+      far.connect(target);
+      Thread.startVirtualThread(() -> pass(far, near));
+      pass(near, far);
+    } catch (IOException | InterruptedException _) {
+      end(near, far);
+    }
+  }
+
+  private void pass(Socket from, Socket to) {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try {
+      to.setTcpNoDelay(true);
+      for (int count = 0; count >= 0; ) {
+        to.getOutputStream().write(buffer, 0, count);
+        count = read(from, buffer);
+        awaitWhole();
+      }
+    } catch (IOException | InterruptedException _) {
+      // One end has gone, and the other is told so.
+    }
+    end(from, to);
+  }
+
+  /** A reset counts as an end, so that a cut hides it too. */
+  private static int read(Socket from, byte[] buffer) {
+    try {
+      return from.getInputStream().read(buffer);
+    } catch (IOException _) {
+      return -1;
+    }
+  }
+
+  private void end(Socket... both) {
+    for (Socket socket : both) {
+      sockets.remove(socket);
+      close(socket);
+    }
+  }
+
+  private static void close(Closeable socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    refuse();
+    sockets.forEach(this::end);
+    cut(false);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.trimaran.chaos.process.cache;
+
+import dev.trimaran.chaos.process.resp.ErrorReply;
+import dev.trimaran.chaos.process.resp.RespClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Asks nodes for {@code CLUSTER SLOTS}: each answer must name one node for each slot. */
+final class SlotWatch {
+
+  private static final int SLOTS = 16_384;
+
+  private final Errors errors;
+  private final AtomicInteger answers = new AtomicInteger();
+  private final Set<String> wrong = new ConcurrentSkipListSet<>();
+
+  SlotWatch(Errors errors) {
+    this.errors = errors;
+  }
+
+  void ask(String name, InetSocketAddress node) {
+    try (var client = new RespClient(node)) {
+      client.send("CLUSTER", "SLOTS");
+      judge(name, (List<?>) client.tree());
+    } catch (ErrorReply e) {
+      errors.note(e, true);
+    } catch (IOException _) {
+      // A node that does not run shows no gap.
+    }
+  }
+
+  void judge(String name, List<?> ranges) {
+    answers.incrementAndGet();
+    int[] owners = new int[SLOTS];
+    for (Object each : ranges) {
+      List<?> range = (List<?>) each;
+      int last = Integer.parseInt((String) range.get(1));
+      for (int slot = Integer.parseInt((String) range.get(0)); slot <= last; slot++) {
+        owners[slot] += range.size() > 2 ? 1 : 0;
+      }
+    }
+    for (int slot = 0; slot < SLOTS; slot++) {
+      if (owners[slot] != 1) {
+        wrong.add("CLUSTER SLOTS of " + name + " had " + owners[slot] + " nodes for slot " + slot);
+        return;
+      }
+    }
+  }
+
+  int answers() {
+    return answers.get();
+  }
+
+  List<String> violations() {
+    List<String> found = new ArrayList<>(wrong);
+    if (answers() == 0) {
+      found.add("no node has answered CLUSTER SLOTS: the run proves nothing");
+    }
+    return found;
+  }
+}
