@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       KvBenchCommand.class,
       RestartCommand.class,
       CacheBenchCommand.class,
+      CacheClusterCommand.class,
       EventsBenchCommand.class,
       ProjectionsCommand.class
     })

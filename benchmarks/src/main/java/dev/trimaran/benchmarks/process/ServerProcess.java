@@ -62,6 +62,12 @@ public final class ServerProcess {
     process.destroy();
   }
 
+  /** Kills the process, and waits until it is gone. */
+  public void kill() {
+    process.destroyForcibly();
+    stop();
+  }
+
   /** Asks the process to end, waits, and kills it after 20 seconds. */
   public void stop() {
     process.destroy();

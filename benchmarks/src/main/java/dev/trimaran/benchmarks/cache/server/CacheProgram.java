@@ -120,6 +120,11 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     }
   }
 
+  /** Whether it is Redis, under whatever name. */
+  public boolean isRedis() {
+    return protocol == Protocol.RESP && command.contains("--appendonly");
+  }
+
   /** The same program under another name, to run it against itself. */
   public CacheProgram named(String other) {
     return new CacheProgram(other, version, protocol, command);
@@ -135,7 +140,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
   }
 
   /** The whole command line. */
-  List<String> commandLine(int port, Path directory) {
+  public List<String> commandLine(int port, Path directory) {
     return command.stream()
         .map(word -> word.replace(DIRECTORY, directory.toString()))
         .map(word -> word.replace(PORT, Integer.toString(port)))

@@ -59,7 +59,7 @@ public record ThroughputPlan(
   }
 
   /** Every row with each of its sizes (0 where a size does not matter) and each pipeline. */
-  List<ThroughputCell.Shape> shapes() {
+  public List<ThroughputCell.Shape> shapes() {
     return rows.stream()
         .flatMap(row ->
             (row.sized() ? sizes : List.of(0))

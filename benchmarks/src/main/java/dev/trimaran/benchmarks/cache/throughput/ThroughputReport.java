@@ -17,7 +17,7 @@ public final class ThroughputReport {
   }
 
   /** One cell on one line, for progress. */
-  static String line(ThroughputCell cell) {
+  public static String line(ThroughputCell cell) {
     return String.format(
         Locale.ROOT,
         "  %-5s %4s B P=%-2d %-10s round %d: %,11.0f/s  p50 %.2f ms  p99 %.2f ms"

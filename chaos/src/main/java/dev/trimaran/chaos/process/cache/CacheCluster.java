@@ -212,6 +212,16 @@ final class CacheCluster implements AutoCloseable {
     await(this::unsettled);
   }
 
+  /** Waits until each virtual node has all its copies, wherever they are. */
+  void awaitCopies() throws InterruptedException {
+    await(() ->
+        nodes.subList(0, VOTERS).stream()
+            .filter(node -> !"0".equals(info(node).get("ring_vnodes_degraded")))
+            .map(node -> node.name() + " misses copies")
+            .findAny()
+            .orElse(""));
+  }
+
   private String unsettled() {
     Set<String> versions = new HashSet<>();
     for (Node node : members) {

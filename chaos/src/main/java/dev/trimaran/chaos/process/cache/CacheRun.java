@@ -109,6 +109,7 @@ public final class CacheRun {
 
   private void hit(Fault fault, CacheCluster.Node victim, String role)
       throws IOException, InterruptedException {
+    cluster.awaitCopies();
     String what =
         "%s of %s, %s%s"
             .formatted(

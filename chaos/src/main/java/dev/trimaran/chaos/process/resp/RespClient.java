@@ -37,12 +37,22 @@ public final class RespClient implements AutoCloseable {
 
   /** Sends a command and does not wait. */
   public void send(String... words) throws IOException {
+    send(request(words));
+  }
+
+  /** Sends what {@link #request} has made. */
+  public void send(byte[] request) throws IOException {
+    socket.getOutputStream().write(request);
+  }
+
+  /** The bytes of a command. */
+  public static byte[] request(String... words) {
     var out = new StringBuilder("*").append(words.length).append("\r\n");
     for (String word : words) {
       int length = word.getBytes(StandardCharsets.UTF_8).length;
       out.append('$').append(length).append("\r\n").append(word).append("\r\n");
     }
-    socket.getOutputStream().write(out.toString().getBytes(StandardCharsets.UTF_8));
+    return out.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /**

@@ -1,0 +1,66 @@
+"""redis-py with the settings of docs/cache-cluster.md, and Redis's tools; see faults.py."""
+import os
+import subprocess
+import sys
+import threading
+import time
+
+from redis import Redis, RedisError
+from redis.backoff import ConstantBackoff, NoBackoff
+from redis.cluster import ClusterNode, RedisCluster
+from redis.exceptions import RedisClusterException
+from redis.retry import Retry
+
+plain, *ports = sys.argv[1:]
+KEYS = range(12)
+
+
+def by_library(client):
+    def one(name, value):
+        for i in KEYS:
+            client.set(f"{name}:{i}", value)
+            if client.get(f"{name}:{i}") != value.encode():
+                return f"wrong {name}:{i}"
+        return "done"
+
+    return one
+
+
+def tool(words, text=None):
+    return subprocess.run(words, input=text, capture_output=True, text=True, timeout=1, check=True).stdout
+
+
+def by_cli(name, value):
+    lines = "".join(f"set {name}:{i} {value}\nget {name}:{i}\n" for i in KEYS)
+    said = [line for line in tool(["redis-cli", "-c", "-p", ports[0]], lines).splitlines() if line[:2] != "->"]
+    return "done" if said == ["OK", value] * len(KEYS) else "failed"
+
+
+def by_benchmark(_name, _value):
+    said = tool(["redis-benchmark", "--cluster", "-p", ports[0], "-c", "4", "-n", "40", "-t", "set", "-q"])
+    return "done" if "requests per second" in said else "failed"
+
+
+def run(name, one):
+    for round_ in range(sys.maxsize):
+        try:
+            outcome = one(name, str(round_))
+        except (RedisError, RedisClusterException, subprocess.SubprocessError) as error:
+            outcome = f"failed {type(error).__name__}"
+        os.write(1, f"{name} {outcome}\n".encode())
+        time.sleep(0.05)
+
+
+cluster = RedisCluster(
+    startup_nodes=[ClusterNode("127.0.0.1", int(port)) for port in ports],
+    socket_timeout=1,
+    socket_connect_timeout=1,
+    retry=Retry(ConstantBackoff(0.1), 3),
+)
+for client in {
+    "server": by_library(Redis("127.0.0.1", int(plain), socket_timeout=None, retry=Retry(NoBackoff(), 0))),
+    "redis-py": by_library(cluster),
+    "redis-cli": by_cli,
+    "redis-benchmark": by_benchmark,
+}.items():
+    threading.Thread(target=run, args=client).start()

@@ -1,0 +1,122 @@
+package dev.trimaran.benchmarks;
+
+import dev.trimaran.benchmarks.cache.server.CacheProgram;
+import java.util.concurrent.Callable;
+import dev.trimaran.benchmarks.cache.cluster.ClusterBenchmark;
+import java.util.List;
+import java.util.Map;
+import java.io.PrintWriter;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputPlan;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputReport;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+import java.util.TreeMap;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code trimaran bench cache-cluster}. */
+@Command(
+    name = "cache-cluster",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Three nodes beside Redis Cluster, in turn, on this machine.",
+      "One copy: beside three masters. Two copies, QUORUM: beside three masters, three replicas,"
+          + " and WAIT 1 after each pipeline of writes."
+    })
+final class CacheClusterCommand implements Callable<Integer> {
+
+  private static final int KEYS = 100_000;
+
+  @Spec CommandSpec spec = CommandSpec.create();
+
+  @Mixin CacheBenchOptions options = new CacheBenchOptions();
+
+  @Option(
+      names = "--copies",
+      split = ",",
+      defaultValue = "1,2",
+      description = "Of each key: 1, 2 or both (default: ${DEFAULT-VALUE}).")
+  List<Integer> copies = List.of();
+
+  @Option(names = "--rounds", defaultValue = "3", description = "Pairs (default: 3).")
+  int rounds;
+
+  @Option(names = "--seconds", defaultValue = "2", description = "Of each cell (default: 2).")
+  double seconds;
+
+  @Option(
+      names = "--warm-up",
+      defaultValue = "30",
+      description = "Seconds of load on a new cluster (default: 30; quick: a fifth).")
+  double warmUp;
+
+  @Option(
+      names = "--rows",
+      split = ",",
+      defaultValue = "SET,GET",
+      description = "Of ${DEFAULT-VALUE} (default: both).")
+  List<ThroughputRow> rows = List.of();
+
+  @Option(
+      names = "--pipeline",
+      split = ",",
+      defaultValue = "1,16",
+      description = "Requests in one write (default: ${DEFAULT-VALUE}).")
+  List<Integer> pipelines = List.of();
+
+  @Option(
+      names = "--value",
+      split = ",",
+      defaultValue = "64",
+      description = "Bytes of a value (default: 64).")
+  List<Integer> sizes = List.of();
+
+  @Option(
+      names = "--clients",
+      defaultValue = "48",
+      description = "Connections, to all nodes together (default: 48).")
+  int clients;
+
+  @Override
+  public Integer call() throws Exception {
+    if (!List.of("trimaran", "redis").containsAll(options.rivals)
+        || !List.of(0, 2).contains(options.rivals.size())) {
+      throw new IllegalArgumentException("name two of trimaran, redis by --rivals");
+    }
+    if (!List.of(1, 2).containsAll(copies)) {
+      throw new IllegalArgumentException("--copies is 1, 2 or 1,2");
+    }
+    List<CacheProgram> programs = options.programs("trimaran", "redis");
+    var benchmark = new ClusterBenchmark(plan(), CacheOutput.progress(spec));
+    Map<Integer, List<ThroughputCell>> cells = new TreeMap<>();
+    for (int count : copies) {
+      cells.put(count, benchmark.run(programs.get(0), programs.get(1), count));
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    switch (options.output) {
+      case table -> {
+        out.println(programs.get(0).version() + " against " + programs.get(1).version());
+        out.println("median (spread); cpu and memory: of all nodes; ms: of a whole pipeline");
+        cells.forEach((count, own) -> {
+          out.println(count == 1 ? "\none copy" : "two copies: QUORUM beside WAIT 1");
+          out.print(new ThroughputReport(own).table());
+        });
+      }
+      case json ->
+          out.println(
+              CacheOutput.json(Map.of("plan", plan(), "servers", programs, "copies", cells)));
+    }
+    out.flush();
+    return 0;
+  }
+
+  private ThroughputPlan plan() {
+    return options.quick
+        ? new ThroughputPlan(1, 1, warmUp / 5, 0.2, rows, pipelines, sizes, clients, KEYS)
+        : new ThroughputPlan(rounds, seconds, warmUp, 0.5, rows, pipelines, sizes, clients, KEYS);
+  }
+}

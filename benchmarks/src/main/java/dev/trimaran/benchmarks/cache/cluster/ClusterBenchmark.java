@@ -1,0 +1,109 @@
+package dev.trimaran.benchmarks.cache.cluster;
+
+import java.util.ArrayList;
+import dev.trimaran.benchmarks.cache.server.CacheProgram;
+import java.util.function.Consumer;
+import dev.trimaran.benchmarks.machine.CpuMeter;
+import dev.trimaran.benchmarks.machine.CpuReading;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputBenchmark;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputPlan;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputReport;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+
+/**
+ * Measures two clusters in pairs, as {@link ThroughputBenchmark} does two servers. Both run for all
+ * rounds, because three JVMs take long to warm up.
+ */
+public final class ClusterBenchmark {
+
+  private static final double MICROS_IN_A_MILLI = 1e3;
+
+  private final ThroughputPlan plan;
+  private final Consumer<String> progress;
+
+  /** The plan's rows are SET and GET. */
+  public ClusterBenchmark(ThroughputPlan plan, Consumer<String> progress) {
+    if (!List.of(ThroughputRow.SET, ThroughputRow.GET).containsAll(plan.rows())) {
+      throw new IllegalArgumentException("the rows of a cluster are SET and GET");
+    }
+    this.plan = plan;
+    this.progress = progress;
+  }
+
+  private record Side(RunningCluster cluster, Map<InetSocketAddress, List<String>> keys) {
+    ClusterLoad load(ThroughputCell.Shape shape) {
+      return new ClusterLoad(keys, shape, cluster.needsWait());
+    }
+  }
+
+  /** Runs all rounds with so many copies of each key, the primary's included. */
+  public List<ThroughputCell> run(CacheProgram ours, CacheProgram rival, int copies)
+      throws IOException, InterruptedException {
+    progress.accept("copies " + copies + ": starting and warming up");
+    List<ThroughputCell> cells = new ArrayList<>();
+    try (RunningCluster first = RunningCluster.start(ours, copies);
+        RunningCluster second = RunningCluster.start(rival, copies)) {
+      List<Side> sides = List.of(warm(first), warm(second));
+      for (int round = 1; round <= plan.rounds(); round++) {
+        for (ThroughputCell.Shape shape : plan.shapes()) {
+          for (Side side : round % 2 == 1 ? sides : sides.reversed()) {
+            cells.add(measure(side, shape, round));
+            progress.accept(ThroughputReport.line(cells.getLast()));
+          }
+        }
+      }
+    }
+    return cells;
+  }
+
+  private Side warm(RunningCluster cluster) throws IOException {
+    try {
+      List<String> keys = IntStream.range(0, plan.keys()).mapToObj(i -> "key:" + i).toList();
+      var side = new Side(cluster, cluster.sort(keys));
+      for (ThroughputCell.Shape shape : plan.shapes()) {
+        prepared(side, shape).run(plan.connections(), plan.startSeconds() / plan.shapes().size());
+      }
+      return side;
+    } catch (IOException e) {
+      throw cluster.failed(e);
+    }
+  }
+
+  private static ClusterLoad prepared(Side side, ThroughputCell.Shape shape) throws IOException {
+    if (shape.row() == ThroughputRow.GET) {
+      side.load(new ThroughputCell.Shape(ThroughputRow.SET, shape.valueBytes(), 1)).sendAll();
+    }
+    return side.load(shape);
+  }
+
+  private ThroughputCell measure(Side side, ThroughputCell.Shape shape, int round)
+      throws IOException {
+    try {
+      ClusterLoad load = prepared(side, shape);
+      load.run(plan.connections(), plan.warmUpSeconds());
+      var meter = new CpuMeter(side.cluster().pids());
+      meter.start();
+      ClusterLoad.Result result = load.run(plan.connections(), plan.seconds());
+      CpuReading cpu = meter.read();
+      return new ThroughputCell(
+          shape,
+          side.cluster().name(),
+          round,
+          result.requests(),
+          result.perSecond(),
+          result.micros().getValueAtPercentile(50) / MICROS_IN_A_MILLI,
+          result.micros().getValueAtPercentile(99) / MICROS_IN_A_MILLI,
+          1e6 * cpu.servers() / result.requests(),
+          side.cluster().resident(),
+          cpu.foreignPercent());
+    } catch (IOException e) {
+      throw side.cluster().failed(e);
+    }
+  }
+}

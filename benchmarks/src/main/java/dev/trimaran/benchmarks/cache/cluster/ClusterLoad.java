@@ -1,0 +1,190 @@
+package dev.trimaran.benchmarks.cache.cluster;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.nio.ByteBuffer;
+import java.io.EOFException;
+import java.util.function.Function;
+import org.HdrHistogram.Histogram;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.chaos.process.resp.RespClient;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.SplittableRandom;
+import java.net.StandardSocketOptions;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+/**
+ * The load of a cluster client: one thread, and connections to each primary that ask only for its
+ * keys. A connection writes its pipeline, reads all replies, and goes on. Unlike redis-benchmark it
+ * can end each pipeline with {@code WAIT}, and it checks every reply.
+ */
+final class ClusterLoad {
+
+  private static final byte[] WAIT = request("WAIT", "1", "0");
+  private static final int SILENCE_MILLIS = 30_000;
+
+  /**
+   * What a run measured.
+   *
+   * @param micros of each pipeline, from its first byte to its last reply
+   */
+  record Result(long requests, double perSecond, Histogram micros) {}
+
+  /** A primary, and a request for each of its keys. */
+  private record Target(InetSocketAddress address, List<byte[]> requests) {}
+
+  private final List<Target> targets = new ArrayList<>();
+  private final int pipeline;
+  private final int longestRequest;
+  private final boolean waits;
+  private final byte[] replies;
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /**
+   * Prepares the requests.
+   *
+   * @param shape its row is SET or GET; a GET must find the value of a SET
+   * @param waits whether a pipeline of writes ends with {@code WAIT 1 0}
+   */
+  ClusterLoad(
+      Map<InetSocketAddress, List<String>> keys, ThroughputCell.Shape shape, boolean waits) {
+    boolean writes = shape.row() == ThroughputRow.SET;
+    String value = "v".repeat(shape.valueBytes());
+    Function<String, byte[]> request =
+        key -> writes ? request("SET", key, value) : request("GET", key);
+    keys.forEach((at, own) -> targets.add(new Target(at, own.stream().map(request).toList())));
+    this.pipeline = shape.pipeline();
+    this.longestRequest =
+        targets.stream()
+            .flatMap(target -> target.requests().stream())
+            .mapToInt(bytes -> bytes.length)
+            .max()
+            .orElseThrow();
+    this.waits = waits && writes;
+    String reply = writes ? "+OK\r\n" : "$" + value.length() + "\r\n" + value + "\r\n";
+    this.replies = (reply.repeat(pipeline) + (this.waits ? ":1\r\n" : "")).getBytes(US_ASCII);
+  }
+
+  private static byte[] request(String... words) {
+    return RespClient.request(words);
+  }
+
+  /** Sends each request once, so that all keys exist. */
+  void sendAll() throws IOException {
+    for (Target target : targets) {
+      try (var client = new RespClient(target.address())) {
+        for (int first = 0; first < target.requests().size(); first += 1_000) {
+          int end = Math.min(target.requests().size(), first + 1_000);
+          for (byte[] request : target.requests().subList(first, end)) {
+            client.send(request);
+          }
+          for (int i = first; i < end; i++) {
+            client.reply();
+          }
+        }
+      }
+    }
+  }
+
+  /** Runs for so long, and then waits for what is under way. */
+  Result run(int connections, double seconds) throws IOException {
+    var micros = new Histogram(3);
+    List<SocketChannel> channels = new ArrayList<>();
+    try (Selector selector = Selector.open()) {
+      for (int i = 0; i < connections; i++) {
+        Target target = targets.get(i % targets.size());
+        SocketChannel channel = SocketChannel.open(target.address());
+        channels.add(channel);
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+        channel.register(selector, SelectionKey.OP_WRITE, new Connection(channel, target));
+      }
+      long began = System.nanoTime();
+      long end = began + (long) (seconds * 1e9);
+      for (int busy = connections; busy > 0; selector.selectedKeys().clear()) {
+        if (selector.select(SILENCE_MILLIS) == 0) {
+          throw new IOException("no reply for " + SILENCE_MILLIS / 1_000 + " s");
+        }
+        for (SelectionKey key : selector.selectedKeys()) {
+          busy -= ((Connection) key.attachment()).step(key, end, micros) ? 0 : 1;
+        }
+      }
+      long requests = micros.getTotalCount() * pipeline;
+      return new Result(requests, requests * 1e9 / (System.nanoTime() - began), micros);
+    } finally {
+      for (SocketChannel channel : channels) {
+        channel.close();
+      }
+    }
+  }
+
+  private final class Connection {
+    private final SocketChannel channel;
+    private final Target target;
+    private final ByteBuffer out = ByteBuffer.allocateDirect(pipeline * longestRequest + WAIT.length);
+    private final ByteBuffer in = ByteBuffer.allocate(replies.length);
+    private boolean asked;
+    private long askedNanos;
+
+    Connection(SocketChannel channel, Target target) {
+      this.channel = channel;
+      this.target = target;
+    }
+
+    /** False when its last pipeline is answered. */
+    boolean step(SelectionKey key, long endNanos, Histogram micros) throws IOException {
+      if (asked && key.isReadable() && read()) {
+        long now = System.nanoTime();
+        micros.recordValue((now - askedNanos) / 1_000);
+        asked = false;
+        if (now - endNanos >= 0) {
+          key.cancel();
+          return false;
+        }
+      }
+      if (!asked) {
+        ask();
+      }
+      if (out.hasRemaining()) {
+        channel.write(out);
+      }
+      key.interestOps(SelectionKey.OP_READ | (out.hasRemaining() ? SelectionKey.OP_WRITE : 0));
+      return true;
+    }
+
+    private void ask() {
+      out.clear();
+      for (int i = 0; i < pipeline; i++) {
+        out.put(target.requests().get(random.nextInt(target.requests().size())));
+      }
+      if (waits) {
+        out.put(WAIT);
+      }
+      out.flip();
+      in.clear();
+      asked = true;
+      askedNanos = System.nanoTime();
+    }
+
+    /** Whether all replies have come. */
+    private boolean read() throws IOException {
+      int from = in.position();
+      if (channel.read(in) < 0) {
+        throw new EOFException("a server has closed its connection");
+      }
+      int wrong = Arrays.mismatch(in.array(), from, in.position(), replies, from, in.position());
+      if (wrong >= 0) {
+        String rest = new String(in.array(), from + wrong, in.position() - from - wrong, US_ASCII);
+        throw new IOException("a wrong reply: " + rest.strip().lines().findFirst().orElse(""));
+      }
+      return !in.hasRemaining();
+    }
+  }
+}
