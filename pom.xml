@@ -273,7 +273,7 @@
         <artifactId>kurrentdb-client</artifactId>
         <version>1.1.0</version>
       </dependency>
-      <!-- the verbs of the cache; tests: a client of Redis -->
+      <!-- the verbs of the cache, and its view in the dashboard; tests: a client of Redis -->
       <dependency>
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>

@@ -23,14 +23,14 @@ has() {
 }
 
 # A port base with this many free ports in steps of ten behind it, the port after each, the
-# cache's three and the event store's. All are below those that Linux gives to connections.
+# cache's three, the dashboard's and the event store's. All are below those that Linux gives to connections.
 free_base() {
   local nodes=$1 base i taken
   while :; do
     base=$((20000 + RANDOM % 8000))
     taken=
     for ((i = 0; i < nodes; i++)); do
-      for port in 0 1 4000 4622 4623 -266; do
+      for port in 0 1 4000 4622 4623 4691 -266; do
         port=$((base + 10 * i + port))
         if (: <"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then taken=yes; fi
       done

@@ -1,5 +1,8 @@
 package dev.trimaran.cli;
 
+import dev.trimaran.cli.demo.DemoCommand;
+import dev.trimaran.cli.cluster.FaultCommand;
+
 import dev.trimaran.cli.cache.CacheVerbs;
 import dev.trimaran.cli.cluster.DownCommand;
 import dev.trimaran.cli.cluster.LogsCommand;
@@ -41,11 +44,13 @@ final class Cli {
     this.console = console;
     this.verbs =
         List.of(
+            Verb.leaf("demo", () -> new DemoCommand(console, (on, words) -> new Cli(on).run(words))),
             Verb.leaf("up", () -> new UpCommand(console)),
             Verb.leaf("down", () -> new DownCommand(console)),
             Verb.leaf("ps", () -> new PsCommand(console)),
             Verb.leaf("logs", () -> new LogsCommand(console)),
             Verb.leaf("status", () -> new StatusCommand(console)),
+            Verb.leaf("fault", () -> new FaultCommand(console)),
             KvVerbs.of(console),
             CacheVerbs.of(console),
             RingVerbs.of(console),

@@ -14,6 +14,8 @@ import picocli.CommandLine.Command;
       "Also, each with a --help of its own:",
       "  server      Runs one node in the foreground.",
       "  etcd        Runs one node in the foreground, with etcd's flags.",
+      "  trace       Shows a recorded trace of Raft in the dashboard's viewer.",
+      "  learn       The course: twelve weeks of exercises, and bugs to hunt.",
       "  bench       Measures, beside the peers.",
       "  chaos       Breaks a cluster of processes, and checks what clients were told.",
       "  package     Makes an archive of a checkout that runs by itself.",

@@ -1,5 +1,7 @@
 package dev.trimaran.server;
 
+import dev.trimaran.server.dashboard.TraceViewer;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.CommandLineText;
@@ -59,6 +61,9 @@ public final class Main {
   }
 
   private static int run(List<String> args, PrintStream out, PrintStream err) {
+    if (!args.isEmpty() && args.getFirst().equals("trace")) {
+      return TraceViewer.run(args.subList(1, args.size()), out, err);
+    }
     Dialect dialect =
         switch (args.isEmpty() ? "" : args.getFirst()) {
           case "server" -> Dialect.TRIMARAN;

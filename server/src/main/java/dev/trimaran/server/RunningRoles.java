@@ -1,5 +1,7 @@
 package dev.trimaran.server;
 
+import dev.trimaran.server.dashboard.Dashboard;
+
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
@@ -25,7 +27,11 @@ final class RunningRoles implements AutoCloseable {
   private @Nullable EventServer events;
   private @Nullable KvServer store;
 
-  private RunningRoles() {}
+  private final Dashboard dashboard;
+
+  private RunningRoles(ServerConfig config) {
+    dashboard = new Dashboard(config);
+  }
 
   /**
    * Starts all roles, or none.
@@ -33,9 +39,10 @@ final class RunningRoles implements AutoCloseable {
    * @throws IOException when files or ports cannot be had; the message says what to do
    */
   static RunningRoles start(ServerConfig config) throws IOException {
-    RunningRoles running = new RunningRoles();
+    RunningRoles running = new RunningRoles(config);
     try {
       running.startAll(config);
+      running.dashboard.serve(new Dashboard.Systems(running.store, running.cache, running.events));
       return running;
     } catch (IOException | RuntimeException e) {
       running.close();
@@ -47,10 +54,10 @@ final class RunningRoles implements AutoCloseable {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
     Map<String, Supplier<String>> checks = Map.of();
     // First, as it refuses a data directory that is the wrong one, and a cache makes files there.
-    RaftHost opened = config.replicates() ? RaftHost.open(config) : null;
+    RaftHost opened = config.replicates() ? RaftHost.open(config, dashboard.instruments()) : null;
     host = opened;
     if (config.roles().contains(Role.CACHE)) {
-      CacheServer started = CacheServer.start(config, opened);
+      CacheServer started = CacheServer.start(config, opened, dashboard.instruments().faults());
       cache = started;
       metrics.add(started.metrics()::register);
       checks = started.checks();
@@ -167,5 +174,6 @@ final class RunningRoles implements AutoCloseable {
     if (cache != null) {
       cache.close();
     }
+    dashboard.close();
   }
 }

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  *   D/cluster.properties   the layout
  *   D/cache-secret         what the caches prove to each other; only its owner reads it
  *   D/unfinished-restore   the backup, until all nodes are restored
+ *   D/chaos                faults are allowed; the flags of the servers, one a line
+ *   D/n1/timer             as process, of what ends a kill or a pause
  *   D/n1/process           pid and start time of the process, while it should run
  *   D/n1/server.log        what it wrote
  *   D/n1/data/             its data directory
@@ -105,6 +107,24 @@ final class ClusterDirectory {
 
   NodeProcess process(Member member) {
     return new NodeProcess(home(member).resolve("process"));
+  }
+
+  NodeProcess timer(Member member) {
+    return new NodeProcess(home(member).resolve("timer"));
+  }
+
+  /** The flags with which a node starts again after a fault; empty where none is allowed. */
+  Optional<List<String>> chaosFlags() throws IOException {
+    Path file = path.resolve("chaos");
+    return Files.exists(file) ? Optional.of(Files.readAllLines(file)) : Optional.empty();
+  }
+
+  void allowChaos(boolean is, List<String> serverFlags) throws IOException {
+    if (is) {
+      Files.write(path.resolve("chaos"), serverFlags);
+    } else {
+      Files.deleteIfExists(path.resolve("chaos"));
+    }
   }
 
   /** The layout of the cluster that lives here; empty when none does. */
@@ -286,7 +306,7 @@ final class ClusterDirectory {
     clear(data(member));
   }
 
-  private static void clear(Path data) throws IOException {
+  static void clear(Path data) throws IOException {
     if (!Files.exists(data)) {
       return;
     }

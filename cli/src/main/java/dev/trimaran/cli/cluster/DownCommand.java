@@ -50,6 +50,7 @@ public final class DownCommand implements Callable<Integer> {
     ClusterDirectory cluster = directory.open();
     Map<Member, ProcessHandle> running = new LinkedHashMap<>();
     for (Member member : cluster.existing().members()) {
+      ProcessFaults.end(cluster, member);
       NodeProcess process = cluster.process(member);
       process.running().ifPresent(handle -> running.put(member, handle));
       if (process.state() == NodeProcess.State.DEAD) {

@@ -39,6 +39,9 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   /** From the client port of node 1 to the cache's cluster port: 7001 by default. */
   private static final int CLUSTER_DISTANCE = 4622;
 
+  /** From the client port of a node to its dashboard: 7070 by default. */
+  private static final int DASHBOARD_DISTANCE = 4691;
+
   /** From the port of the event store on node 1 to its client port: 2113 by default. */
   private static final int EVENTS_DISTANCE = 266;
 
@@ -114,6 +117,15 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
 
   private static CliError usage(String message, String hint) {
     return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+  }
+
+  int dashboardPort(Member member) {
+    return above(portBase, DASHBOARD_DISTANCE, 8) + member.clientPort() - portBase;
+  }
+
+  /** On loopback, wherever the other ports are: it has no password. */
+  String dashboard(Member member) {
+    return "127.0.0.1:" + dashboardPort(member);
   }
 
   boolean hasRing() {

@@ -1,5 +1,17 @@
 package dev.trimaran.cli.cluster;
 
+import java.util.stream.Collectors;
+import java.time.Duration;
+import dev.trimaran.cli.etcd.EndpointStatus;
+import java.io.IOException;
+import dev.trimaran.raft.client.KvClientConfig;
+import java.util.concurrent.locks.LockSupport;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.TreeMap;
+
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.transport.Transport;
 import java.nio.file.Path;
@@ -40,6 +52,52 @@ public final class LocalCluster {
         .map(layout -> layout.founders().stream().map(Member::events).toList())
         .filter(addresses -> !addresses.getFirst().isEmpty())
         .orElse(List.of());
+  }
+
+  /** The URL of node 1's dashboard. */
+  public static String dashboard(Path directory) {
+    Layout layout = new ClusterDirectory(directory).existing();
+    return "http://" + layout.dashboard(layout.member(1));
+  }
+
+  /** Tells, each time it is asked, the names of the nodes whose processes run. */
+  public static Supplier<Set<String>> running(Path directory) {
+    ClusterDirectory cluster = new ClusterDirectory(directory);
+    List<Member> members = cluster.existing().members();
+    return () ->
+        members.stream()
+            .filter(member -> cluster.process(member).state() == NodeProcess.State.RUNNING)
+            .map(Member::name)
+            .collect(Collectors.toSet());
+  }
+
+  /** The node that says that it leads the key-value store; of several, that of the latest term. */
+  public static Optional<String> leader(Path directory) {
+    List<Member> founders = new ClusterDirectory(directory).existing().founders();
+    KvClientConfig all = KvClientConfig.of(founders.stream().map(Member::client).toList());
+    Map<String, EndpointStatus> statuses =
+        EndpointStatus.ofEach(all.withTimeout(Duration.ofMillis(500)));
+    TreeMap<Long, String> leaders = new TreeMap<>();
+    for (Member member : founders) {
+      if (statuses.get(member.client()) instanceof EndpointStatus.Answer own && own.isLeader()) {
+        leaders.put(own.status().number("raftTerm"), member.name());
+      }
+    }
+    return Optional.ofNullable(leaders.lastEntry()).map(Map.Entry::getValue);
+  }
+
+  /** Kills all processes of a cluster, and deletes its directory with all in it. */
+  public static void destroy(Path directory) throws IOException {
+    ClusterDirectory cluster = new ClusterDirectory(directory);
+    for (Member member : cluster.layout().map(Layout::members).orElse(List.of())) {
+      ProcessFaults.stopTimer(cluster.timer(member));
+      NodeProcess process = cluster.process(member);
+      process.running().ifPresent(ProcessHandle::destroyForcibly);
+      while (process.state() == NodeProcess.State.RUNNING) {
+        LockSupport.parkNanos(5_000_000);
+      }
+    }
+    ClusterDirectory.clear(directory);
   }
 
   /** How the event stores of the cluster are spoken to. */

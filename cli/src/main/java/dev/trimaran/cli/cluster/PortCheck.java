@@ -67,6 +67,16 @@ final class PortCheck {
     members.forEach(member -> ports(member).forEach(port -> requireFree(layout, port)));
   }
 
+  /** Whether a port of 127.0.0.1 can be opened. */
+  static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress("127.0.0.1", port));
+      return true;
+    } catch (IOException | IllegalArgumentException _) {
+      return false;
+    }
+  }
+
   private static void requireFree(Layout layout, Port port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.getByName(layout.host()), port.number()));

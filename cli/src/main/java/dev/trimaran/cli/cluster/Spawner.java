@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Starts nodes as processes that outlive this one. */
 final class Spawner {
 
-  private static final String HERE = "127.0.0.1:";
+  static final String HERE = "127.0.0.1:";
 
   private final ClusterDirectory cluster;
   private final Layout layout;
@@ -35,14 +35,14 @@ final class Spawner {
   /** Starts the process of {@code member}; its output goes to its log. */
   Process start(Member member) throws IOException {
     Files.createDirectories(cluster.home(member));
-    List<String> command = new ArrayList<>();
-    // A session of its own, so that Ctrl-C or closing the terminal does not reach the node.
-    if (isOnPath("setsid")) {
-      command.add("setsid");
-    }
-    Process process = run(member, command);
+    Process process = run(member, new ArrayList<>(ownSession()));
     cluster.process(member).record(process.toHandle());
     return process;
+  }
+
+  /** What starts a program so that Ctrl-C or closing the terminal does not reach it. */
+  static List<String> ownSession() {
+    return isOnPath("setsid") ? List.of("setsid") : List.of();
   }
 
   /** Runs the server for a task that ends, which the flags of this spawner ask for. */
@@ -55,13 +55,19 @@ final class Spawner {
     command.add(launcher());
     command.add("server");
     command.addAll(flags(member));
+    command.addAll(dashboardFlags(member));
     command.addAll(serverFlags);
+    return detached(command, cluster.log(member));
+  }
+
+  /** Starts a program of the launcher, which reads nothing and writes to a log. */
+  static Process detached(List<String> command, Path log) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
     builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // The directory has its own.
     builder.redirectErrorStream(true);
     builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
-    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(cluster.log(member).toFile()));
+    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     return builder.start();
   }
 
@@ -108,6 +114,21 @@ final class Spawner {
     return flags;
   }
 
+  /** A node serves without its dashboard where that port is taken, unless faults need it. */
+  private List<String> dashboardFlags(Member member) throws IOException {
+    boolean isChaos = cluster.chaosFlags().isPresent();
+    List<String> flags = new ArrayList<>();
+    if (isChaos || PortCheck.isFree(layout.dashboardPort(member))) {
+      flags.addAll(List.of("--dashboard-listen", layout.dashboard(member)));
+      flags.addAll(
+          List.of("--dashboard-nodes", founders(each -> each.name() + "=" + layout.dashboard(each))));
+    }
+    if (isChaos) {
+      flags.addAll(List.of("--chaos", "--chaos-cluster", absolute(cluster.path())));
+    }
+    return flags;
+  }
+
   private String founders(Function<Member, String> word) {
     return layout.founders().stream().map(word).collect(Collectors.joining(","));
   }
@@ -136,7 +157,7 @@ final class Spawner {
     return Optional.empty();
   }
 
-  private static String launcher() {
+  static String launcher() {
     String launcher = System.getProperty("trimaran.launcher", "");
     if (launcher.isEmpty() || !Files.isExecutable(Path.of(launcher))) {
       throw new CliError(

@@ -101,6 +101,11 @@ public final class UpCommand implements Callable<Integer> {
   boolean insecure;
 
   @Option(
+      names = "--chaos",
+      description = "Allow trimaran fault, and faults from the dashboard, until the next down.")
+  boolean chaos;
+
+  @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
@@ -147,7 +152,19 @@ public final class UpCommand implements Callable<Integer> {
         layout.members().stream()
             .filter(member -> existing.isEmpty() && !Files.exists(cluster.data(member)))
             .toList();
+    if (chaos && !isDown && cluster.chaosFlags().isEmpty()) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "OTHER_LAYOUT",
+          "nodes of this cluster run without --chaos",
+          "stop them with trimaran down, then run this again");
+    }
     cluster.write(layout, events);
+    if (isDown) {
+      cluster.allowChaos(chaos, serverFlags);
+    }
+    Member first = layout.members().getFirst();
+    boolean hasDashboard = absent.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
     Spawner spawner = new Spawner(cluster, layout, serverFlags);
     Map<Member, Process> started = new LinkedHashMap<>();
     for (Member member : absent) {
@@ -166,7 +183,7 @@ public final class UpCommand implements Callable<Integer> {
     }
     double seconds = (System.nanoTime() - begin) / 1e9;
     List<String> names = started.keySet().stream().map(Member::name).toList();
-    new UpSummary(cluster, layout, names, leader, seconds).answer(answers);
+    new UpSummary(cluster, layout, names, leader, seconds, hasDashboard).answer(answers);
   }
 
   private static boolean runs(ClusterDirectory cluster, Member member) {

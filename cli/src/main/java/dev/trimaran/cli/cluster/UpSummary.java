@@ -23,7 +23,8 @@ record UpSummary(
     Layout layout,
     List<String> started,
     Readiness.Leader leader,
-    double seconds) {
+    double seconds,
+    boolean hasDashboard) {
 
   void answer(Output output) {
     output.answer(data(), this::print);
@@ -42,6 +43,9 @@ record UpSummary(
     data.put("nodes", nodes);
     if (layout.hasRing()) {
       data.put("cache_vnodes", layout.ring().vnodes());
+    }
+    if (hasDashboard) {
+      data.put("dashboard", LocalCluster.dashboard(cluster.path()));
     }
     data.put("started", started);
     data.put("leader", leader.name());
@@ -69,6 +73,11 @@ record UpSummary(
         leader.name(),
         leader.term(),
         cluster.path());
+    out.printf(
+        "  Dashboard %s%n",
+        hasDashboard
+            ? LocalCluster.dashboard(cluster.path())
+            : "none: " + layout.dashboard(members.getFirst()) + " was taken");
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();
     if (layout.hasRing()) {

@@ -1,5 +1,8 @@
 package dev.trimaran.server.config;
 
+import java.util.Arrays;
+import java.io.File;
+
 import dev.trimaran.raft.kv.api.HistoryRetention;
 import dev.trimaran.server.config.ServerConfig.Role;
 import java.nio.file.Path;
@@ -81,7 +84,8 @@ public final class ConfigReader {
         store(),
         new CacheConfigReader(from, parser).read(dataDir, ring),
         new EventsConfigReader(from, parser).read(),
-        log());
+        log(),
+        new WatchConfigReader(from, parser).read());
   }
 
   /** A node that is no voter has no Raft, so it can be nothing but a cache. */
@@ -233,7 +237,19 @@ public final class ConfigReader {
     return new ServerConfig.Raft(
         Duration.ofMillis(heartbeat),
         Duration.ofMillis(election),
-        (int) parser.number(Setting.RAFT_SNAPSHOT_COUNT, 1, Integer.MAX_VALUE));
+        (int) parser.number(Setting.RAFT_SNAPSHOT_COUNT, 1, Integer.MAX_VALUE),
+        consensus());
+  }
+
+  private Optional<ServerConfig.Consensus> consensus() {
+    List<Path> path =
+        Arrays.stream(from.text(Setting.RAFT_CONSENSUS_PATH).split(File.pathSeparator))
+            .filter(place -> !place.isEmpty())
+            .map(Path::of)
+            .toList();
+    return Optional.of(from.text(Setting.RAFT_CONSENSUS))
+        .filter(name -> !name.isEmpty())
+        .map(name -> new ServerConfig.Consensus(name, path));
   }
 
   private ServerConfig.Store store() {

@@ -51,6 +51,7 @@ public record Dialect(
     sets(flags, "initial-cluster-token", Setting.CLUSTER_TOKEN);
     sets(flags, "initial-cluster-state", Setting.CLUSTER_STATE);
     sets(flags, "snapshot-count", Setting.RAFT_SNAPSHOT_COUNT);
+    sets(flags, "trace-file", Setting.TRACE_FILE); // Ours; etcd has none.
     sets(flags, "quota-backend-bytes", Setting.STORE_QUOTA_BYTES);
     sets(flags, "heartbeat-interval", Setting.RAFT_HEARTBEAT_MS);
     sets(flags, "election-timeout", Setting.RAFT_ELECTION_MS);

@@ -75,7 +75,7 @@ public record HostPort(String host, int port) {
     return host.matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
   }
 
-  boolean isLoopback() {
+  public boolean isLoopback() {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException e) {

@@ -1,5 +1,7 @@
 package dev.trimaran.server.config;
 
+import java.util.SequencedMap;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.cluster.NodeSettings;
 import dev.trimaran.cache.node.model.CacheConfig;
@@ -24,6 +26,7 @@ import java.util.Set;
  * @param cache the cache, and where its files live
  * @param events the event store
  * @param log what is logged
+ * @param watch how people watch it, and break it
  */
 public record ServerConfig(
     Set<Role> roles,
@@ -34,7 +37,8 @@ public record ServerConfig(
     Store store,
     Cache cache,
     Events events,
-    Log log) {
+    Log log,
+    Watch watch) {
 
   public ServerConfig {
     roles = Set.copyOf(roles);
@@ -172,7 +176,33 @@ public record ServerConfig(
    * @param election time without a leader before a node stands; at least five heartbeats
    * @param snapshotCount entries between two snapshots
    */
-  public record Raft(Duration heartbeat, Duration election, int snapshotCount) {}
+  public record Raft(
+      Duration heartbeat, Duration election, int snapshotCount, Optional<Consensus> consensus) {}
+
+  /**
+   * A consensus of one's own, for the key-value store.
+   *
+   * @param path where the class is, if the server does not have it
+   */
+  public record Consensus(String className, List<Path> path) {}
+
+  /**
+   * @param traceBytes of the flight recorder; 0 for none
+   * @param chaos whether it obeys {@code trimaran fault}
+   * @param chaosCluster the directory of the local cluster that it belongs to
+   */
+  public record Watch(
+      Optional<Dashboard> dashboard,
+      long traceBytes,
+      Optional<Path> traceFile,
+      boolean chaos,
+      Optional<Path> chaosCluster) {}
+
+  /**
+   * @param nodes the dashboards of the cluster, by the names of their nodes
+   */
+  public record Dashboard(
+      HostPort listen, SequencedMap<String, HostPort> nodes, Optional<Secret> password) {}
 
   /**
    * @param quotaBytes size at which writes are refused

@@ -52,6 +52,13 @@ public enum Setting {
       "raft.election-timeout-ms", "election-timeout-ms", "1000", "without a leader before a vote"),
   RAFT_SNAPSHOT_COUNT(
       "raft.snapshot-count", "snapshot-count", "100000", "entries between two snapshots"),
+  RAFT_CONSENSUS(
+      "raft.consensus",
+      "consensus",
+      "",
+      "for learners: the class of a ConsensusFactory, which the key-value store then runs on"),
+  RAFT_CONSENSUS_PATH(
+      "raft.consensus-path", "consensus-path", "", "directories and jars with that class"),
   STORE_QUOTA_BYTES(
       "store.quota-bytes", "quota-bytes", "2147483648", "size at which writes are refused"),
   STORE_AUTO_COMPACTION_MODE(
@@ -229,6 +236,28 @@ public enum Setting {
       "a file with master keys, the current one first, 64 hexadecimal digits a line"),
   METRICS_LISTEN(
       "metrics.listen", "listen-metrics", "", "a further address for metrics and health alone"),
+  DASHBOARD_LISTEN(
+      "dashboard.listen", "dashboard-listen", "", "address of the dashboard (default: none)"),
+  DASHBOARD_NODES(
+      "dashboard.nodes",
+      "dashboard-nodes",
+      "",
+      "the dashboards of all nodes, name=host:port,... (default: this node alone)"),
+  DASHBOARD_PASSWORD(
+      "dashboard.password", "dashboard-password", "", "equal on all nodes; not on a command line"),
+  DASHBOARD_PASSWORD_FILE(
+      "dashboard.password-file",
+      "dashboard-password-file",
+      "",
+      "a file whose first line is that password"),
+  TRACE_BYTES("trace.bytes", "trace-bytes", "16mb", "memory for the latest trace of Raft; 0: none"),
+  TRACE_FILE("trace.file", "trace-file", "", "a file that gets the trace too"),
+  CHAOS("chaos.allowed", "chaos", "false", "obey trimaran fault: never for data that matters"),
+  CHAOS_CLUSTER(
+      "chaos.cluster",
+      "chaos-cluster",
+      "",
+      "the directory of the local cluster whose nodes the dashboard may hit"),
   SECURITY_INSECURE_BIND(
       "security.insecure-bind",
       "insecure-bind",
@@ -272,6 +301,7 @@ public enum Setting {
   /** Whether its flag may stand without a value. */
   boolean isSwitch() {
     return this == SECURITY_INSECURE_BIND
+        || this == CHAOS
         || this == CACHE_APPEND_ONLY
         || this == CACHE_DISCARD_DATA;
   }
@@ -279,6 +309,7 @@ public enum Setting {
   /** Whether its value is nobody's to read. */
   boolean isSecret() {
     return this == CACHE_PASSWORD
+        || this == DASHBOARD_PASSWORD
         || this == CACHE_CLUSTER_SECRET
         || this == EVENTS_MASTER_KEY
         || this == EVENTS_ADMIN_PASSWORD;

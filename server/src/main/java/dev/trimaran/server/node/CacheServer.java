@@ -1,5 +1,8 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.base.port.LinkFaults;
+
 import dev.trimaran.cache.node.CacheNode;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
@@ -94,7 +97,8 @@ public final class CacheServer implements AutoCloseable {
    * @param host null where the process has no Raft; a voter of a cluster needs it
    * @throws IOException when its files or ports cannot be had; the message says what to do
    */
-  public static CacheServer start(ServerConfig config, @Nullable RaftHost host) throws IOException {
+  public static CacheServer start(ServerConfig config, @Nullable RaftHost host, LinkFaults faults)
+      throws IOException {
     boolean alone = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
     if (alone) {
       CacheHeap.follow();
@@ -116,7 +120,8 @@ public final class CacheServer implements AutoCloseable {
               ring.clusterListen().resolve(),
               ring.busListen().resolve(),
               ring.secret().value(),
-              table);
+              table,
+              faults);
       return new CacheServer(
           disk, CacheNode.start(config.cache().config(), outside, share, setup), table, alone);
     } catch (IOException | RuntimeException e) {
@@ -189,6 +194,11 @@ public final class CacheServer implements AutoCloseable {
     return new CacheMetrics(
         node::stats,
         () -> node.ring().<Map<String, Long>>map(RingStatus::numbers).orElse(Map.of()));
+  }
+
+  /** The figures of this node. */
+  public CacheStats stats() {
+    return node.stats();
   }
 
   /** Where Redis clients connect to. */

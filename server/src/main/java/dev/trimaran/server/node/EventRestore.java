@@ -47,7 +47,7 @@ public final class EventRestore {
   }
 
   private static long load(ServerConfig config, RestoreSource source) throws IOException {
-    try (RaftHost host = RaftHost.openUnfinished(config)) {
+    try (RaftHost host = RaftHost.openUnfinished(config, Instruments.NONE)) {
       EventNodeConfig node = EventNodeConfig.of(host.nodeConfig(), config.events().limits());
       return EventNode.importLog(host.world(), node, source).join();
     } catch (CompletionException e) {

@@ -1,5 +1,7 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.events.node.model.Heads;
+
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.access.Access;
@@ -79,7 +81,16 @@ public final class EventServer implements AutoCloseable {
   private final MemberDiscovery members;
   private final PersistentGroups groups;
   private final Ports ports;
+  private final Parts parts;
   private final ServerConfig.Events config;
+
+  /** What the dashboard reads and writes; the reader does not decrypt. */
+  public record Parts(
+      EventReader reader,
+      LinkReader links,
+      Heads heads,
+      EventWriter writer,
+      PersistentGroups groups) {}
 
   private EventServer(
       RaftHost host,
@@ -120,6 +131,7 @@ public final class EventServer implements AutoCloseable {
             loops,
             ApiConfig.DEFAULT.withPackMark(packMark()));
     this.groups = PersistentGroups.start(ports(host));
+    this.parts = new Parts(node.reader(), node.links(), node.heads(), services.writer(), groups);
     Access access = access(host);
     try {
       boolean alone = !config.roles().contains(ServerConfig.Role.KV);
@@ -310,6 +322,10 @@ public final class EventServer implements AutoCloseable {
 
   private static CompletableFuture<HttpReply> now(HttpReply reply) {
     return CompletableFuture.completedFuture(reply);
+  }
+
+  public Parts parts() {
+    return parts;
   }
 
   /** The numbers to expose. */

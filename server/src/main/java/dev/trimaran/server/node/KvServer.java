@@ -1,5 +1,7 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.server.http.HttpPostHandler;
+
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.ApiLimits;
 import dev.trimaran.raft.kv.api.KvApi;
@@ -52,6 +54,7 @@ public final class KvServer implements AutoCloseable {
   private final RaftNode node;
   private final KvApi api;
   private final Health health;
+  private final HttpPostHandler gateway;
   private final Ports ports;
   private final Topology topology;
   private final ServerConfig config;
@@ -93,6 +96,7 @@ public final class KvServer implements AutoCloseable {
           calls.register(registry);
           others.forEach(other -> other.accept(registry));
         });
+    this.gateway = new JsonGateway(api.services());
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());
     routes.put("/version", _ -> CompletableFuture.completedFuture(HttpReply.json(200, VERSIONS)));
     routes.put("/metrics", _ -> CompletableFuture.completedFuture(exposition.scrape()));
@@ -102,7 +106,7 @@ public final class KvServer implements AutoCloseable {
               ClientLoops.start(),
               door(config, calls),
               api.services(),
-              new HttpRoutes(routes, HttpGuard.OPEN, new JsonGateway(api.services())));
+              new HttpRoutes(routes, HttpGuard.OPEN, gateway));
     } catch (IOException e) {
       api.close();
       node.close();
@@ -210,6 +214,11 @@ public final class KvServer implements AutoCloseable {
 
   public String clusterId() {
     return Long.toHexString(topology.clusterId());
+  }
+
+  /** Its calls in JSON. */
+  public HttpPostHandler gateway() {
+    return gateway;
   }
 
   /** Ports that clients can connect to. */

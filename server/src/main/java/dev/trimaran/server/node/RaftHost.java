@@ -1,6 +1,13 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.function.Consumer;
+import dev.trimaran.base.port.LinkFaults;
+import java.util.List;
+import dev.trimaran.base.port.Network;
+
 import dev.trimaran.base.port.World;
+import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.RaftLimits;
@@ -19,7 +26,11 @@ import java.time.Duration;
  */
 public final class RaftHost implements AutoCloseable {
 
-  private static final int GROUPS = 4;
+  /** As traces call them. */
+  private static final List<String> GROUPS = List.of("kv", "events", "subjects", "ring");
+
+  /** Routine lines of a group's trace: enough for every message of a gentle load. */
+  private static final int LINES_A_SECOND = 200;
 
   /**
    * The log since the last snapshot is in memory: one part in so many of the heap makes one due.
@@ -32,13 +43,39 @@ public final class RaftHost implements AutoCloseable {
   private final ServerConfig.Raft raft;
   private final boolean rejoin;
 
-  private RaftHost(Topology topology, RealWorld world, ServerConfig config) throws IOException {
+  private RaftHost(Topology topology, RealWorld world, ServerConfig config, Instruments instruments)
+      throws IOException {
     this.topology = topology;
     this.world = world;
     this.raft = config.raft();
     this.rejoin =
         config.cluster().start() == ServerConfig.Start.REJOIN && !takesPart(topology, world);
-    this.groups = RaftGroups.open(world.world(), shortestHeartbeat(config));
+    ServerConfig.Consensus named = raft.consensus().orElse(null);
+    ConsensusFactory own = named == null ? null : OwnConsensus.load(named);
+    this.groups = RaftGroups.open(with(instruments.faults()), shortestHeartbeat(config));
+    groups.decorate((group, usual) -> {
+      ConsensusFactory chosen = group == 1 && own != null ? own : usual;
+      Consumer<String> lines = instruments.trace();
+      return lines == null ? chosen : traced(chosen, GROUPS.get(group.intValue() - 1), lines);
+    });
+  }
+
+  private World with(LinkFaults faults) {
+    World real = world.world();
+    Network network =
+        faults == LinkFaults.NONE
+            ? real.network()
+            : new FaultyNetwork(real.network(), faults, topology::name);
+    return new World(real.clock(), real.randomness(), real.disk(), network, real.loops());
+  }
+
+  private ConsensusFactory traced(ConsensusFactory factory, String group, Consumer<String> lines) {
+    long ticksInASecond = Duration.ofSeconds(1).dividedBy(nodeConfig().tick());
+    int routine = (int) Math.max(1, LINES_A_SECOND / Math.max(1, ticksInASecond));
+    var source = new Trace.Source(group, topology::name, Instruments::micros, routine);
+    return (self, initial, limits, restored, randomness) ->
+        new Trace(
+            factory.create(self, initial, limits, restored, randomness), restored, source, lines);
   }
 
   /** Idle heartbeats wait for each other, but none longer than its own group allows. */
@@ -58,12 +95,17 @@ public final class RaftHost implements AutoCloseable {
    * @throws IOException when either cannot be had; the message says what to do
    */
   public static RaftHost open(ServerConfig config) throws IOException {
-    DataDirectory.requireWhole(config.member().dataDir());
-    return openUnfinished(config);
+    return open(config, Instruments.NONE);
   }
 
-  /** As the other, also while the directory is being restored. */
-  static RaftHost openUnfinished(ServerConfig config) throws IOException {
+  /** As the other, for a node that people watch. */
+  public static RaftHost open(ServerConfig config, Instruments instruments) throws IOException {
+    DataDirectory.requireWhole(config.member().dataDir());
+    return openUnfinished(config, instruments);
+  }
+
+  /** As the others, also while the directory is being restored. */
+  static RaftHost openUnfinished(ServerConfig config, Instruments instruments) throws IOException {
     Topology topology = Topology.of(config);
     Path directory = config.member().dataDir();
     if (config.cluster().start() == ServerConfig.Start.EXISTING
@@ -84,7 +126,7 @@ public final class RaftHost implements AutoCloseable {
                 config.member().peerListen().resolve(),
                 topology.peers()));
     try {
-      return new RaftHost(topology, world, config);
+      return new RaftHost(topology, world, config, instruments);
     } catch (IOException | RuntimeException e) {
       world.close();
       throw e;
@@ -95,7 +137,7 @@ public final class RaftHost implements AutoCloseable {
   private static boolean takesPart(Topology topology, RealWorld world) throws IOException {
     RaftNodeConfig any =
         RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters());
-    for (int group = 1; group <= GROUPS; group++) {
+    for (int group = 1; group <= GROUPS.size(); group++) {
       if (RaftGroups.takesPart(world.world(), any.withGroup(group))) {
         return true;
       }

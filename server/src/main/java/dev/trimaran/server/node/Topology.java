@@ -42,6 +42,12 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
     return Objects.requireNonNull(specs.get(self));
   }
 
+  /** What people call a member. */
+  String name(NodeId id) {
+    MemberSpec spec = specs.get(id);
+    return spec == null ? id.toString() : spec.name();
+  }
+
   Set<NodeId> voters() {
     return specs.keySet();
   }

@@ -221,7 +221,8 @@ class EventSubjectsTest {
                 Optional.empty(),
                 Optional.empty(),
                 false),
-            with.log());
+            with.log(),
+            with.watch());
     try (RaftHost host = RaftHost.open(without)) {
       assertThatThrownBy(() -> EventServer.start(host, without, List.of()))
           .isInstanceOf(IOException.class)

@@ -1,5 +1,7 @@
 package dev.trimaran.server.released;
 
+import dev.trimaran.base.port.LinkFaults;
+
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
@@ -39,7 +41,7 @@ record AllRoles(CacheServer cache, RaftHost host, EventServer events, KvServer s
   }
 
   static AllRoles start(ServerConfig config) throws IOException {
-    CacheServer cache = CacheServer.start(config, null);
+    CacheServer cache = CacheServer.start(config, null, LinkFaults.NONE);
     RaftHost host = RaftHost.open(config);
     EventServer events = EventServer.start(host, config, List.of());
     KvServer store = KvServer.start(host, config, List.of());

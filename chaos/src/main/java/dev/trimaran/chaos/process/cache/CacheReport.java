@@ -98,7 +98,7 @@ public record CacheReport(
         text -> lines.add("VIOLATION      " + text.replace("\n", "\n               ")));
     lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
     if (kept != null) {
-      lines.add("kept           " + kept + " (logs, data)");
+      lines.add("kept           " + kept + " (logs, data, traces)");
     }
     return lines;
   }

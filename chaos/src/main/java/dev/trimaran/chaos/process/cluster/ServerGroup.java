@@ -1,5 +1,7 @@
 package dev.trimaran.chaos.process.cluster;
 
+import java.util.HashMap;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +34,12 @@ public final class ServerGroup implements AutoCloseable {
   /** One more server, which is not started. */
   public ServerProcess add(
       Member member, List<String> commandLine, Map<String, String> environment) {
+    Map<String, String> traced = new HashMap<>(environment);
+    String variable = commandLine.contains("etcd") ? "ETCD_TRACE_FILE" : "TRIMARAN_TRACE_FILE";
+    traced.put(variable, directory.resolve(member.name() + ".ndjson").toString());
     var server =
         new ServerProcess(
-            member, commandLine, environment, directory.resolve(member.name() + ".log"));
+            member, commandLine, traced, directory.resolve(member.name() + ".log"));
     servers.add(server);
     return server;
   }

@@ -50,7 +50,7 @@ public record EventReport(
     }
     lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
     if (kept != null) {
-      lines.add("kept           " + kept + " (logs, data)");
+      lines.add("kept           " + kept + " (logs, data, traces)");
     }
     return lines;
   }

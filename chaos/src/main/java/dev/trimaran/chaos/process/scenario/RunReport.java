@@ -73,7 +73,7 @@ public record RunReport(
     }
     lines.add("verdict      " + (ok() ? "OK" : "VIOLATED"));
     if (kept != null) {
-      lines.add("kept         " + kept + " (history.jsonl, logs, data)");
+      lines.add("kept         " + kept + " (history.jsonl, logs, data, traces)");
     }
     return lines;
   }

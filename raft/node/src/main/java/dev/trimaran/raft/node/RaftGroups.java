@@ -1,5 +1,7 @@
 package dev.trimaran.raft.node;
 
+import java.util.function.BiFunction;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Loops;
@@ -48,6 +50,8 @@ public final class RaftGroups implements AutoCloseable {
   private final Loops.Loop loop;
   private final Map<Long, RaftNode> nodes = new TreeMap<>();
 
+  private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator = (_, given) -> given;
+
   private RaftGroups(World world, SharedNetwork network, Loops.Loop loop) {
     this.world = world;
     this.network = network;
@@ -91,14 +95,25 @@ public final class RaftGroups implements AutoCloseable {
     return start(config, machine, RaftCore::new);
   }
 
+  /**
+   * Gives each group that starts from now on another consensus than it asks for: the same within a
+   * {@link dev.trimaran.raft.node.trace.Trace}, for example.
+   *
+   * @param next takes the group's id and the factory that it asks for
+   */
+  public synchronized void decorate(BiFunction<Long, ConsensusFactory, ConsensusFactory> next) {
+    decorator = next;
+  }
+
   /** As the other, with a consensus of your own. */
   public synchronized RaftNode start(
       RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus) throws IOException {
     RaftNode before = nodes.get(config.group());
     Checks.argument(before == null || before.stopped().isDone(), "a group runs once on a node");
+    ConsensusFactory decorated = decorator.apply(config.group(), consensus);
     RaftNode node =
         new RunningNode(
-            NodeRuntime.start(worldOf(config.group()), config, machine, consensus, Set.of()));
+            NodeRuntime.start(worldOf(config.group()), config, machine, decorated, Set.of()));
     nodes.put(config.group(), node);
     return node;
   }

@@ -44,8 +44,8 @@ public final class CommandTable {
 
   /** Passes an event of a key to all of them. */
   public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
-    for (PeriodicTask periodic : periodics) {
-      periodic.happened(keys, kind, event, key);
+    for (int i = 0; i < periodics.size(); i++) {
+      periodics.get(i).happened(keys, kind, event, key);
     }
   }
 

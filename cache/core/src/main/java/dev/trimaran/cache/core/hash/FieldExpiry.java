@@ -53,7 +53,7 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   private void forget(int database, View key) {
-    RankedMembers noted = notes.get(database);
+    RankedMembers noted = notes.isEmpty() ? null : notes.get(database);
     if (noted != null && noted.remove(key) && noted.size() == 0) {
       notes.remove(database);
     }

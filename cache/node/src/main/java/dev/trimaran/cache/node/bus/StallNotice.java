@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.bus;
 
+import dev.trimaran.base.port.LinkFaults;
+
 import dev.trimaran.cache.core.link.Bus;
 import dev.trimaran.cache.core.ring.RingRules;
 import dev.trimaran.cache.node.listener.Transport;
@@ -20,10 +22,10 @@ public final class StallNotice implements TcpBus.Receiver {
   private final RingRules rules;
   private volatile Beat last = new Beat(0, new byte[0], List.of());
 
-  public StallNotice(TcpBus.Identity identity, RingRules rules) {
+  public StallNotice(TcpBus.Identity identity, RingRules rules, LinkFaults faults) {
     this.rules = rules;
     loop = Transport.NIO.loop("cache-stalls", true);
-    bus = new TcpBus(loop, Transport.NIO, identity, this);
+    bus = new TcpBus(loop, Transport.NIO, identity, this).with(faults);
     loop.scheduleWithFixedDelay(this::check, 0, rules.heartbeatMs() / 2, TimeUnit.MILLISECONDS);
   }
 

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.bus;
 
+import dev.trimaran.base.port.LinkFaults;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.link.Bus;
 import dev.trimaran.cache.node.listener.Transport;
@@ -63,6 +65,7 @@ public final class TcpBus implements Bus {
   final Receiver receiver;
   private final EventLoop loop;
   private final Transport transport;
+  private LinkFaults faults = LinkFaults.NONE;
   private final Map<String, Dialer[]> dialers = new HashMap<>();
   private final List<Dialer> unflushed = new ArrayList<>();
   private final ChannelGroup channels;
@@ -107,9 +110,29 @@ public final class TcpBus implements Bus {
     channels.add(bound.channel());
   }
 
+  /** Loses and delays frames as somebody asks; to be called before the first is sent. */
+  public TcpBus with(LinkFaults next) {
+    faults = next;
+    return this;
+  }
+
   /** Sends a frame at the next {@link #flush}. */
   @Override
   public void send(String address, Channel channel, byte[] frame) {
+    long delayMs = faults.delayMs(address);
+    if (delayMs == 0) {
+      add(address, channel, frame);
+    } else if (delayMs > 0) {
+      Runnable late =
+          () -> {
+            add(address, channel, frame);
+            flush();
+          };
+      loop.schedule(late, delayMs, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void add(String address, Channel channel, byte[] frame) {
     if (open) {
       Dialer dialer = dialers.computeIfAbsent(address, this::dialersOf)[channel.ordinal()];
       dialer.add(frame);

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.cluster;
 
+import dev.trimaran.base.port.LinkFaults;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.cluster.NodeSettings;
 import java.net.InetSocketAddress;
@@ -12,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param busListen where other nodes connect
  * @param secret that all nodes share; may be empty on loopback
  * @param group null for a node that is no voter
+ * @param faults knows other nodes by the addresses of their buses
  */
 public record ClusterSetup(
     NodeSettings node,
     InetSocketAddress clusterListen,
     InetSocketAddress busListen,
     String secret,
-    @Nullable TableGroup group) {
+    @Nullable TableGroup group,
+    LinkFaults faults) {
 
   public ClusterSetup {
     Checks.argument(

@@ -100,9 +100,9 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     clock = context.process().clock();
     startNanos = clock.nanoTime();
     TcpBus.Identity identity = new TcpBus.Identity(setup.node().facts().bus(), setup.secret());
-    bus = new TcpBus(context.loop(), context.transport(), identity, this);
+    bus = new TcpBus(context.loop(), context.transport(), identity, this).with(setup.faults());
     node = new ClusterNode(setup.node(), this, context.process().randomness(), engine);
-    stalls = new StallNotice(identity, setup.node().rules());
+    stalls = new StallNotice(identity, setup.node().rules(), setup.faults());
   }
 
   ClusterNode node() {

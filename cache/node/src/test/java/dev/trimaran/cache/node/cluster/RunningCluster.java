@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.cluster;
 
+import dev.trimaran.base.port.LinkFaults;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -117,7 +119,8 @@ public final class RunningCluster implements AutoCloseable {
             address("cluster", number),
             address("bus", number),
             secret,
-            number <= VOTERS ? new Group(number) : null);
+            number <= VOTERS ? new Group(number) : null,
+            LinkFaults.NONE);
     CacheNode node =
         CacheNode.start(
             config,

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.core.engine;
 
+import dev.trimaran.raft.core.role.Leader;
+
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.election.LeadershipTransfer;
@@ -156,6 +158,7 @@ public final class RaftCore implements Consensus {
         log.durable(),
         log.lastIndex(),
         log.lastTerm(),
-        state.membership().current());
+        state.membership().current(),
+        state.role() instanceof Leader leader ? leader.progress() : List.of());
   }
 }

@@ -1,5 +1,8 @@
 package dev.trimaran.raft.core.role;
 
+import java.util.List;
+import dev.trimaran.raft.core.model.View;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
@@ -59,6 +62,17 @@ public final class Leader implements RoleState {
 
   public Map<NodeId, Progress> followers() {
     return followers;
+  }
+
+  /** Of each follower, for a {@link View}. */
+  public List<View.FollowerProgress> progress() {
+    var all = new View.FollowerProgress[followers.size()];
+    int count = 0;
+    for (Map.Entry<NodeId, Progress> each : followers.entrySet()) {
+      Progress own = each.getValue();
+      all[count++] = new View.FollowerProgress(each.getKey(), own.match(), own.next(), own.state());
+    }
+    return List.of(all);
   }
 
   public @Nullable Progress follower(NodeId node) {

@@ -2,6 +2,7 @@ package dev.trimaran.raft.core.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.raft.core.model.RaftLimits;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,9 @@
 package dev.trimaran.raft.node.simulation;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.node.simulation.cluster.ClusterRun;
@@ -21,8 +25,16 @@ class ClusterSeedsTest {
   private static final int SEEDS = 1000;
 
   @Test
-  void everySeedIsSafeAndLive() {
+  void everySeedIsSafeAndLive() throws IOException {
     Long seed = Long.getLong("sim.seed");
+    String file = System.getProperty("sim.trace");
+    if (seed != null && file != null) {
+      try (var out = new PrintWriter(file, UTF_8)) {
+        var simulation = new Simulation(seed);
+        new ClusterRun(simulation, options(simulation), RealNodes.traced(simulation, out::println))
+            .run();
+      }
+    }
     if (seed != null) {
       SeedRunner.twice(seed, ClusterSeedsTest::run);
       return;

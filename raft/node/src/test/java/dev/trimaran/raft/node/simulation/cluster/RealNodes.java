@@ -1,11 +1,18 @@
 package dev.trimaran.raft.node.simulation.cluster;
 
+import java.util.function.BiFunction;
+import dev.trimaran.raft.core.model.Consensus;
+import java.util.function.Consumer;
+import dev.trimaran.raft.core.model.Restored;
+import dev.trimaran.simulation.Simulation;
+
 import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.node.PlantedNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
@@ -26,6 +33,20 @@ public final class RealNodes {
   private RealNodes() {}
 
   private static NodeFactory factory(Retention retention) {
+    return factory(retention, (consensus, _) -> consensus);
+  }
+
+  /** As {@link #FACTORY}, with the lines for {@code trimaran trace open}. */
+  public static NodeFactory traced(Simulation simulation, Consumer<String> lines) {
+    var source =
+        new Trace.Source(
+            "raft", id -> "n" + id.value(), () -> simulation.nowNanos() / 1000, Trace.EVERYTHING);
+    return factory(
+        Retention.COMPACT, (consensus, restored) -> new Trace(consensus, restored, source, lines));
+  }
+
+  private static NodeFactory factory(
+      Retention retention, BiFunction<Consensus, Restored, Consensus> wrap) {
     return start -> {
       Options options = start.options();
       RaftNodeConfig config = config(start).withRetention(retention);
@@ -39,12 +60,14 @@ public final class RealNodes {
                   .follow(
                       self,
                       restored,
-                      new RaftCore(
-                          self,
-                          initial,
-                          new Settings(limits, options.bugs()),
-                          restored,
-                          randomness)),
+                      wrap.apply(
+                          new RaftCore(
+                              self,
+                              initial,
+                              new Settings(limits, options.bugs()),
+                              restored,
+                              randomness),
+                          restored)),
           options.bugs());
     };
   }

@@ -1,4 +1,4 @@
-package dev.trimaran.raft.core.progress;
+package dev.trimaran.raft.core.model;
 
 /** How a leader sends to a follower. */
 public enum ProgressState {

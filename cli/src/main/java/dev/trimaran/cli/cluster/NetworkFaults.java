@@ -1,0 +1,78 @@
+package dev.trimaran.cli.cluster;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.io.IOException;
+import dev.trimaran.cli.output.Json;
+import java.util.List;
+import java.util.Map;
+import java.net.URI;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.cli.cluster.Layout.Member;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+
+/** Tells the nodes of a local cluster what to do with the frames that they send to each other. */
+record NetworkFaults(ClusterDirectory cluster) {
+
+  private static final int PATIENCE_MS = 2_000;
+
+  /** The fault of one direction; each node ends it by itself. */
+  record Link(int lossPercent, int delayMs, int seconds) {}
+
+  void from(Member victim, List<Member> others, Link link) {
+    if (!tell(victim, others, link)) {
+      throw ProcessFaults.notRunning(victim);
+    }
+  }
+
+  /** Another node that does not run sends nothing anyway. */
+  void between(Member victim, List<Member> others, Link link) {
+    from(victim, others, link);
+    others.forEach(other -> tell(other, List.of(victim), link));
+  }
+
+  void heal(Member victim, List<Member> others) {
+    var none = new Link(0, 0, 0);
+    tell(victim, others, none);
+    others.forEach(other -> tell(other, List.of(victim), none));
+  }
+
+  /** Raft knows a peer by its name, the cache by its bus. False where no answer comes. */
+  private boolean tell(Member sender, List<Member> receivers, Link link) {
+    List<String> peers = new ArrayList<>();
+    for (Member peer : receivers) {
+      peers.addAll(List.of(peer.name(), peer.bus(), Spawner.HERE + peer.busPort()));
+    }
+    Map<String, Object> order =
+        Map.of(
+            "peers", String.join(",", peers.stream().filter(peer -> !peer.isEmpty()).toList()),
+            "loss", link.lossPercent(),
+            "delay", link.delayMs(),
+            "seconds", link.seconds());
+    try {
+      URI uri = URI.create("http://" + cluster.existing().dashboard(sender) + "/api/links");
+      var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+      call.setConnectTimeout(PATIENCE_MS);
+      call.setReadTimeout(PATIENCE_MS);
+      call.setDoOutput(true);
+      String password = ":" + System.getenv().getOrDefault("TRIMARAN_DASHBOARD_PASSWORD", "");
+      call.setRequestProperty(
+          "Authorization", "Basic " + Base64.getEncoder().encodeToString(password.getBytes(UTF_8)));
+      call.getOutputStream().write(Json.write(order).getBytes(UTF_8));
+      if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
+        throw new CliError(
+            ExitCode.DENIED,
+            "NO_CHAOS",
+            sender.name() + " refuses faults (" + call.getResponseCode() + ")",
+            "start it by trimaran up --chaos; set TRIMARAN_DASHBOARD_PASSWORD if it has one");
+      }
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

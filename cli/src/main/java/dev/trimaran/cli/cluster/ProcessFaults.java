@@ -1,0 +1,121 @@
+package dev.trimaran.cli.cluster;
+
+import java.util.ArrayList;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+import dev.trimaran.cli.cluster.Layout.Member;
+
+/**
+ * Kills and pauses the processes of a local cluster. A timer ends each fault: a shell of its own
+ * that sleeps, and then runs {@code trimaran fault resume}.
+ */
+final class ProcessFaults {
+
+  private static final long POLL_MILLIS = 5;
+
+  private final ClusterDirectory cluster;
+  private final List<String> serverFlags;
+
+  /** Fails for a cluster that was not started with {@code --chaos}. */
+  ProcessFaults(ClusterDirectory cluster) throws IOException {
+    this.cluster = cluster;
+    this.serverFlags =
+        cluster
+            .chaosFlags()
+            .orElseThrow(() ->
+                new CliError(
+                    ExitCode.DENIED,
+                    "NO_CHAOS",
+                    "the cluster in " + cluster.path() + " was started without --chaos",
+                    "if its data does not matter: trimaran down, then trimaran up --chaos"));
+  }
+
+  void kill(Member member, int seconds) throws IOException, InterruptedException {
+    ProcessHandle process = running(member);
+    resumeAfter(member, seconds);
+    process.destroyForcibly();
+  }
+
+  void pause(Member member, int seconds) throws IOException, InterruptedException {
+    ProcessHandle process = running(member);
+    resumeAfter(member, seconds);
+    signal(process, "STOP");
+  }
+
+  void restart(Member member) throws IOException, InterruptedException {
+    NodeProcess process = cluster.process(member);
+    process.running().ifPresent(ProcessHandle::destroyForcibly);
+    while (process.state() == NodeProcess.State.RUNNING) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    end(cluster, member);
+    new Spawner(cluster, cluster.existing(), serverFlags).start(member);
+  }
+
+  /** A node that has died by itself stays dead. */
+  void resume(Member member) throws IOException, InterruptedException {
+    if (end(cluster, member) && cluster.process(member).state() == NodeProcess.State.DEAD) {
+      restart(member);
+    }
+  }
+
+  /** Stops the timer of a node, and lets it go on if it is paused; false where it has no fault. */
+  static boolean end(ClusterDirectory cluster, Member member)
+      throws IOException, InterruptedException {
+    if (!stopTimer(cluster.timer(member))) {
+      return false;
+    }
+    Optional<ProcessHandle> process = cluster.process(member).running();
+    if (process.isPresent()) {
+      signal(process.get(), "CONT");
+    }
+    return true;
+  }
+
+  static boolean stopTimer(NodeProcess timer) throws IOException {
+    boolean isSet = timer.state() != NodeProcess.State.STOPPED;
+    timer
+        .running()
+        .filter(shell -> !shell.equals(ProcessHandle.current()))
+        .ifPresent(shell -> {
+          List<ProcessHandle> sleeping = shell.children().toList();
+          shell.destroyForcibly();
+          sleeping.forEach(ProcessHandle::destroyForcibly);
+        });
+    timer.forget();
+    return isSet;
+  }
+
+  private void resumeAfter(Member member, int seconds) throws IOException {
+    stopTimer(cluster.timer(member));
+    List<String> words = new ArrayList<>(Spawner.ownSession());
+    words.addAll(List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Integer.toString(seconds)));
+    words.addAll(List.of(Spawner.launcher(), "fault", "resume", member.name()));
+    words.addAll(List.of("--dir", cluster.path().toAbsolutePath().toString()));
+    cluster.timer(member).record(Spawner.detached(words, cluster.log(member)).toHandle());
+  }
+
+  private ProcessHandle running(Member member) {
+    return cluster.process(member).running().orElseThrow(() -> notRunning(member));
+  }
+
+  static CliError notRunning(Member member) {
+    return new CliError(
+        ExitCode.NOT_FOUND,
+        "NOT_RUNNING",
+        member.name() + " does not run, or does not answer",
+        "trimaran fault heal, or trimaran up");
+  }
+
+  private static void signal(ProcessHandle process, String name)
+      throws IOException, InterruptedException {
+    new ProcessBuilder("sh", "-c", "kill -s \"$0\" \"$1\"", name, Long.toString(process.pid()))
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .waitFor();
+  }
+}

@@ -1,0 +1,86 @@
+package dev.trimaran.cli.demo;
+
+import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.List;
+import dev.trimaran.cli.cluster.LocalCluster;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Notices the death of a node, by whatever hand, and says in a sentence what came of it. */
+final class Coroner {
+
+  private static final long POLL_MILLIS = 15;
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private final Path cluster;
+  private final List<RecordedLoad> loads;
+  private final Consumer<String> out;
+
+  Coroner(Path cluster, List<RecordedLoad> loads, Consumer<String> out) {
+    this.cluster = cluster;
+    this.loads = loads;
+    this.out = out;
+  }
+
+  /** Watches until the thread is interrupted. */
+  void run() {
+    Supplier<Set<String>> running = LocalCluster.running(cluster);
+    Set<String> before = running.get();
+    String leader = "";
+    long aliveNanos = System.nanoTime();
+    try {
+      for (int turn = 0; ; turn++) {
+        long nanos = System.nanoTime();
+        Set<String> now = running.get();
+        for (String node : before) {
+          if (!now.contains(node)) {
+            out.accept(verdict(node, leader, aliveNanos));
+          }
+        }
+        before = now;
+        aliveNanos = nanos;
+        if (turn % 20 == 0) {
+          leader = LocalCluster.leader(cluster).orElse("");
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Counts from the last moment at which the node was seen alive, so the time is never too short.
+   */
+  private String verdict(String dead, String leader, long aliveNanos) throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    Optional<String> next = LocalCluster.leader(cluster);
+    for (; next.isEmpty(); next = LocalCluster.leader(cluster)) {
+      if (System.nanoTime() - deadline > 0) {
+        return dead + " killed, nobody leads: that takes two of three nodes";
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    String who =
+        next.get().equals(leader)
+            ? leader + " still leads"
+            : next.get() + " leads after " + (System.nanoTime() - aliveNanos) / 1_000_000 + " ms";
+    return dead + " killed, " + who + ", " + losses(System.nanoTime() + PATIENCE.toNanos());
+  }
+
+  private String losses(long deadline) throws InterruptedException {
+    while (true) {
+      try {
+        return loads.stream().mapToInt(RecordedLoad::lost).sum() + " acknowledged writes lost";
+      } catch (RuntimeException e) {
+        if (System.nanoTime() - deadline > 0) {
+          return "and the writes cannot be read back now: " + e.getMessage();
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.trimaran.cli.demo;
+
+import java.util.BitSet;
+import dev.trimaran.cli.etcd.EtcdCall;
+import dev.trimaran.cli.etcd.EtcdClient;
+import dev.trimaran.cli.etcd.EtcdMessage;
+import java.util.Locale;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The demo's keys in the key-value store. */
+record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
+
+  private static final int BATCH = 2_000;
+
+  private static byte[] key(int number) {
+    return String.format(Locale.ROOT, "demo/%09d", number).getBytes(UTF_8);
+  }
+
+  @Override
+  public void write(int number) {
+    byte[] value = Integer.toString(number).getBytes(UTF_8);
+    client.call(EtcdCall.PUT, new EtcdMessage().with("key", key(number)).with("value", value));
+  }
+
+  @Override
+  public BitSet read(int end) {
+    BitSet found = new BitSet();
+    for (int first = 0; first < end; first += BATCH) {
+      var range = new EtcdMessage().with("key", key(first)).with("range_end", key(first + BATCH));
+      for (EtcdMessage each : client.call(EtcdCall.RANGE, range).messages("kvs")) {
+        String value = new String(each.bytes("value"), UTF_8);
+        if (value.matches("\\d{1,9}")) {
+          found.set(Integer.parseInt(value));
+        }
+      }
+    }
+    return found;
+  }
+}

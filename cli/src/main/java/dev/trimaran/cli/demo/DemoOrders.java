@@ -1,0 +1,72 @@
+package dev.trimaran.cli.demo;
+
+import java.util.BitSet;
+import dev.trimaran.cli.output.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
+import dev.trimaran.events.toolkit.log.ContentType;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.Read;
+
+/** The demo's events: orders that are placed, paid and shipped, each step the cause of the next. */
+record DemoOrders(EventLog log) implements RecordedLoad.Target {
+
+  /** A read model of them. */
+  static final String PROJECTION =
+      """
+      -- projection orders
+      CREATE TABLE {orders} (id VARCHAR(40) PRIMARY KEY, total INTEGER);
+
+      -- on OrderPlaced
+      INSERT INTO {orders} VALUES (:order, :total);
+      """;
+
+  private static final List<String> STEPS = List.of("OrderPlaced", "OrderPaid", "OrderShipped");
+
+  /** The first half of each id; the second is the number. */
+  private static final long MARK = 0xde30_0000_0000_4000L;
+
+  @Override
+  public void write(int number) {
+    int step = number % STEPS.size();
+    String order = "order-" + number / STEPS.size();
+    Map<String, Object> data = Map.of("order", order, "total", 5 + (number - step) * 7L % 95);
+    Map<String, Object> metadata =
+        step == 0 ? Map.of() : Map.of("$causationId", new UUID(MARK, number - 1).toString());
+    var event =
+        new ProposedEvent(
+            new UUID(MARK, number),
+            STEPS.get(step),
+            ContentType.JSON,
+            Json.write(data).getBytes(UTF_8),
+            Json.write(metadata).getBytes(UTF_8),
+            List.of());
+    AppendResult result = log.append(Append.to(order, ExpectedRevision.ANY, List.of(event)));
+    if (!(result instanceof AppendResult.Written)) {
+      throw new IllegalStateException("refused: " + result);
+    }
+  }
+
+  @Override
+  public BitSet read(int end) {
+    BitSet found = new BitSet();
+    Read all = Read.matching(EventQuery.ALL).upToDate();
+    for (Page page = log.read(all); ; page = log.read(all.from(page.next()))) {
+      page.events().stream()
+          .filter(event -> event.id().getMostSignificantBits() == MARK)
+          .forEach(event -> found.set((int) event.id().getLeastSignificantBits()));
+      if (page.end()) {
+        return found;
+      }
+    }
+  }
+}

@@ -1,0 +1,35 @@
+<script lang="ts" module>
+  /** Text, always shown as text; or a link or button with such a text. */
+  export type Cell = string | number | undefined | { text: string | number; href?: string; act?: () => void };
+</script>
+
+<script lang="ts">
+  const { name, head, rows }: { name: string; head: string[]; rows: Cell[][] } = $props();
+</script>
+
+<table aria-label={name}>
+  <thead>
+    <tr>
+      {#each head as word}<th scope="col">{word}</th>{/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each rows as row}
+      <tr>
+        {#each row as cell}
+          <td>
+            {#if typeof cell !== "object"}
+              {cell}
+            {:else if cell.act}
+              <button onclick={cell.act}>{cell.text}</button>
+            {:else}
+              <a href={cell.href}>{cell.text}</a>
+            {/if}
+          </td>
+        {/each}
+      </tr>
+    {:else}
+      <tr><td colspan={head.length} class="faint">none</td></tr>
+    {/each}
+  </tbody>
+</table>

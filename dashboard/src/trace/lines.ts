@@ -1,0 +1,81 @@
+// The lines of a trace, as docs/reference/formats.md has them, and the same in words.
+
+interface Common {
+  /** Microseconds. */
+  t: number;
+  node: string;
+  /** Set here: whether the arrow keys stop at it. */
+  notable?: boolean;
+}
+
+export interface State extends Common {
+  kind: "state";
+  group: string;
+  role: string;
+  term: number;
+  vote: string;
+  leader: string;
+  first: number;
+  last: number;
+  commit: number;
+  applied: number;
+  terms: { index: number; term: number }[];
+  followers: { node: string; match: number; next: number; state: string }[];
+}
+
+export interface Message extends Common {
+  kind: "send" | "receive";
+  group: string;
+  peer: string;
+  type: string;
+  term: number;
+  index?: number;
+  entries?: number;
+  pre?: boolean;
+  ok?: boolean;
+}
+
+export interface Health extends Common {
+  kind: "health";
+  health: string;
+  /** As `n2=cut,n3=slow`: what becomes of the frames that the node sends. */
+  links: string;
+}
+
+export type Line = State | Message | Health;
+
+export function content(message: Message): string {
+  const vote = message.pre ? "pre-vote" : "vote";
+  switch (message.type) {
+    case "VoteRequest":
+      return `${vote}?`;
+    case "VoteResponse":
+      return `${vote} ${message.ok ? "granted" : "refused"}`;
+    case "AppendRequest":
+      return message.entries ? `append ${message.entries} after ${message.index}` : "heartbeat";
+    case "AppendResponse":
+      return message.ok ? `has ${message.index}` : `no match at ${message.index}`;
+    default:
+      return message.type;
+  }
+}
+
+export function describe(line: Line): string {
+  switch (line.kind) {
+    case "state":
+      return `${line.node} is ${line.role} in term ${line.term}, has ${line.last}, commits ${line.commit}`;
+    case "send":
+      return `${line.node} sends ${line.peer}: ${content(line)} (term ${line.term})`;
+    case "receive":
+      return `${line.node} gets from ${line.peer}: ${content(line)} (term ${line.term})`;
+    case "health":
+      return `${line.node} is ${line.health}${line.links && `, and its links are ${line.links}`}`;
+  }
+}
+
+/** The time of day; for a simulation, the time since its start. */
+export function clock(t: number): string {
+  const fraction = String(t % 1e6).padStart(6, "0");
+  const seconds = t < 1e15 ? Math.floor(t / 1e6) : new Date(t / 1e3).toTimeString().slice(0, 8);
+  return `${seconds}.${fraction}`;
+}

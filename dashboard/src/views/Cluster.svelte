@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { count, page, polled } from "../page.svelte";
+  import Form from "../parts/Form.svelte";
+  import Scene from "../parts/Scene.svelte";
+  import Table from "../parts/Table.svelte";
+  import Travel from "../parts/Travel.svelte";
+  import type { Moment, NodeMoment } from "../trace/timeline";
+
+  const TITLES: Record<string, string> = {
+    kv: "Key-value store",
+    events: "Event store",
+    ring: "Table of the cache's ring",
+    subjects: "Keys of subjects",
+  };
+  const FAULTS = ["kill", "pause", "resume", "restart", "cut", "oneway", "slow", "lossy", "heal"];
+
+  const groups = $derived(Object.keys(TITLES).filter((group) => page.groups.includes(group)));
+  const keys = polled<{ keys: Record<string, string>[]; count: number }>(
+    "keys",
+    () => (page.groups.includes("kv") ? { prefix: page.param("prefix") } : undefined),
+    1000,
+  );
+
+  function row({ name, health, links, state }: NodeMoment, moment: Moment) {
+    const faults = [...links].map(([peer, fault]) => `${fault} to ${peer}`).join(", ");
+    const lag = state && moment.leader && Math.max(0, moment.leader.commit - state.applied);
+    return [name, health === "alive" ? state?.role : health, state?.term, count(state?.commit), lag, faults];
+  }
+</script>
+
+<Travel />
+{#each groups as group}
+  {@const moment = page.moment(group)}
+  <section>
+    <h2><a href={page.link({ group, n: "" }, "raft")}>{TITLES[group]}</a></h2>
+    <Scene {moment} name="The nodes of {group}" />
+    <Table
+      name={group}
+      head={["node", "role", "term", "committed", "lag", "links"]}
+      rows={moment.nodes.map((node) => row(node, moment))}
+    />
+  </section>
+{/each}
+{#if page.hello?.chaos}
+  <section class="wide">
+    <h2>Faults <span class="faint">as <code>trimaran fault</code>; each heals after 30 s</span></h2>
+    {#each Object.keys(page.hello.nodes) as node}
+      <p role="group" aria-label="Faults of {node}">
+        <strong>{node}</strong>
+        {#each FAULTS as fault}
+          <button aria-label="{fault} {node}" onclick={() => page.fault(fault, node)}>{fault}</button>
+        {/each}
+      </p>
+    {/each}
+  </section>
+{/if}
+{#if page.groups.includes("kv")}
+  <section class="wide">
+    <h2>Keys <span class="faint">{keys.error || `${count(keys.value?.count)} with this prefix`}</span></h2>
+    <Form fields={["prefix"]} button="Find" values={{ prefix: page.param("prefix") }} submit={(v) => page.go(v)} />
+    <Form fields={["key", "value"]} button="Put" submit={(values) => page.act("keys", values)} />
+    <Table
+      name="Keys"
+      head={["key", "value", "revision"]}
+      rows={keys.value?.keys.map((each) => [each.key, each.value, each.revision]) ?? []}
+    />
+  </section>
+{/if}

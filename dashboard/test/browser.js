@@ -1,0 +1,179 @@
+// Uses the dashboard as a person does, by the keyboard, on the cluster of `trimaran demo`.
+// Times are printed, and not judged. Run it by .ci/check-dashboard.
+import assert from "node:assert/strict";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import { closeAll, inspect, offences, open, row, rows, trimaran, type, until } from "./harness.js";
+import { largeCluster } from "./large.js";
+
+const MARKUP = `<img src=x onerror="alert(1)"><b>&amp;`;
+const scratch = mkdtempSync(`${tmpdir()}/dashboard-`);
+
+async function check(what, work) {
+  const began = Date.now();
+  const result = await work();
+  console.log(`check: ${what} (${Date.now() - began} ms)`);
+  assert.deepEqual(offences, []);
+  return result;
+}
+
+const leaderIn = (page, table, but) => row(page, table, ([node, role]) => role === "leader" && node !== but);
+const text = (page, selector) => page.textContent(selector);
+const shows = (page, selector, part) => until(part, async () => (await text(page, selector)).includes(part));
+
+/** All that is drawn of a moment. */
+async function picture(page) {
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  const drawn = await page.$$eval("svg, #moment, table", (all) => all.map((each) => each.outerHTML));
+  return drawn.join("\n").replaceAll(/<!--.*?-->/g, "");
+}
+
+async function keysAndCache(page) {
+  await type(page, "Put", MARKUP, MARKUP);
+  await type(page, "Find", "<img");
+  await row(page, "Keys", ([key, value]) => key === MARKUP && value === MARKUP);
+  await inspect(page, "cluster");
+  await page.keyboard.press("3");
+  await shows(page, "#ring", "256 virtual nodes");
+  await type(page, "Set", MARKUP, `${MARKUP}!`);
+  await type(page, "Look up", MARKUP);
+  await shows(page, "#found", `${MARKUP}!`);
+  assert.match(await text(page, "#found"), /virtual node \d+, primary n\d/);
+  await row(page, "Caches", ([, keys]) => keys && keys !== "0");
+  await row(page, "Hot keys", ([key]) => key === "demo:ranking");
+  assert.equal(await page.locator("main img, main b").count(), 0);
+  await inspect(page, "cache");
+}
+
+async function events(page) {
+  await page.keyboard.press("4");
+  const [position] = await row(page, "Events", ([, , , kind]) => kind === "OrderShipped");
+  await type(page, "Show", position);
+  await shows(page, "#causes", "OrderPlaced");
+  await row(page, "Subscriptions", ([, group]) => group === "mail");
+  await row(page, "Projections", ([name]) => name === "orders");
+  await inspect(page, "events");
+  const data = JSON.stringify({ note: MARKUP });
+  await type(page, "Append", MARKUP, MARKUP, data);
+  await type(page, "Read", MARKUP);
+  await row(page, "Events", (cells) => cells.slice(1).join() === [MARKUP, 0, MARKUP, data].join());
+  assert.equal(await page.locator("main img, main b").count(), 0);
+}
+
+/** Steps back from a new leader to the first pre-vote, and forward again. */
+async function rewind(page, winner) {
+  await page.keyboard.press("2");
+  await page.keyboard.press("[");
+  await shows(page, "#moment", `${winner} is leader`);
+  const pictures = [await picture(page)];
+  while (!/sends n\d: pre-vote\?/.test(await text(page, "#moment"))) {
+    assert.ok(pictures.length < 60, "no election was recorded");
+    await page.keyboard.press("ArrowLeft");
+    pictures.push(await picture(page));
+  }
+  assert.ok(pictures.some((each) => each.includes(": vote granted")));
+  assert.equal(new Set(pictures).size, pictures.length);
+  for (const before of pictures.toReversed().slice(1)) {
+    await page.keyboard.press("ArrowRight");
+    assert.equal(await picture(page), before);
+  }
+}
+
+async function sameAt(url, page) {
+  const other = await open(url);
+  await other.waitForSelector("#moment strong");
+  await until("the same picture", async () => (await picture(other)) === (await picture(page)));
+  await other.close();
+}
+
+async function live() {
+  const demo = trimaran("demo", "--port-base", process.env.PORT_BASE);
+  const [, first] = await check("the demo starts", () => demo.said(/Dashboard +(\S+)/));
+  const [, directory] = await demo.said(/--dir (\S+)/);
+  const urlOf = (node) => `http://127.0.0.1:${Number(new URL(first).port) + 10 * (node[1] - 1)}/`;
+  let page = await open(first);
+  const [leader] = await check("the page shows a leader", () => leaderIn(page, "kv"));
+  await check("keys and cache, with text that looks like markup", () => keysAndCache(page));
+  await check("events, the same", () => events(page));
+
+  await page.close();
+  page = await open(urlOf(leader));
+  page.expectsFailures = true;
+  await row(page, "kv", ([node, role]) => node === leader && role === "leader");
+  await page.keyboard.press("k");
+  await shows(page, ".notice", `kill ${leader}`);
+  await check("a kill is seen", () => row(page, "kv", ([node, role]) => node === leader && role === "dead"));
+  const [winner] = await leaderIn(page, "kv", leader);
+  await shows(page, ".gone", "goes on");
+  assert.doesNotMatch(await text(page, "header"), new RegExp(`served by ${leader}`));
+  assert.match(await text(page, ".gone"), new RegExp(`${leader}, which served this page, is gone`));
+  console.log(" ", (await demo.said(/n\d killed, n\d leads after \d+ ms, 0 acknowledged writes lost/))[0]);
+  await check("back and forth give the same pictures", () => rewind(page, winner));
+  await page.keyboard.press("ArrowLeft");
+  await inspect(page, "raft");
+
+  await page.keyboard.press("l");
+  await page.keyboard.press("1");
+  await page.keyboard.press("h");
+  await row(page, "kv", ([node, role]) => node === leader && role === "follower");
+  const [cut] = await leaderIn(page, "kv");
+  await page.keyboard.press("c");
+  await shows(page, ".notice", `cut ${cut}`);
+  await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
+  await leaderIn(page, "kv", cut);
+  await check("a cut and a pause end by themselves", async () => {
+    await trimaran("fault", "cut", cut, "--for", "1", "--dir", directory).said(/for 1 s/);
+    await row(page, "kv", (cells) => cells[0] === cut && cells[1] === "follower" && !cells[5]);
+    await trimaran("fault", "pause", cut, "--for", "3", "--dir", directory).said(/for 3 s/);
+    await row(page, "kv", ([node, role]) => node === cut && role === "silent");
+    await row(page, "kv", ([node, role]) => node === cut && role === "follower");
+  });
+  await page.close();
+
+  await check("a link, and a file, rebuild a moment", async () => {
+    const before = await open(`${urlOf(winner)}#/raft`);
+    const [third] = await leaderIn(before, "Nodes");
+    await before.keyboard.press("[");
+    await shows(before, "#moment", `${third} is leader`);
+    await before.keyboard.press("ArrowLeft");
+    await sameAt(before.url(), before);
+    writeFileSync(`${scratch}/trace.ndjson`, await (await fetch(`${urlOf(winner)}api/trace`)).text());
+    const [viewer] = await trimaran("trace", "open", scratch).said(/http:[^#]+/);
+    await sameAt(viewer + new URL(before.url()).hash, before);
+    await before.close();
+  });
+
+  demo.child.kill("SIGINT");
+  await demo.ended;
+  assert.ok(!existsSync(directory), "the demo has left its directory");
+  for (const node of ["n1", "n2", "n3"]) {
+    const socket = connect(new URL(urlOf(node)).port, "127.0.0.1");
+    await new Promise((gone, runs) => socket.on("error", gone).on("connect", () => runs(`${node} runs on`)));
+  }
+}
+
+async function large() {
+  const page = await open(await largeCluster());
+  await until("100 nodes", async () => (await rows(page, "kv")).length === 100);
+  for (const [key, table] of Object.entries({ 2: "Nodes", 3: "Caches", 1: "kv" })) {
+    await page.keyboard.press(key);
+    await until(`100 in ${table}`, async () => (await rows(page, table)).length === 100);
+    const longest = await page.evaluate(async () => {
+      const times = [];
+      while (times.length < 30) times.push(await new Promise(requestAnimationFrame));
+      return Math.max(...times.slice(1).map((time, i) => time - times[i]));
+    });
+    console.log(`  view ${key}: the longest frame took ${Math.round(longest)} ms`);
+  }
+  await page.keyboard.press("4");
+  await shows(page, "main", "10,000, the newest first");
+}
+
+try {
+  await live();
+  await check("100 nodes, 10,000 streams, a million keys", large);
+} finally {
+  await closeAll();
+  rmSync(scratch, { recursive: true });
+}

@@ -1,0 +1,244 @@
+package dev.trimaran.raft.node.trace;
+
+import java.util.ArrayDeque;
+import dev.trimaran.raft.core.model.Consensus;
+import java.util.function.Consumer;
+import dev.trimaran.raft.core.model.Effect;
+import java.util.function.Function;
+import dev.trimaran.raft.core.model.Input;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.raft.core.model.Restored;
+import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.core.model.View;
+
+/**
+ * Wraps any consensus, and tells what it does in lines of JSON: each change of its state, each
+ * message that it sends or receives. A line of state is whole, so a reader can begin anywhere.
+ *
+ * <p>A busy leader sends a hundred thousand messages a second. So routine lines, those of
+ * replication and reads that go well, are limited for each tick; all others are always written.
+ */
+public final class Trace implements Consensus {
+
+  /** Of the lines. */
+  public static final int VERSION = 1;
+
+  /** No limit on routine lines. */
+  public static final int EVERYTHING = Integer.MAX_VALUE;
+
+  /** Routine lines may be saved up for so many ticks. After an election there are that many. */
+  private static final int SAVED_TICKS = 20;
+
+  /** A state that has not changed is told again after so many ticks. */
+  private static final int REPEAT_TICKS = 100;
+
+  private static final int KEPT_TERMS = 16;
+
+  /**
+   * Where the lines come from.
+   *
+   * @param group the name of the Raft group
+   * @param names of nodes, as people know them
+   * @param micros the time, by a clock that all nodes share as well as they can
+   * @param routineLines for each tick, or {@link #EVERYTHING}
+   */
+  public record Source(
+      String group, Function<NodeId, String> names, LongSupplier micros, int routineLines) {}
+
+  /** The entry with which a term begins in the log. */
+  private record TermStart(long index, long term) {}
+
+  private final Consensus consensus;
+  private final Source source;
+  private final Consumer<String> lines;
+  private final ArrayDeque<TermStart> terms = new ArrayDeque<>();
+  private View shown;
+  private long allowance;
+  private int ticksSinceState;
+
+  /**
+   * Tells the first state at once.
+   *
+   * @param restored what the consensus was made of
+   * @param lines takes each line, without its end, on the thread of the consensus
+   */
+  public Trace(Consensus consensus, Restored restored, Source source, Consumer<String> lines) {
+    this.consensus = consensus;
+    this.source = source;
+    this.lines = lines;
+    allowance = mostAllowance();
+    SnapshotMeta snapshot = restored.snapshot();
+    if (snapshot != null) {
+      holds(snapshot.index(), snapshot.term());
+    }
+    restored.entries().forEach(entry -> holds(entry.index(), entry.term()));
+    shown = consensus.view();
+    tell(shown);
+  }
+
+  @Override
+  public View view() {
+    return consensus.view();
+  }
+
+  @Override
+  public List<Effect> step(Input input) {
+    if (input instanceof Input.Tick) {
+      allowance = Math.min(mostAllowance(), allowance + source.routineLines());
+      ticksSinceState++;
+    } else if (input instanceof Input.Received(NodeId from, Message message)) {
+      tell("receive", from, message);
+    } else if (input instanceof Input.SnapshotInstalled(SnapshotMeta meta)) {
+      terms.clear();
+      holds(meta.index(), meta.term());
+    }
+    List<Effect> effects = consensus.step(input);
+    boolean isNews = takeIn(effects);
+    if (isNews || input instanceof Input.Tick || isAllowed()) {
+      View now = consensus.view();
+      if (isNews || ticksSinceState >= REPEAT_TICKS || !now.equals(shown)) {
+        tell(now);
+      }
+    }
+    for (int i = 0; i < effects.size(); i++) {
+      if (effects.get(i) instanceof Effect.Send(NodeId to, Message message)) {
+        tell("send", to, message);
+      }
+    }
+    return effects;
+  }
+
+  private long mostAllowance() {
+    return (long) SAVED_TICKS * source.routineLines();
+  }
+
+  private boolean isAllowed() {
+    return allowance > 0 || source.routineLines() == EVERYTHING;
+  }
+
+  /** Follows the log; returns whether role, term or vote have changed. */
+  private boolean takeIn(List<Effect> effects) {
+    boolean isNews = false;
+    for (int i = 0; i < effects.size(); i++) {
+      if (effects.get(i) instanceof Effect.Persist persist) {
+        isNews |= persist.hardState() != null;
+        for (int j = 0; j < persist.entries().size(); j++) {
+          holds(persist.entries().get(j).index(), persist.entries().get(j).term());
+        }
+      }
+      isNews |= effects.get(i) instanceof Effect.RoleChanged;
+    }
+    if (isNews) {
+      allowance = mostAllowance();
+    }
+    return isNews;
+  }
+
+  /** The log ends with this entry now. */
+  private void holds(long index, long term) {
+    while (!terms.isEmpty() && terms.getLast().index() >= index) {
+      terms.removeLast();
+    }
+    if (terms.isEmpty() || terms.getLast().term() != term) {
+      terms.add(new TermStart(index, term));
+    }
+    if (terms.size() > KEPT_TERMS) {
+      terms.removeFirst();
+    }
+  }
+
+  private static boolean isRoutine(Message message) {
+    return switch (message) {
+      case Message.AppendResponse response -> response.success();
+      case Message.AppendRequest _,
+          Message.ForwardedProposals _,
+          Message.ProposalsRefused _,
+          Message.ReadIndexRequest _,
+          Message.ReadIndexResponse _,
+          Message.SnapshotChunk _,
+          Message.SnapshotResponse _ ->
+          true;
+      case Message.VoteRequest _,
+          Message.VoteResponse _,
+          Message.TimeoutNow _,
+          Message.RejoinRequest _,
+          Message.RejoinResponse _ ->
+          false;
+    };
+  }
+
+  private void tell(String kind, NodeId peer, Message message) {
+    if (!isAllowed() && isRoutine(message)) {
+      return;
+    }
+    TraceLine line = begin(kind).with("peer", name(peer));
+    line.with("type", message.getClass().getSimpleName()).with("term", message.term());
+    switch (message) {
+      case Message.VoteRequest m ->
+          line.with("pre", m.pre()).with("index", m.lastIndex()).with("logTerm", m.lastTerm());
+      case Message.VoteResponse m -> line.with("pre", m.pre()).with("ok", m.granted());
+      case Message.AppendRequest m ->
+          line.with("index", m.prevIndex())
+              .with("logTerm", m.prevTerm())
+              .with("entries", m.entries().size())
+              .with("commit", m.leaderCommit());
+      case Message.AppendResponse m -> line.with("index", m.matchIndex()).with("ok", m.success());
+      case Message.SnapshotChunk m -> line.with("index", m.meta().index());
+      case Message.SnapshotResponse m -> line.with("index", m.snapshotIndex());
+      case Message.ForwardedProposals m -> line.with("entries", m.proposals().size());
+      case Message.ReadIndexResponse m -> line.with("index", m.index());
+      case Message.RejoinResponse m -> line.with("index", m.barrier());
+      case Message.TimeoutNow _,
+          Message.ProposalsRefused _,
+          Message.ReadIndexRequest _,
+          Message.RejoinRequest _ -> {}
+    }
+    end(line);
+  }
+
+  private void tell(View view) {
+    shown = view;
+    ticksSinceState = 0;
+    TraceLine line = begin("state").with("role", word(view.role())).with("term", view.term());
+    line.with("vote", name(view.vote())).with("leader", name(view.leader()));
+    line.with("first", view.firstIndex()).with("last", view.lastIndex());
+    line.with("commit", view.committed()).with("applied", view.applied());
+    line.with(
+        "terms",
+        terms,
+        start -> new TraceLine().with("index", start.index()).with("term", start.term()));
+    line.with(
+        "followers",
+        view.followers(),
+        follower ->
+            new TraceLine()
+                .with("node", name(follower.node()))
+                .with("match", follower.match())
+                .with("next", follower.next())
+                .with("state", word(follower.state())));
+    end(line);
+  }
+
+  private TraceLine begin(String kind) {
+    return TraceLine.of(source.micros().getAsLong(), name(shown.self()), kind)
+        .with("group", source.group());
+  }
+
+  private void end(TraceLine line) {
+    allowance = Math.max(0, allowance - 1);
+    lines.accept(line.toString());
+  }
+
+  private String name(@Nullable NodeId node) {
+    return node == null ? "" : source.names().apply(node);
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,63 @@
+package dev.trimaran.raft.node.trace;
+
+import java.util.Collection;
+import java.util.function.Function;
+import java.util.HexFormat;
+import java.util.StringJoiner;
+
+/** Writes an object of JSON on one line. The library of Raft brings no library for JSON. */
+public final class TraceLine {
+
+  private final StringBuilder text = new StringBuilder(160).append('{');
+
+  TraceLine() {}
+
+  /** A line with the fields that each has. */
+  public static TraceLine of(long micros, String node, String kind) {
+    return new TraceLine()
+        .with("v", Trace.VERSION)
+        .with("t", micros)
+        .with("node", node)
+        .with("kind", kind);
+  }
+
+  private StringBuilder field(String name) {
+    return text.append(text.length() > 1 ? ",\"" : "\"").append(name).append("\":");
+  }
+
+  public TraceLine with(String name, long value) {
+    field(name).append(value);
+    return this;
+  }
+
+  public TraceLine with(String name, boolean value) {
+    field(name).append(value);
+    return this;
+  }
+
+  public TraceLine with(String name, String value) {
+    field(name).append('"');
+    for (int i = 0; i < value.length(); i++) {
+      char letter = value.charAt(i);
+      if (letter < ' ' || letter == '"' || letter == '\\') {
+        text.append("\\u").append(HexFormat.of().toHexDigits(letter));
+      } else {
+        text.append(letter);
+      }
+    }
+    text.append('"');
+    return this;
+  }
+
+  <T> TraceLine with(String name, Collection<T> values, Function<T, TraceLine> object) {
+    StringJoiner all = new StringJoiner(",", "[", "]");
+    values.forEach(value -> all.add(object.apply(value).toString()));
+    field(name).append(all);
+    return this;
+  }
+
+  @Override
+  public String toString() {
+    return text + "}";
+  }
+}

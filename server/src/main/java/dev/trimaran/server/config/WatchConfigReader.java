@@ -1,0 +1,89 @@
+package dev.trimaran.server.config;
+
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/** Reads the settings by which people watch a node, and break it. */
+final class WatchConfigReader {
+
+  private static final long LEAST_TRACE_BYTES = 128 << 10;
+  private static final long MOST_TRACE_BYTES = 1 << 30;
+
+  private final ResolvedSettings from;
+  private final SettingParser parser;
+
+  WatchConfigReader(ResolvedSettings from, SettingParser parser) {
+    this.from = from;
+    this.parser = parser;
+  }
+
+  ServerConfig.Watch read() {
+    long traceBytes = parser.bytes(Setting.TRACE_BYTES);
+    if (traceBytes != 0 && (traceBytes < LEAST_TRACE_BYTES || traceBytes > MOST_TRACE_BYTES)) {
+      throw new ConfigException(
+          "%s is '%s'; it is 128kb to 1gb, or 0 for no trace"
+              .formatted(from.named(Setting.TRACE_BYTES), from.text(Setting.TRACE_BYTES)));
+    }
+    Optional<ServerConfig.Dashboard> dashboard = dashboard();
+    boolean chaos = isOn(Setting.CHAOS);
+    if (chaos && dashboard.isEmpty()) {
+      throw new ConfigException(
+          "%s takes its orders on the dashboard's port; set %s too"
+              .formatted(from.named(Setting.CHAOS), from.named(Setting.DASHBOARD_LISTEN)));
+    }
+    return new ServerConfig.Watch(
+        dashboard, traceBytes, path(Setting.TRACE_FILE), chaos, path(Setting.CHAOS_CLUSTER));
+  }
+
+  private boolean isOn(Setting setting) {
+    return parser.oneOf(setting, Set.of("true", "false")).equals("true");
+  }
+
+  private Optional<Path> path(Setting setting) {
+    return Optional.of(from.text(setting)).filter(text -> !text.isEmpty()).map(Path::of);
+  }
+
+  private Optional<ServerConfig.Dashboard> dashboard() {
+    if (from.text(Setting.DASHBOARD_LISTEN).isEmpty()) {
+      return Optional.empty();
+    }
+    HostPort listen = parser.single(Setting.DASHBOARD_LISTEN);
+    Optional<String> password =
+        parser.secret(Setting.DASHBOARD_PASSWORD, Setting.DASHBOARD_PASSWORD_FILE, "\n").stream()
+            .findFirst();
+    if (password.filter(String::isBlank).isPresent()) {
+      throw new ConfigException(
+          "the dashboard's password is empty; write one into the first line of "
+              + from.named(Setting.DASHBOARD_PASSWORD_FILE));
+    }
+    if (password.isEmpty() && !listen.isLoopback()) {
+      throw new ConfigException(
+          "%s is %s, which other machines can reach; listen on 127.0.0.1, or set %s"
+              .formatted(
+                  from.named(Setting.DASHBOARD_LISTEN),
+                  listen,
+                  from.named(Setting.DASHBOARD_PASSWORD_FILE)));
+    }
+    return Optional.of(
+        new ServerConfig.Dashboard(listen, nodes(), password.map(ServerConfig.Secret::new)));
+  }
+
+  private SequencedMap<String, HostPort> nodes() {
+    String setting = from.named(Setting.DASHBOARD_NODES);
+    SequencedMap<String, HostPort> nodes = new LinkedHashMap<>();
+    String text = from.text(Setting.DASHBOARD_NODES);
+    for (String part : text.isEmpty() ? new String[0] : text.split(",")) {
+      int equals = part.indexOf('=');
+      if (equals <= 0) {
+        throw new ConfigException(
+            "%s holds '%s'; write name=host:port for each node".formatted(setting, part));
+      }
+      nodes.put(
+          part.substring(0, equals).strip(), HostPort.parse(setting, part.substring(equals + 1)));
+    }
+    return nodes;
+  }
+}

@@ -1,0 +1,90 @@
+package dev.trimaran.server.dashboard;
+
+import dev.trimaran.cache.node.model.CacheConfig;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import redis.clients.jedis.ClientSetInfoConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Asks this node's cache as any client does, so that a key is found wherever it lives. */
+final class CacheRoutes {
+
+  private static final int PATIENCE_MS = 6_000;
+  private static final String SHOWN = "50";
+
+  private final InetSocketAddress address;
+  private final CacheConfig config;
+
+  CacheRoutes(InetSocketAddress listen, CacheConfig config) {
+    boolean isEverywhere = listen.getAddress().isAnyLocalAddress();
+    this.address =
+        isEverywhere
+            ? new InetSocketAddress(InetAddress.getLoopbackAddress(), listen.getPort())
+            : listen;
+    this.config = config;
+  }
+
+  /** {@code RING SHOW}. */
+  Object ring(Request request) throws Refusal {
+    return ask("RING", "SHOW");
+  }
+
+  /** Type, time to live, and the beginning of the value. */
+  Object lookUp(Request request, boolean isInRing) throws Refusal {
+    String key = request.text("key");
+    Object type = ask("TYPE", key);
+    Object value =
+        switch (type.toString()) {
+          case "string" -> ask("GETRANGE", key, "0", Integer.toString(Request.SHOWN_BYTES));
+          case "list" -> ask("LRANGE", key, "0", SHOWN);
+          case "hash" -> ask("HRANDFIELD", key, SHOWN, "WITHVALUES");
+          case "set" -> ask("SRANDMEMBER", key, SHOWN);
+          case "zset" -> ask("ZRANGE", key, "0", SHOWN, "WITHSCORES");
+          case "stream" -> ask("XRANGE", key, "-", "+", "COUNT", SHOWN);
+          default -> "";
+        };
+    Object place = isInRing ? ask("RING", "LOOKUP", key) : List.of();
+    return Map.of("type", type, "ttlMs", ask("PTTL", key), "value", value, "place", place);
+  }
+
+  Object set(Request request) throws Refusal {
+    return Map.of("said", ask("SET", request.text("key"), request.text("value")));
+  }
+
+  /** The reply as texts, numbers and lists. */
+  Object ask(String command, String... words) throws Refusal {
+    if (config.listeners().tls().isPresent()) {
+      throw new Refusal(501, "the dashboard does not read a cache that speaks TLS");
+    }
+    var client =
+        DefaultJedisClientConfig.builder()
+            .resp2()
+            .timeoutMillis(PATIENCE_MS)
+            .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
+            .password(config.password().orElse(null));
+    var at = new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
+    try (var connection = new Connection(at, client.build())) {
+      connection.sendCommand(() -> command.getBytes(UTF_8), words);
+      return plain(connection.getOne());
+    } catch (JedisException e) {
+      throw new Refusal(503, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Object plain(@Nullable Object reply) {
+    return switch (reply) {
+      case null -> "";
+      case byte[] bytes -> Request.shown(bytes);
+      case List<?> list -> list.stream().map(CacheRoutes::plain).toList();
+      default -> reply;
+    };
+  }
+}

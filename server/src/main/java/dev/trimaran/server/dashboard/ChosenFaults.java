@@ -1,0 +1,61 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.concurrent.ConcurrentHashMap;
+import dev.trimaran.base.port.LinkFaults;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
+
+/** The faults that {@code trimaran fault} has chosen for what this node sends. For any thread. */
+final class ChosenFaults implements LinkFaults {
+
+  static final long MOST_SECONDS = 3_600;
+  private static final long MOST_DELAY_MS = 10_000;
+
+  private record Fault(long lossPercent, long delayMs, long endNanos) {}
+
+  private final Map<String, Fault> faults = new ConcurrentHashMap<>();
+
+  @Override
+  public long delayMs(String peer) {
+    Fault fault = faults.get(peer);
+    if (fault == null || isOver(fault)) {
+      return 0;
+    }
+    return ThreadLocalRandom.current().nextInt(100) < fault.lossPercent() ? LOST : fault.delayMs();
+  }
+
+  private static boolean isOver(Fault fault) {
+    return System.nanoTime() - fault.endNanos() >= 0;
+  }
+
+  /** Sets the fault towards some peers, each a name or the address of a bus; 0 seconds heal. */
+  Object choose(Request request) throws Refusal {
+    long seconds = request.number("seconds", 0);
+    long loss = request.number("loss", 0);
+    long delayMs = request.number("delay", 0);
+    if (seconds > MOST_SECONDS || loss > 100 || delayMs > MOST_DELAY_MS) {
+      throw new Refusal(400, "a fault lasts up to 3600 s, loses up to 100 %, delays up to 10 s");
+    }
+    var fault = new Fault(loss, delayMs, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+    for (String peer : request.text("peers").split(",", -1)) {
+      faults.put(peer, fault);
+    }
+    return words();
+  }
+
+  /** For each peer by its name: cut, lossy or slow. */
+  SortedMap<String, String> words() {
+    faults.values().removeIf(ChosenFaults::isOver);
+    SortedMap<String, String> words = new TreeMap<>();
+    faults.forEach((peer, fault) -> {
+      if (!peer.contains(":")) {
+        long loss = fault.lossPercent();
+        words.put(peer, loss == 100 ? "cut" : loss > 0 ? "lossy" : "slow");
+      }
+    });
+    return words;
+  }
+}

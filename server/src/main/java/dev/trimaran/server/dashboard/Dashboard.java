@@ -1,0 +1,180 @@
+package dev.trimaran.server.dashboard;
+
+import dev.trimaran.server.node.CacheServer;
+import dev.trimaran.server.node.EventServer;
+import dev.trimaran.raft.node.trace.FlightRecorder;
+import java.util.HashMap;
+import dev.trimaran.server.config.HostPort;
+import java.io.IOException;
+import dev.trimaran.server.node.Instruments;
+import dev.trimaran.server.node.KvServer;
+import dev.trimaran.base.port.LinkFaults;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.SequencedMap;
+import dev.trimaran.server.config.ServerConfig;
+import java.util.StringJoiner;
+
+/** What a node has for people who watch it: its recorder, its faults, and the page. */
+public final class Dashboard implements AutoCloseable {
+
+  /** The roles of this process; null for one that it lacks. */
+  public record Systems(
+      @Nullable KvServer store, @Nullable CacheServer cache, @Nullable EventServer events) {}
+
+  private final ServerConfig config;
+  private final String run = Long.toHexString(Instruments.micros());
+  private final @Nullable FlightRecorder recorder;
+  private final ChosenFaults faults = new ChosenFaults();
+  private @Nullable TraceFile file;
+  private @Nullable WebServer server;
+
+  /** Records from now on, and serves nothing yet. */
+  public Dashboard(ServerConfig config) {
+    this.config = config;
+    long bytes = config.watch().traceBytes();
+    recorder = bytes == 0 ? null : new FlightRecorder(bytes);
+  }
+
+  /** What the roles are started with. */
+  public Instruments instruments() {
+    return new Instruments(recorder, config.watch().chaos() ? faults : LinkFaults.NONE);
+  }
+
+  /**
+   * Opens the file and the port, where the configuration names them.
+   *
+   * @throws IOException when either cannot be had; the message says what to do
+   */
+  public void serve(Systems systems) throws IOException {
+    Path path = config.watch().traceFile().orElse(null);
+    if (path != null && recorder != null) {
+      file = new TraceFile(recorder, path);
+    }
+    ServerConfig.Dashboard given = config.watch().dashboard().orElse(null);
+    if (given != null) {
+      SequencedMap<String, HostPort> nodes = new LinkedHashMap<>(given.nodes());
+      nodes.putIfAbsent(config.member().name(), given.listen());
+      var whole = new ServerConfig.Dashboard(given.listen(), nodes, given.password());
+      server = new WebServer(whole, routes(whole, systems));
+    }
+  }
+
+  private Map<String, Route> routes(ServerConfig.Dashboard own, Systems systems) {
+    Map<String, Route> routes = new HashMap<>();
+    boolean hasLogin = own.password().isPresent();
+    addKeys(routes, systems.store());
+    var report =
+        new NodeReport(
+            systems,
+            addCache(routes, systems.cache(), hasLogin),
+            addEvents(routes, systems.events(), hasLogin));
+    var collector = new Collector(own);
+    routes.put("GET /api/node", request -> node(request, report));
+    routes.put(
+        "GET /api/feed",
+        request -> {
+          collector.feed(request.stream("text/event-stream"), hello(own));
+          return null;
+        });
+    routes.put(
+        "GET /api/trace",
+        request -> {
+          collector.export(request.stream("application/x-ndjson"));
+          return null;
+        });
+    if (config.watch().chaos()) {
+      routes.put("POST /api/links", faults::choose);
+      config
+          .watch()
+          .chaosCluster()
+          .ifPresent(cluster -> routes.put("POST /api/fault", new FaultRoute(cluster)));
+    }
+    return routes;
+  }
+
+  private static void addKeys(Map<String, Route> routes, @Nullable KvServer store) {
+    if (store != null) {
+      var keys = new KeyRoutes(store.gateway());
+      routes.put("GET /api/keys", keys::list);
+      routes.put("POST /api/keys", keys::put);
+    }
+  }
+
+  private @Nullable CacheRoutes addCache(
+      Map<String, Route> routes, @Nullable CacheServer cache, boolean hasLogin) {
+    if (cache == null) {
+      return null;
+    }
+    var keys = new CacheRoutes(cache.addresses().getFirst(), config.cache().config());
+    boolean isInRing = config.cache().ring().isPresent();
+    boolean isOpen = hasLogin || config.cache().config().password().isEmpty();
+    add(routes, isOpen, Map.of("GET /api/ring", keys::ring, "POST /api/cache", keys::set));
+    add(routes, isOpen, Map.of("GET /api/cache", request -> keys.lookUp(request, isInRing)));
+    return isOpen ? keys : null;
+  }
+
+  private @Nullable StreamRoutes addEvents(
+      Map<String, Route> routes, @Nullable EventServer events, boolean hasLogin) {
+    if (events == null) {
+      return null;
+    }
+    var streams = new StreamRoutes(events.parts());
+    boolean isOpen = hasLogin || !config.events().authentication();
+    add(
+        routes,
+        isOpen,
+        Map.of(
+            "GET /api/streams", streams::streams,
+            "GET /api/events", streams::read,
+            "POST /api/events", streams::append,
+            "GET /api/event", streams::withCauses,
+            "POST /api/replay", streams::replay));
+    return isOpen ? streams : null;
+  }
+
+  /** The dashboard is no way round the login of a system. */
+  private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
+    Route closed =
+        _ -> {
+          throw new Refusal(
+              403, "this data needs a login; give the dashboard one by --dashboard-password-file");
+        };
+    more.forEach((path, route) -> routes.put(path, isOpen ? route : closed));
+  }
+
+  private Map<String, Object> hello(ServerConfig.Dashboard own) {
+    Map<String, String> urls = new LinkedHashMap<>();
+    own.nodes().forEach((name, address) -> urls.put(name, address.url()));
+    boolean takesFaults = config.watch().chaos() && config.watch().chaosCluster().isPresent();
+    return Map.of(
+        "kind", "hello", "node", config.member().name(), "nodes", urls, "chaos", takesFaults);
+  }
+
+  /** The lines of the trace that the caller lacks, then one with the figures. */
+  private @Nullable Object node(Request request, NodeReport report) throws IOException, Refusal {
+    long after = request.text("run").equals(run) ? request.number("after", 0) : 0;
+    OutputStream out = request.stream("application/x-ndjson");
+    long next = recorder == null ? 0 : recorder.writeTo(out, after);
+    StringJoiner links = new StringJoiner(",");
+    faults.words().forEach((peer, word) -> links.add(peer + "=" + word));
+    Map<String, Object> figures = new HashMap<>(report.figures());
+    figures.putAll(Map.of("kind", "figures", "node", config.member().name(), "run", run));
+    figures.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));
+    out.write(Request.JSON.writeValueAsBytes(figures));
+    return null;
+  }
+
+  @Override
+  public void close() {
+    if (server != null) {
+      server.close();
+    }
+    if (file != null) {
+      file.close();
+    }
+  }
+}

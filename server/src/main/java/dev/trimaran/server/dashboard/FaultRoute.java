@@ -1,0 +1,41 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.ArrayList;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.Set;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Runs {@code trimaran fault} for the page, so that both mean the same by a word. */
+record FaultRoute(Path cluster) implements Route {
+
+  private static final Set<String> FAULTS =
+      Set.of("kill", "pause", "resume", "restart", "cut", "oneway", "slow", "lossy", "heal");
+  private static final Pattern NODE = Pattern.compile("(n\\d{1,2})?");
+
+  @Override
+  public Object answer(Request request) throws IOException, InterruptedException, Refusal {
+    String fault = request.text("fault");
+    String node = request.text("node");
+    if (!FAULTS.contains(fault) || !NODE.matcher(node).matches()) {
+      throw new Refusal(400, "name a fault of trimaran fault, and a node as n1");
+    }
+    List<String> words = new ArrayList<>();
+    words.addAll(List.of(System.getProperty("trimaran.launcher", "trimaran"), "fault", fault));
+    words.addAll(node.isEmpty() ? List.of() : List.of(node));
+    words.addAll(List.of("--dir", cluster.toString()));
+    Process command = new ProcessBuilder(words).redirectErrorStream(true).start();
+    String said;
+    try (InputStream out = command.getInputStream()) {
+      said = new String(out.readAllBytes(), UTF_8).strip();
+    }
+    if (command.waitFor() != 0) {
+      throw new Refusal(409, said);
+    }
+    return Map.of("said", said);
+  }
+}

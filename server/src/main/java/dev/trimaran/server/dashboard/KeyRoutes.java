@@ -1,0 +1,90 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import dev.trimaran.server.http.HttpPostHandler;
+import dev.trimaran.server.http.HttpReply;
+import java.util.List;
+import java.util.Map;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import tools.jackson.databind.JsonNode;
+
+/** Looks up and writes keys of the key-value store, through its JSON gateway. */
+record KeyRoutes(HttpPostHandler gateway) {
+
+  private static final int SHOWN_KEYS = 50;
+
+  /** The first keys with a prefix. */
+  Object list(Request request) throws Refusal, InterruptedException {
+    byte[] prefix = request.text("prefix").getBytes(UTF_8);
+    byte[] end = Arrays.copyOf(prefix, prefix.length + 1);
+    end[prefix.length] = (byte) 0xff; // No text has this byte.
+    byte[] first = prefix.length == 0 ? new byte[1] : prefix;
+    JsonNode found = call("range", Map.of("key", first, "range_end", end, "limit", SHOWN_KEYS));
+    List<Object> keys = new ArrayList<>();
+    for (JsonNode each : found.path("kvs")) {
+      keys.add(
+          Map.of(
+              "key", text(each.path("key")),
+              "value", text(each.path("value")),
+              "revision", each.path("mod_revision").asString("")));
+    }
+    return Map.of("keys", keys, "count", found.path("count").asLong(0));
+  }
+
+  Object put(Request request) throws Refusal, InterruptedException {
+    byte[] key = request.text("key").getBytes(UTF_8);
+    JsonNode done = call("put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
+    return Map.of("said", "written at revision " + done.path("header").path("revision").asLong(0));
+  }
+
+  private static String text(JsonNode base64) {
+    return Request.shown(Base64.getDecoder().decode(base64.asString("")));
+  }
+
+  private JsonNode call(String method, Map<String, Object> fields)
+      throws Refusal, InterruptedException {
+    var answer = new WholeAnswer(new CompletableFuture<>());
+    gateway.post("/v3/kv/" + method, Request.JSON.writeValueAsBytes(fields), answer);
+    HttpReply reply = Request.await(answer.reply());
+    JsonNode body = Request.JSON.readTree(reply.body());
+    if (reply.status() != 200) {
+      throw new Refusal(reply.status(), body.path("message").asString("refused"));
+    }
+    return body;
+  }
+
+  /** Takes the answer of a call that is no stream. */
+  private record WholeAnswer(CompletableFuture<HttpReply> reply)
+      implements HttpPostHandler.ResponseStream {
+
+    @Override
+    public void whole(HttpReply whole) {
+      reply.complete(whole);
+    }
+
+    @Override
+    public void piece(byte[] part) {
+      throw new IllegalStateException("range and put answer once");
+    }
+
+    @Override
+    public void end() {}
+
+    @Override
+    public boolean isReady() {
+      return true;
+    }
+
+    @Override
+    public void onReady(Runnable ready) {}
+
+    @Override
+    public void onOver(Runnable over) {
+      reply.thenRun(over);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.Map;
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import com.sun.net.httpserver.HttpExchange;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One request of the page, and its answer. */
+final class Request {
+
+  static final JsonMapper JSON = JsonMapper.builder().build();
+
+  /** A page shows so much of a value. */
+  static final int SHOWN_BYTES = 8 << 10;
+
+  private static final int MOST_BODY_BYTES = 1 << 20;
+  private static final long PATIENCE_SECONDS = 10;
+
+  private final HttpExchange exchange;
+  private final Map<String, String> fields = new HashMap<>();
+
+  /** Reads the fields: those of the query, or of a body in JSON. */
+  Request(HttpExchange exchange) throws IOException, Refusal {
+    this.exchange = exchange;
+    try {
+      if (exchange.getRequestMethod().equals("POST")) {
+        readBody();
+      } else if (exchange.getRequestURI().getRawQuery() != null) {
+        for (String pair : exchange.getRequestURI().getRawQuery().split("&", -1)) {
+          String[] parts = pair.split("=", 2);
+          fields.put(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "");
+        }
+      }
+    } catch (JacksonException | IllegalArgumentException e) {
+      throw new Refusal(400, "the request cannot be read: " + e.getMessage());
+    }
+  }
+
+  private void readBody() throws IOException, Refusal {
+    byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
+    if (body.length > MOST_BODY_BYTES) {
+      throw new Refusal(413, "the page writes up to 1 MiB; use the trimaran command for more");
+    }
+    for (Map.Entry<String, JsonNode> field : JSON.readTree(body).properties()) {
+      fields.put(field.getKey(), field.getValue().asString());
+    }
+  }
+
+  /** Empty where it is not given. */
+  String text(String name) {
+    return fields.getOrDefault(name, "");
+  }
+
+  long number(String name, long otherwise) throws Refusal {
+    try {
+      long number = text(name).isEmpty() ? otherwise : Long.parseLong(text(name));
+      if (number >= 0) {
+        return number;
+      }
+    } catch (NumberFormatException _) {
+      // It is refused like a negative one.
+    }
+    throw new Refusal(400, name + " is '" + text(name) + "'; it is a whole number from 0 on");
+  }
+
+  /** Begins an answer of unknown length. */
+  OutputStream stream(String contentType) throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", contentType);
+    exchange.sendResponseHeaders(200, 0);
+    return exchange.getResponseBody();
+  }
+
+  static void answer(HttpExchange exchange, int status, String contentType, byte[] body)
+      throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", contentType);
+    exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+    exchange.getResponseBody().write(body);
+  }
+
+  /** The beginning of a user's bytes, as text. */
+  static String shown(byte[] bytes) {
+    String text = new String(bytes, 0, Math.min(bytes.length, SHOWN_BYTES), UTF_8);
+    return bytes.length > SHOWN_BYTES ? text + "… (" + bytes.length + " bytes)" : text;
+  }
+
+  /** Waits for a store. */
+  static <T> T await(CompletableFuture<T> answer) throws Refusal, InterruptedException {
+    try {
+      return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw new Refusal(503, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
+    } catch (TimeoutException _) {
+      throw new Refusal(504, "no answer in 10 s; a write may or may not last");
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.ArrayList;
+import dev.trimaran.events.core.model.CommandResult;
+import java.util.concurrent.CompletableFuture;
+import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.EventId;
+import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.server.node.EventServer;
+import dev.trimaran.events.node.group.GroupInfo;
+import dev.trimaran.events.node.group.GroupKey;
+import dev.trimaran.events.node.group.GroupRefusal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.events.core.model.StreamNames;
+import java.util.UUID;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.events.core.model.ContentType;
+import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamAppend;
+import tools.jackson.core.JacksonException;
+
+/** Reads and writes events. Data of subjects is shown as it is stored: encrypted. */
+record StreamRoutes(EventServer.Parts store) {
+
+  private static final int PAGE_EVENTS = 30;
+  private static final int PAGE_BYTES = 4 << 20;
+
+  /** A cause is named by its id, which has no index: it is looked for among so many events. */
+  private static final int SEARCHED_EVENTS = 20_000;
+
+  private static final int MOST_CAUSES = 10;
+
+  /** The newest events of a stream, or of all, up to a revision or position. */
+  Object read(Request request) throws IOException, Refusal {
+    String stream = request.text("stream");
+    long from = request.number("from", Long.MAX_VALUE);
+    List<RecordedEvent> events =
+        stream.isEmpty() || stream.equals(StreamNames.ALL)
+            ? reader().readAll(from, Direction.BACKWARDS, PAGE_EVENTS, PAGE_BYTES).events()
+            : reader()
+                .readStream(stream, from, Direction.BACKWARDS, PAGE_EVENTS, PAGE_BYTES)
+                .events();
+    return events.stream().map(StreamRoutes::describe).toList();
+  }
+
+  /** The streams that began last, up to a revision of {@code $streams}. */
+  Object streams(Request request) throws IOException, Refusal {
+    long from = request.number("from", Long.MAX_VALUE);
+    requireReady();
+    return store
+        .links()
+        .readLinks("$streams", from, Direction.BACKWARDS, PAGE_EVENTS, PAGE_BYTES)
+        .links()
+        .stream()
+        .map(link -> Map.of("name", link.target().stream(), "number", link.revision()))
+        .toList();
+  }
+
+  /** An event, its cause, the cause of that, and so on. */
+  Object withCauses(Request request) throws IOException, Refusal {
+    long position = request.number("position", 0);
+    List<RecordedEvent> chain = new ArrayList<>();
+    var page = reader().readAll(position, Direction.BACKWARDS, 1, PAGE_BYTES);
+    page.events().stream().filter(event -> event.position() == position).forEach(chain::add);
+    if (chain.isEmpty()) {
+      throw new Refusal(404, "there is no event at position " + position);
+    }
+    String wanted = causeOf(chain.getLast());
+    while (!wanted.isEmpty()
+        && !page.end()
+        && position - page.next() < SEARCHED_EVENTS
+        && chain.size() <= MOST_CAUSES) {
+      page = reader().readAll(page.next(), Direction.BACKWARDS, 1_000, PAGE_BYTES);
+      for (RecordedEvent event : page.events()) {
+        if (idOf(event).equalsIgnoreCase(wanted) && chain.size() <= MOST_CAUSES) {
+          chain.add(event);
+          wanted = causeOf(event);
+        }
+      }
+    }
+    return chain.stream().map(StreamRoutes::describe).toList();
+  }
+
+  private EventReader reader() throws Refusal {
+    requireReady();
+    return store.reader();
+  }
+
+  private void requireReady() throws Refusal {
+    if (!store.reader().isReady()) {
+      throw new Refusal(503, "the event store of this node is starting");
+    }
+  }
+
+  private static String idOf(RecordedEvent event) {
+    return new UUID(event.event().id().most(), event.event().id().least()).toString();
+  }
+
+  private static String causeOf(RecordedEvent event) {
+    try {
+      return Request.JSON.readTree(event.event().metadata()).path("$causationId").asString("");
+    } catch (JacksonException _) {
+      return ""; // Metadata may be any bytes.
+    }
+  }
+
+  private static Object describe(RecordedEvent event) {
+    return Map.of(
+        "position", event.position(),
+        "stream", event.stream(),
+        "revision", event.revision(),
+        "type", event.type(),
+        "id", idOf(event),
+        "cause", causeOf(event),
+        "data", Request.shown(event.event().data()),
+        "metadata", Request.shown(event.event().metadata()));
+  }
+
+  Object append(Request request) throws Refusal, InterruptedException {
+    String stream = request.text("stream");
+    String type = request.text("type");
+    if (stream.isEmpty() || type.isEmpty() || StreamNames.isSystem(stream, type)) {
+      throw new Refusal(400, "name a stream and a type; neither begins with $");
+    }
+    byte[] data = request.text("data").getBytes(UTF_8);
+    if (!isJson(data)) {
+      throw new Refusal(400, "the data is not JSON; write it as {\"total\": 12}");
+    }
+    UUID id = UUID.randomUUID();
+    var event =
+        new ProposedEvent(
+            new EventId(id.getMostSignificantBits(), id.getLeastSignificantBits()),
+            type,
+            ContentType.JSON,
+            data,
+            new byte[0],
+            List.of());
+    var write = new StreamAppend(stream, ExpectedRevision.ANY, List.of(event));
+    var command = new EventCommand.Append(System.currentTimeMillis(), List.of(write), null);
+    if (Request.await(store.writer().write(command)) instanceof CommandResult.Written written) {
+      return Map.of("said", "written at revision " + written.written().getFirst().last());
+    }
+    throw new Refusal(409, "the stream has ended for ever; choose another name");
+  }
+
+  private static boolean isJson(byte[] data) {
+    try {
+      return !Request.JSON.readTree(data).isMissingNode();
+    } catch (JacksonException _) {
+      return false;
+    }
+  }
+
+  /** Gives the parked messages of a group to its consumers again. */
+  Object replay(Request request) throws Refusal {
+    try {
+      var key = new GroupKey(request.text("stream"), request.text("group"));
+      store.groups().replayParked(key, Long.MAX_VALUE);
+      return Map.of("said", "the parked messages are delivered again");
+    } catch (GroupRefusal e) {
+      throw new Refusal(409, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The persistent subscriptions; only the leader has any. */
+  List<Object> groups() throws InterruptedException {
+    List<Object> all = new ArrayList<>();
+    try {
+      for (CompletableFuture<GroupInfo> each : store.groups().list(null)) {
+        GroupInfo info = Request.await(each);
+        all.add(
+            Map.of(
+                "stream", info.definition().key().stream(),
+                "group", info.definition().key().name(),
+                "consumers", info.consumers().size(),
+                "inFlight", info.statistics().inFlight(),
+                "lag", Math.max(0, info.last() - info.statistics().settled()),
+                "parked", info.statistics().parked()));
+      }
+    } catch (GroupRefusal | Refusal _) {
+      all.clear();
+    }
+    return all;
+  }
+}

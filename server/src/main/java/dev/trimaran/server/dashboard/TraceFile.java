@@ -1,0 +1,70 @@
+package dev.trimaran.server.dashboard;
+
+import java.time.Duration;
+import java.nio.file.Files;
+import dev.trimaran.raft.node.trace.FlightRecorder;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Copies the lines of a recorder to a file, some times a second, so that they outlive a process
+ * that is killed. A full file gets the ending {@code .old}, in place of the one before.
+ */
+final class TraceFile implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TraceFile.class);
+  private static final long MOST_BYTES = 16 << 20;
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final FlightRecorder recorder;
+  private final Path file;
+  private final Thread thread;
+  private volatile boolean isClosed;
+
+  TraceFile(FlightRecorder recorder, Path file) throws IOException {
+    this.recorder = recorder;
+    this.file = file;
+    try {
+      open().close();
+    } catch (IOException e) {
+      throw new IOException("--trace-file " + file + " cannot be written: " + e, e);
+    }
+    thread = Thread.ofPlatform().daemon().name("trace-file").start(this::copy);
+  }
+
+  private OutputStream open() throws IOException {
+    return Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  }
+
+  private void copy() {
+    try {
+      long offset = 0;
+      for (boolean isLast = false; !isLast; Thread.sleep(isLast ? Duration.ZERO : PAUSE)) {
+        isLast = isClosed;
+        try (OutputStream out = open()) {
+          offset = recorder.writeTo(out, offset);
+        }
+        if (Files.size(file) >= MOST_BYTES) {
+          Files.move(file, Path.of(file + ".old"), StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
+    } catch (IOException | InterruptedException e) {
+      LOG.warn("{} gets no more of the trace: {}", file, e.toString());
+    }
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    try {
+      thread.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

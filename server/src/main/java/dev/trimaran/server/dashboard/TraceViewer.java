@@ -1,0 +1,128 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.ArrayList;
+import java.io.BufferedOutputStream;
+import java.util.Comparator;
+import java.nio.file.Files;
+import dev.trimaran.server.config.HostPort;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.io.PrintStream;
+import dev.trimaran.server.config.ServerConfig;
+import java.util.stream.Stream;
+import dev.trimaran.base.file.TextInput;
+
+import dev.trimaran.raft.node.trace.Trace;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** {@code trimaran trace open}: the dashboard's page, with the lines of files. */
+public final class TraceViewer {
+
+  private static final String USAGE =
+      """
+      Usage: trimaran trace open PATH... [--at MICROS] [--port PORT]
+      Shows traces of Raft in the dashboard's viewer, until Ctrl-C.
+        PATH    a file of a node, a simulation or the page; or a directory with files *.ndjson
+        --at    the moment to show first: the field t of a line
+        --port  on 127.0.0.1 (default: a free one)
+      """;
+
+  private TraceViewer() {}
+
+  /** Serves and returns 0, or tells why not and returns the exit code. */
+  public static int run(List<String> words, PrintStream out, PrintStream err) {
+    if (words.contains("--help") || words.contains("-h")) {
+      out.print(USAGE);
+      return 0;
+    }
+    List<String> rest = new ArrayList<>(words);
+    long at = take(rest, "--at");
+    long port = take(rest, "--port");
+    if (rest.size() < 2
+        || !rest.getFirst().equals("open")
+        || port > 65_535
+        || rest.stream().anyMatch(word -> word.startsWith("--"))) {
+      err.print(USAGE);
+      return 2;
+    }
+    try {
+      List<String> lines = new ArrayList<>();
+      for (String path : rest.subList(1, rest.size())) {
+        read(Path.of(path), lines);
+      }
+      if (lines.isEmpty()) {
+        throw new IOException("there is no line of a trace; a node writes some by --trace-file");
+      }
+      WebServer server = serve(lines, (int) Math.max(0, port));
+      out.println("http://127.0.0.1:" + server.port() + "/#/raft" + (at < 0 ? "" : "?t=" + at));
+      return 0;
+    } catch (IOException e) {
+      err.println("trimaran: " + e.getMessage());
+      return 1;
+    }
+  }
+
+  /** Removes an option with its number; -1 where there is none. */
+  private static long take(List<String> words, String option) {
+    int at = words.indexOf(option);
+    if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches("\\d{1,18}")) {
+      return -1;
+    }
+    words.remove(at);
+    return Long.parseLong(words.remove(at));
+  }
+
+  private static void read(Path path, List<String> lines) throws IOException {
+    if (Files.isDirectory(path)) {
+      try (Stream<Path> files = Files.walk(path)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          if (Files.isRegularFile(file) && file.toString().matches("(?s).*\\.ndjson(\\.old)?")) {
+            read(file, lines);
+          }
+        }
+      }
+      return;
+    }
+    List<String> own = TextInput.lines(path);
+    for (int i = 0; i < own.size(); i++) {
+      long version = version(own.get(i));
+      if (version == Trace.VERSION) {
+        lines.add(own.get(i).strip());
+      } else if (version > Trace.VERSION) {
+        throw new IOException(path + " is of a later trimaran; open it with that one");
+      } else if (!own.get(i).isBlank() && !own.get(i).startsWith("{\"v\":")) {
+        // A line that begins well was torn by the death of its node.
+        throw new IOException(path + ", line " + (i + 1) + ": this is no line of a trace");
+      }
+    }
+  }
+
+  private static long version(String line) {
+    try {
+      JsonNode fields = Request.JSON.readTree(line);
+      return fields.path("t").isNumber() ? fields.path("v").asLong(0) : 0;
+    } catch (JacksonException _) {
+      return 0;
+    }
+  }
+
+  private static WebServer serve(List<String> lines, int port) throws IOException {
+    Route feed =
+        request -> {
+          var out = new BufferedOutputStream(request.stream("text/event-stream"));
+          Collector.event(out, "{\"kind\":\"hello\",\"file\":true,\"nodes\":{}}");
+          lines.forEach(line -> Collector.event(out, line));
+          out.flush();
+          return null;
+        };
+    var listen = new HostPort("127.0.0.1", port);
+    return new WebServer(
+        new ServerConfig.Dashboard(listen, new LinkedHashMap<>(), Optional.empty()),
+        Map.of("GET /api/feed", feed));
+  }
+}

@@ -1,0 +1,170 @@
+package dev.trimaran.server.dashboard;
+
+import java.util.Base64;
+import java.util.concurrent.Executors;
+import dev.trimaran.server.config.HostPort;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.LinkedHashSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import dev.trimaran.server.config.ServerConfig;
+import java.util.Set;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+/**
+ * Serves the page to everybody, and its routes to those who may have them.
+ *
+ * <p>A browser sends what any site tells it to. So a request must come from one of the cluster's
+ * own pages; and without a password it must name a host of loopback, which a site that has pointed
+ * its own name at 127.0.0.1 does not.
+ */
+final class WebServer implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[::1\\])(:\\d+)?");
+  private static final Pattern FILE = Pattern.compile("/[\\w-]+\\.(html|js|css|svg)");
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+
+  private final HttpServer server;
+  private final Set<String> origins = new LinkedHashSet<>();
+  private final String policy;
+  private final Optional<ServerConfig.Secret> password;
+  private final Map<String, Route> routes;
+
+  /**
+   * Listens.
+   *
+   * @param routes by method and path, as {@code GET /api/feed}
+   */
+  WebServer(ServerConfig.Dashboard config, Map<String, Route> routes) throws IOException {
+    this.password = config.password();
+    this.routes = Map.copyOf(routes);
+    config.nodes().values().forEach(node -> origins.add(node.url()));
+    policy =
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none';"
+            + " form-action 'none'; frame-ancestors 'none'; connect-src 'self' "
+            + String.join(" ", origins);
+    config.nodes().values().stream()
+        .filter(HostPort::isLoopback)
+        .forEach(node -> origins.add("http://localhost:" + node.port()));
+    // The JDK's server takes its limits from properties. Idle callers must not use up the files.
+    System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "256");
+    System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
+    System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+    try {
+      server = HttpServer.create(config.listen().resolve(), 0);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot listen for the dashboard on %s: %s; choose another by --dashboard-listen"
+              .formatted(config.listen(), e.getMessage()),
+          e);
+    }
+    server.createContext("/", this::serve);
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    server.start();
+  }
+
+  int port() {
+    return server.getAddress().getPort();
+  }
+
+  private void serve(HttpExchange exchange) {
+    try (exchange) {
+      Headers headers = exchange.getResponseHeaders();
+      headers.set("Content-Security-Policy", policy);
+      headers.set("X-Content-Type-Options", "nosniff");
+      headers.set("Cache-Control", "no-store");
+      try {
+        answer(exchange);
+      } catch (Refusal e) {
+        json(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
+      } catch (RuntimeException e) {
+        LOG.error("a request of the dashboard failed", e);
+        json(exchange, 500, Map.of("error", "internal error; see the log of this node"));
+      }
+    } catch (IOException | InterruptedException e) {
+      LOG.debug("a request of the dashboard ended: {}", e.toString());
+    }
+  }
+
+  private void answer(HttpExchange exchange) throws IOException, InterruptedException, Refusal {
+    checkSite(exchange);
+    String method = exchange.getRequestMethod();
+    String path = exchange.getRequestURI().getRawPath();
+    Route route = routes.get(method + " " + path);
+    if (method.equals("OPTIONS")) {
+      exchange.sendResponseHeaders(204, -1);
+    } else if (route == null) {
+      file(exchange, "/".equals(path) ? "/index.html" : String.valueOf(path));
+    } else {
+      checkPassword(exchange);
+      Object answer = route.answer(new Request(exchange));
+      if (answer != null) {
+        json(exchange, 200, answer);
+      }
+    }
+  }
+
+  private void checkSite(HttpExchange exchange) throws Refusal {
+    String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
+    if (password.isEmpty() && !LOOPBACK.matcher(host).matches()) {
+      throw new Refusal(403, "a dashboard without a password answers to localhost alone");
+    }
+    String origin = exchange.getRequestHeaders().getFirst("Origin");
+    if (origin == null || origin.equals("http://" + host) || origin.equals("https://" + host)) {
+      return;
+    }
+    if (!origins.contains(origin)) {
+      throw new Refusal(403, "requests of other sites are not served");
+    }
+    exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
+    exchange.getResponseHeaders().set("Access-Control-Allow-Headers", "Authorization");
+  }
+
+  private void checkPassword(HttpExchange exchange) throws Refusal {
+    String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+    if (password.isPresent()
+        && !MessageDigest.isEqual(given.getBytes(UTF_8), login(password.get()).getBytes(UTF_8))) {
+      throw new Refusal(401, "this dashboard needs its password");
+    }
+  }
+
+  /** The header that has a password: as {@code curl -u :PASSWORD} sends it. */
+  static String login(ServerConfig.Secret password) {
+    return "Basic " + Base64.getEncoder().encodeToString((":" + password.value()).getBytes(UTF_8));
+  }
+
+  private static void file(HttpExchange exchange, String path) throws IOException, Refusal {
+    Matcher name = FILE.matcher(path);
+    try (InputStream in =
+        name.matches() ? WebServer.class.getResourceAsStream("page" + path) : null) {
+      if (in == null || !exchange.getRequestMethod().equals("GET")) {
+        throw new Refusal(404, "this node has nothing at this address");
+      }
+      String type = TYPES.get(name.group(1)) + "; charset=utf-8";
+      Request.answer(exchange, 200, type, in.readAllBytes());
+    }
+  }
+
+  private static void json(HttpExchange exchange, int status, Object body) throws IOException {
+    Request.answer(exchange, status, "application/json", Request.JSON.writeValueAsBytes(body));
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

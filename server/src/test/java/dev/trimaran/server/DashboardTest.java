@@ -1,0 +1,98 @@
+package dev.trimaran.server;
+
+import java.util.ArrayList;
+import dev.trimaran.server.config.ConfigReader;
+import dev.trimaran.server.config.Dialect;
+import dev.trimaran.chaos.process.cluster.FreePorts;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.config.ServerConfig;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.Socket;
+
+/** Who gets what from the dashboard's port. The page itself is tested in a browser. */
+class DashboardTest {
+
+  @TempDir private Path directory = Path.of("");
+  private final int port = FreePorts.pick(1).getFirst();
+
+  DashboardTest() throws IOException {}
+
+  private ServerConfig config(Map<String, String> environment, String... more) {
+    List<String> words = new ArrayList<>(List.of("--name=n1", "--data-dir=" + directory));
+    words.addAll(List.of("--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0"));
+    words.addAll(List.of("--cache-listen=127.0.0.1:0", "--dashboard-listen=127.0.0.1:" + port));
+    words.addAll(List.of(more));
+    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, environment));
+  }
+
+  /** The whole answer, with its head. */
+  private String ask(String request, String body, String... headers) throws IOException {
+    List<String> lines = new ArrayList<>(List.of(request + " HTTP/1.0"));
+    lines.addAll(List.of(headers));
+    if (lines.stream().noneMatch(line -> line.startsWith("Host"))) {
+      lines.add("Host: localhost:" + port);
+    }
+    lines.addAll(List.of("Content-Length: " + body.getBytes(UTF_8).length, "", body));
+    try (var socket = new Socket("127.0.0.1", port)) {
+      socket.setSoTimeout(60_000);
+      socket.getOutputStream().write(String.join("\r\n", lines).getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  @Test
+  void itServesItsOwnPagesAndNoOtherSite() throws IOException {
+    Path file = directory.resolve("trace.ndjson");
+    try (var node = RunningRoles.start(config(Map.of(), "--trace-file=" + file))) {
+      node.ready().join();
+      String put = "{\"key\":\"grün\",\"value\":\"v\"}";
+      assertThat(ask("POST /api/keys", put, "Origin: http://example.org")).contains(" 403 ");
+      assertThat(ask("POST /api/keys", put, "Host: example.org")).contains(" 403 ");
+      assertThat(ask("GET /api/keys", "")).contains("\"count\":0");
+      assertThat(ask("POST /api/keys", put, "Origin: http://localhost:" + port)).contains(" 200 ");
+      assertThat(ask("GET /api/keys?prefix=gr%C3%BC", "")).contains("\"key\":\"grün\"");
+
+      assertThat(ask("GET /", "")).contains("<title>Trimaran", "default-src 'none'");
+      assertThat(ask("GET /../Page.class", "")).contains(" 404 ");
+      assertThat(ask("POST /api/keys", "{")).contains(" 400 ");
+      assertThat(ask("POST /api/keys", "x".repeat((1 << 20) + 1))).contains(" 413 ");
+      assertThat(ask("POST /api/links", "{}")).as("no faults without --chaos").contains(" 404 ");
+      assertThat(ask("GET /api/node", "")).contains("\"role\":\"leader\"", "\"kind\":\"figures\"");
+    }
+    assertThat(file).content(UTF_8).contains("\"role\":\"leader\"");
+  }
+
+  @Test
+  void itIsNoWayRoundALogin() throws IOException {
+    Map<String, String> secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
+    String set = "{\"key\":\"k\",\"value\":\"v\"}";
+    try (var _ = RunningRoles.start(config(secrets, "--roles=cache"))) {
+      assertThat(ask("POST /api/cache", set)).contains(" 403 ", "--dashboard-password-file");
+    }
+    secrets.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");
+    try (var _ = RunningRoles.start(config(secrets, "--roles=cache"))) {
+      assertThat(ask("POST /api/cache", set)).contains(" 401 ");
+      assertThat(ask("GET /api/feed", "", "Authorization: Basic Ondyb25n")).contains(" 401 ");
+      assertThat(ask("POST /api/cache", set, "Authorization: Basic OnNlc2FtZQ==")).contains("OK\"");
+    }
+  }
+
+  @Test
+  void whatIsOpenOrWrongIsRefusedAtTheStart() {
+    assertThatThrownBy(() -> config(Map.of(), "--dashboard-listen=0.0.0.0:7070"))
+        .hasMessageContaining("other machines can reach");
+    assertThatThrownBy(() -> config(Map.of(), "--trace-bytes=5")).hasMessageContaining("128kb");
+    assertThatThrownBy(() -> RunningRoles.start(config(Map.of(), "--consensus=java.lang.String")))
+        .hasMessageContaining("name a public ConsensusFactory");
+  }
+}
