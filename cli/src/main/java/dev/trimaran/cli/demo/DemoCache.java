@@ -26,8 +26,9 @@ final class DemoCache implements RecordedLoad.Target {
   }
 
   private Jedis connect() {
-    HostAndPort at = HostAndPort.from(endpoints.get(node++ % endpoints.size()));
-    return new Jedis(at.getHost(), at.getPort(), PATIENCE_MS);
+    return new Jedis(
+        HostAndPort.from(endpoints.get(node++ % endpoints.size())),
+        DefaultJedisClientConfig.builder().resp2().timeoutMillis(PATIENCE_MS).build());
   }
 
   private synchronized <T> T ask(Function<Jedis, T> request) {
