@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -111,7 +112,12 @@ class RemoteEventLogTest {
         assertDenied(() -> ops.append(to("secret-1", event("Happened"))));
         var guard = new StreamAppend("secret-1", ExpectedRevision.NO_STREAM, List.of());
         assertDenied(() -> ops.append(new Append(List.of(guard), null)));
-        assertDenied(() -> nobody.read(tagged));
+        var running = ProjectionReport.State.RUNNING;
+      admin.append(to("$$projection-secret", rights));
+      ops.report(new ProjectionReport("open", running, 1, 0));
+      assertDenied(() -> ops.report(new ProjectionReport("secret", running, 1, 0)));
+      assertDenied(() -> nobody.report(new ProjectionReport("open", running, 1, 0)));
+      assertDenied(() -> nobody.read(tagged));
         assertDenied(() -> wrong.read(tagged));
         // What one may not read may be in the way all the same.
         var condition = new AppendCondition(tagged("a:1"), -1);

@@ -2,6 +2,7 @@ package dev.trimaran.events.node.access;
 
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsRequest;
+import dev.trimaran.events.client.log.ReportProjectionRequest;
 import dev.trimaran.events.client.log.StreamAppend;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,11 @@ final class LogRights {
               : new RequiredRight.Write(write.getStream()));
     }
     return List.copyOf(rights);
+  }
+
+  /** A report is written to no stream, but the name of one lets rights be given as for writes. */
+  static RequiredRight of(ReportProjectionRequest report) {
+    return new RequiredRight.Write("projection-" + report.getName());
   }
 
   /** A query needs no right, because its result leaves out events that the caller may not read. */

@@ -6,6 +6,7 @@ import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.DeleteStreamRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ReadEventsRequest;
+import dev.trimaran.events.client.log.ReportProjectionRequest;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.records.AppendRecordsRequest;
@@ -57,6 +58,7 @@ sealed interface RequiredRight {
       case AppendRecordsRequest records -> records(records);
       case AppendEventsRequest append -> LogRights.of(append);
       case ReadEventsRequest read -> List.of(LogRights.of(read));
+      case ReportProjectionRequest report -> List.of(LogRights.of(report));
       case DeleteStreamRequest delete -> List.of(new Delete(delete.getGuard().getStream()));
       case TruncateStreamRequest truncate ->
           List.of(new Write(StreamNames.metadataOf(truncate.getStream())));

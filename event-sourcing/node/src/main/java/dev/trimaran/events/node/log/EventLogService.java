@@ -8,11 +8,14 @@ import dev.trimaran.events.client.log.DeleteStreamRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsResponse;
+import dev.trimaran.events.client.log.ReportProjectionRequest;
+import dev.trimaran.events.client.log.ReportProjectionResponse;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.node.model.EventReader;
 import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,8 +40,15 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   private final EventLogContext context;
   private final PageReads pages;
   private final Truncations truncations;
+  private final ProjectionReports reports;
 
+  /** For a node where nobody looks at the reports of projections. */
   public EventLogService(EventLogContext context) {
+    this(context, new ProjectionReports(context.clock()));
+  }
+
+  public EventLogService(EventLogContext context, ProjectionReports reports) {
+    this.reports = reports;
     this.context = context;
     this.pages = new PageReads(context);
     this.truncations = new Truncations(context);
@@ -122,6 +132,19 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
               .setApplied(context.reader().nextPosition())
               .build();
         });
+  }
+
+  @Override
+  public void reportProjection(
+      ReportProjectionRequest request, StreamObserver<ReportProjectionResponse> answer) {
+    try {
+      reports.take(request);
+    } catch (StatusRuntimeException e) {
+      answer.onError(e);
+      return;
+    }
+    answer.onNext(ReportProjectionResponse.getDefaultInstance());
+    answer.onCompleted();
   }
 
   /** Waits until this node has applied every event that any client was acknowledged. */

@@ -57,6 +57,14 @@ public interface EventLog extends AutoCloseable {
    */
   boolean awaitBeyond(long position, Duration timeout) throws InterruptedException;
 
+  /**
+   * Tells those who watch the store how far a projection is. That is no event, and is not durable.
+   * A log that nobody watches does nothing.
+   *
+   * @throws EventLogException when the report was not taken; the next one replaces it anyway
+   */
+  default void report(ProjectionReport report) {}
+
   /** Closes all connections. Acknowledged events are durable. */
   @Override
   void close();

@@ -1,6 +1,8 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
+import dev.trimaran.events.toolkit.log.ProjectionReport.State;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,6 +38,11 @@ final class AsyncRun implements RunningProjection {
   private final Thread leader;
   private volatile List<PartitionWorker> parts = List.of();
 
+  /** The parts of its latest time as the owner; unlike the former they stay when it ends. */
+  private volatile List<PartitionWorker> worked = List.of();
+
+  private volatile boolean standsBy;
+
   /** The log is known to have every event before this position. */
   private volatile long reached;
 
@@ -70,13 +77,15 @@ final class AsyncRun implements RunningProjection {
       while (true) {
         try {
           Ownership owner = generations.take(projection, id, false);
+          standsBy = owner == null;
           if (owner != null) {
             follow(new ProjectionTask(context, projection, owner, null));
           }
           failed = 0;
           waits.sleep(pauseOfStandby());
         } catch (FencedException _) {
-          waits.sleep(pauseOfStandby()); // another process has it now
+          standsBy = true; // another process has it now
+          waits.sleep(pauseOfStandby());
         } catch (SQLException | RuntimeException | Error e) {
           failed(e);
           waits.sleep(Backoff.FOREVER.pause(++failed));
@@ -117,6 +126,7 @@ final class AsyncRun implements RunningProjection {
               }));
     }
     parts = mine;
+    worked = mine;
     threads.forEach(Thread::start);
     try {
       while (ended.getCount() > 0) {
@@ -201,6 +211,17 @@ final class AsyncRun implements RunningProjection {
       long behind = Math.max(0, end - position);
       context.reporter().progressed(projection.name(), events, behind, quarantined);
     }
+  }
+
+  /** Empty before it has begun, and while it stands by: then the owner reports. */
+  Optional<ProjectionReport> status() {
+    List<PartitionWorker> mine = worked;
+    long position = mine.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
+    long quarantined = mine.stream().mapToLong(PartitionWorker::quarantined).sum();
+    State state = failing ? State.FAILING : State.RUNNING;
+    return standsBy || (position < 0 && state == State.RUNNING)
+        ? Optional.empty()
+        : Optional.of(new ProjectionReport(projection.name(), state, position, quarantined));
   }
 
   private synchronized void moved() {

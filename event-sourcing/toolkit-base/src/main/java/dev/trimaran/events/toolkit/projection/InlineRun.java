@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.ProjectionReport;
+import dev.trimaran.events.toolkit.log.ProjectionReport.State;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +22,12 @@ final class InlineRun implements RunningProjection {
   private final InterruptibleWaits waits = new InterruptibleWaits();
   private @Nullable PartitionWorker part;
   private @Nullable Throwable failure;
+
+  /** The part of its latest work; unlike the former it stays when the run is closed. */
+  private volatile @Nullable PartitionWorker worked;
+
+  /** Whether no step has succeeded since the last failure. */
+  private volatile boolean failing;
 
   InlineRun(ProjectionContext context, TableGenerations generations, Projection projection) {
     this.context = context;
@@ -44,8 +52,10 @@ final class InlineRun implements RunningProjection {
         return true;
       } catch (FencedException _) {
         part = null; // another process has done the work meanwhile
+        worked = null;
       } catch (SQLException e) {
         failure = e;
+        failing = true;
         context.reporter().failed(projection.name(), e);
         if (System.nanoTime() >= deadline) {
           throw new ProjectionException(
@@ -57,8 +67,20 @@ final class InlineRun implements RunningProjection {
   }
 
   private void report(PartitionWorker mine, int events) {
+    failing = false;
     long behind = Math.max(0, mine.end() - mine.position());
     context.reporter().progressed(projection.name(), events, behind, mine.quarantined());
+  }
+
+  /** Empty before its first work. Does not wait for a caller that works. */
+  Optional<ProjectionReport> status() {
+    PartitionWorker mine = worked;
+    long position = mine == null ? -1 : mine.position();
+    long quarantined = mine == null ? 0 : mine.quarantined();
+    State state = failing ? State.FAILING : State.RUNNING;
+    return position < 0 && state == State.RUNNING
+        ? Optional.empty()
+        : Optional.of(new ProjectionReport(projection.name(), state, position, quarantined));
   }
 
   private PartitionWorker mine() throws SQLException, InterruptedException {
@@ -69,6 +91,7 @@ final class InlineRun implements RunningProjection {
       generations.divide(task, 1, waits);
       known = new PartitionWorker(task, Partition.ALL, waits);
       part = known;
+      worked = known;
     }
     return known;
   }

@@ -2,6 +2,8 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
+import dev.trimaran.events.toolkit.log.ProjectionReport.State;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.subscription.Backoff;
@@ -91,6 +93,11 @@ final class LiveRun implements RunningProjection {
       context.reporter().passedOver(projection.name(), event, e);
       failure = e;
     }
+  }
+
+  /** It is always running: it passes over events that fail. */
+  Optional<ProjectionReport> status() {
+    return Optional.of(new ProjectionReport(projection.name(), State.RUNNING, position, 0));
   }
 
   private synchronized void moved(long next) {

@@ -76,7 +76,8 @@ public final class Projector {
    * caller waits for its position, which updates the read model, and then reads its own write.
    */
   public RunningProjection inline(Projection projection) {
-    return new InlineRun(context, generations, projection);
+    var run = new InlineRun(context, generations, projection);
+    return new ReportingRun(run, run::status, context.log()).start();
   }
 
   /** Runs a projection in the background, in one process at a time. */
@@ -90,7 +91,8 @@ public final class Projector {
    * on their order.
    */
   public RunningProjection async(Projection projection, int workers) {
-    return new AsyncRun(context, generations, projection, checked(workers)).start();
+    var run = new AsyncRun(context, generations, projection, checked(workers));
+    return new ReportingRun(run.start(), run::status, context.log()).start();
   }
 
   /**
@@ -107,7 +109,8 @@ public final class Projector {
    * Runs a projection without tables that handles only new events, in each process that starts it.
    */
   public RunningProjection live(Projection projection) {
-    return new LiveRun(context, projection).start();
+    var run = new LiveRun(context, projection);
+    return new ReportingRun(run.start(), run::status, context.log()).start();
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.trimaran.events.client.log.AwaitEventsResponse;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsResponse;
+import dev.trimaran.events.client.log.ReportProjectionRequest;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.toolkit.log.Append;
@@ -17,6 +18,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.remote.RetryingCalls.Method;
@@ -39,6 +41,9 @@ public final class RemoteEventLog implements EventLog {
 
   /** The longest wait of one request for events, so that a dead node is noticed. */
   private static final Duration POLL = Duration.ofSeconds(5);
+
+  /** How long a node may take to answer a report. */
+  private static final Duration REPORT = Duration.ofSeconds(2);
 
   private static final Method<AppendEventsRequest, AppendEventsResponse> APPEND =
       new Method<>(
@@ -190,6 +195,18 @@ public final class RemoteEventLog implements EventLog {
       }
       throw e;
     }
+  }
+
+  /** Sends it once, to the node that answered last. A failure does not change that node. */
+  @Override
+  public void report(ProjectionReport report) {
+    var request =
+        ReportProjectionRequest.newBuilder()
+            .setName(report.name())
+            .setState(ReportProjectionRequest.State.valueOf(report.state().name()))
+            .setPosition(report.position())
+            .setQuarantined(report.quarantined());
+    calls.once(EventLogGrpc.getReportProjectionMethod(), request.build(), REPORT);
   }
 
   @Override

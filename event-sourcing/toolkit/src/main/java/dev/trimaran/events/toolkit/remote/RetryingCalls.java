@@ -96,6 +96,25 @@ final class RetryingCalls {
     }
   }
 
+  /**
+   * Makes one attempt at the current node, for a call that may be lost.
+   *
+   * @throws EventLogException when it fails
+   */
+  <Q> void once(MethodDescriptor<Q, ?> method, Q request, Duration timeout) {
+    try {
+      var unused =
+          ClientCalls.blockingUnaryCall(
+              channels.channel(channels.current()),
+              method,
+              CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS),
+              request);
+    } catch (StatusRuntimeException e) {
+      Failure failure = Failure.of(e, true);
+      throw new EventLogException(failure.last() ? failure.kind() : Kind.UNAVAILABLE, text(e), e);
+    }
+  }
+
   private CallOptions options(Method<?, ?> method, long deadline) {
     long left = deadline - System.nanoTime();
     long patience = method.waits().plus(attemptTimeout).toNanos();

@@ -1,0 +1,100 @@
+package dev.trimaran.events.node.log;
+
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.events.client.log.ReportProjectionRequest;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The latest report of each projection that has reported to this node. They are in memory only, and
+ * other nodes do not get them: as events, they would fill a log that is kept for good. For any
+ * thread.
+ */
+public final class ProjectionReports {
+
+  /** The most projections; reports of further ones are refused. */
+  static final int MOST = 1_000;
+
+  /** How long a report is kept. */
+  static final Duration KEPT = Duration.ofMinutes(1);
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,99}");
+
+  /**
+   * What a projection has said of itself.
+   *
+   * @param state {@code running}, {@code failing} or {@code stopped}
+   * @param position the next one of {@code $all} that it has not handled; -1 when it does not know
+   * @param quarantined streams that it leaves out
+   * @param atMs when the report arrived, in milliseconds since 1970
+   */
+  public record Report(String name, String state, long position, long quarantined, long atMs) {}
+
+  private record Kept(Report report, long sinceNanos) {}
+
+  private final Clock clock;
+  private final Map<String, Kept> latest = new TreeMap<>();
+
+  public ProjectionReports(Clock clock) {
+    this.clock = clock;
+  }
+
+  /** The reports of the last minute, sorted by name. */
+  public synchronized List<Report> all() {
+    forgetOld();
+    return latest.values().stream().map(Kept::report).toList();
+  }
+
+  /**
+   * Keeps a report in place of the one before.
+   *
+   * @throws io.grpc.StatusRuntimeException when it is not valid, or there are too many
+   */
+  synchronized void take(ReportProjectionRequest request) {
+    check(request);
+    if (!latest.containsKey(request.getName())) {
+      forgetOld();
+      if (latest.size() >= MOST) {
+        throw Status.RESOURCE_EXHAUSTED
+            .withDescription(MOST + " projections report to this node, the most; ask another")
+            .asRuntimeException();
+      }
+    }
+    var report =
+        new Report(
+            request.getName(),
+            request.getState().name().toLowerCase(Locale.ROOT),
+            request.getPosition(),
+            request.getQuarantined(),
+            clock.currentTimeMillis());
+    latest.put(report.name(), new Kept(report, clock.nanoTime()));
+  }
+
+  private static void check(ReportProjectionRequest request) {
+    require(
+        NAME.matcher(request.getName()).matches(),
+        "a projection is named by a letter and up to 99 letters, digits, '_', '.' and '-'");
+    require(
+        request.getState() != ReportProjectionRequest.State.UNRECOGNIZED,
+        "a projection is running, failing or stopped");
+    require(
+        request.getPosition() >= -1 && request.getQuarantined() >= 0,
+        "a position is at least -1, and a number of streams at least 0");
+  }
+
+  private static void require(boolean holds, String rule) {
+    if (!holds) {
+      throw Status.INVALID_ARGUMENT.withDescription(rule).asRuntimeException();
+    }
+  }
+
+  private void forgetOld() {
+    long now = clock.nanoTime();
+    latest.values().removeIf(kept -> now - kept.sinceNanos() >= KEPT.toNanos());
+  }
+}

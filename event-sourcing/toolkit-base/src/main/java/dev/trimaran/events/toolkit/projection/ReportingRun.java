@@ -1,0 +1,98 @@
+package dev.trimaran.events.toolkit.projection;
+
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A run that tells the event store how far it is. A thread of its own does that, so no worker waits
+ * for a report, and a worker that hangs shows as a position that stands still.
+ */
+final class ReportingRun implements RunningProjection {
+
+  private static final System.Logger LOG = System.getLogger(Projector.class.getName());
+
+  /** Pauses double from the first to the longest, so that a new run shows soon. */
+  private static final long FIRST_PAUSE_MS = 100;
+
+  private static final long LONGEST_PAUSE_MS = 2_000;
+
+  /** How long closing waits for the last report. */
+  private static final Duration LAST_REPORT = Duration.ofSeconds(1);
+
+  private final RunningProjection run;
+  private final Supplier<Optional<ProjectionReport>> status;
+  private final EventLog log;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread = Thread.ofVirtual().name("projection-reports").unstarted(this::tell);
+
+  /**
+   * @param status never waits; empty while the run has nothing to say
+   */
+  ReportingRun(RunningProjection run, Supplier<Optional<ProjectionReport>> status, EventLog log) {
+    this.run = run;
+    this.status = status;
+    this.log = log;
+  }
+
+  RunningProjection start() {
+    thread.start();
+    return this;
+  }
+
+  private void tell() {
+    try {
+      long pause = FIRST_PAUSE_MS;
+      while (!closed.await(pause, TimeUnit.MILLISECONDS)) {
+        status.get().ifPresent(this::send);
+        pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
+      }
+      status.get().map(ReportingRun::stopped).ifPresent(this::send);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static ProjectionReport stopped(ProjectionReport last) {
+    return new ProjectionReport(
+        last.name(), ProjectionReport.State.STOPPED, last.position(), last.quarantined());
+  }
+
+  private void send(ProjectionReport report) {
+    try {
+      log.report(report);
+    } catch (RuntimeException e) {
+      LOG.log(System.Logger.Level.DEBUG, "the report of " + report.name() + " was not taken", e);
+    }
+  }
+
+  @Override
+  public boolean await(long position, Duration timeout) throws InterruptedException {
+    return run.await(position, timeout);
+  }
+
+  @Override
+  public long position() {
+    return run.position();
+  }
+
+  @Override
+  public Optional<Throwable> failure() {
+    return run.failure();
+  }
+
+  @Override
+  public void close() {
+    run.close();
+    closed.countDown();
+    try {
+      var unused = thread.join(LAST_REPORT);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
