@@ -113,11 +113,11 @@ class RemoteEventLogTest {
         var guard = new StreamAppend("secret-1", ExpectedRevision.NO_STREAM, List.of());
         assertDenied(() -> ops.append(new Append(List.of(guard), null)));
         var running = ProjectionReport.State.RUNNING;
-      admin.append(to("$$projection-secret", rights));
-      ops.report(new ProjectionReport("open", running, 1, 0));
-      assertDenied(() -> ops.report(new ProjectionReport("secret", running, 1, 0)));
-      assertDenied(() -> nobody.report(new ProjectionReport("open", running, 1, 0)));
-      assertDenied(() -> nobody.read(tagged));
+        admin.append(to("$$projection-secret", rights));
+        ops.report(new ProjectionReport("open", running, 1, 0));
+        assertDenied(() -> ops.report(new ProjectionReport("secret", running, 1, 0)));
+        assertDenied(() -> nobody.report(new ProjectionReport("open", running, 1, 0)));
+        assertDenied(() -> nobody.read(tagged));
         assertDenied(() -> wrong.read(tagged));
         // What one may not read may be in the way all the same.
         var condition = new AppendCondition(tagged("a:1"), -1);
