@@ -1,25 +1,21 @@
 package dev.trimaran.server.metrics;
 
+import dev.trimaran.cache.node.CacheNode;
+import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.model.CacheStats;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** The metrics of a cache; every number is read when it is scraped. */
 public final class CacheMetrics {
 
-  private final Supplier<CacheStats> from;
-  private final RingMetrics ring;
+  private final CacheNode node;
 
-  /**
-   * @param ring the numbers of {@code INFO ring}
-   */
-  public CacheMetrics(Supplier<CacheStats> from, Supplier<Map<String, Long>> ring) {
-    this.from = from;
-    this.ring = new RingMetrics(ring);
+  public CacheMetrics(CacheNode node) {
+    this.node = node;
   }
 
   /** Puts all metrics into a registry. */
@@ -46,7 +42,10 @@ public final class CacheMetrics {
         "last_save_timestamp_seconds",
         "When the last good snapshot was begun.",
         stats -> stats.lastSaveMs() / 1000);
-    registry.register(ring);
+    registry.register(
+        new RingMetrics(
+            () -> node.ring().<Map<String, Long>>map(RingStatus::numbers).orElse(Map.of())));
+    registry.register(new RedisMetrics(node));
   }
 
   private void gauge(
@@ -54,7 +53,7 @@ public final class CacheMetrics {
     GaugeWithCallback.builder()
         .name("trimaran_cache_" + name)
         .help(help)
-        .callback(callback -> callback.call(value.applyAsLong(from.get())))
+        .callback(callback -> callback.call(value.applyAsLong(node.stats())))
         .register(registry);
   }
 
@@ -63,7 +62,7 @@ public final class CacheMetrics {
     CounterWithCallback.builder()
         .name("trimaran_cache_" + name)
         .help(help)
-        .callback(callback -> callback.call(value.applyAsLong(from.get())))
+        .callback(callback -> callback.call(value.applyAsLong(node.stats())))
         .register(registry);
   }
 }

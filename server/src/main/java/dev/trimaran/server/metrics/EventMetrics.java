@@ -2,11 +2,14 @@ package dev.trimaran.server.metrics;
 
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.group.PersistentGroups;
+import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.raft.core.model.Role;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.function.ToDoubleFunction;
 
 /** The metrics of an event store; every number is read when it is scraped. */
@@ -18,10 +21,12 @@ public final class EventMetrics {
 
   private final EventNode node;
   private final PersistentGroups groups;
+  private final KurrentMetrics kurrent;
 
-  public EventMetrics(EventNode node, PersistentGroups groups) {
+  public EventMetrics(EventNode node, PersistentGroups groups, KurrentMetrics kurrent) {
     this.node = node;
     this.groups = groups;
+    this.kurrent = kurrent;
   }
 
   /** Puts all metrics into a registry. */
@@ -77,6 +82,21 @@ public final class EventMetrics {
         n -> n.raft().metrics().syncTotalNanos() / NANOS);
     scavenges(registry);
     groups(registry);
+    registry.register((MultiCollector) this::projections);
+    registry.register(kurrent);
+  }
+
+  private MetricSnapshots projections() {
+    Samples samples = new Samples("trimaran_events_projection_");
+    for (ProjectionReports.Report report : kurrent.projections()) {
+      String[] of = {"projection", report.name()};
+      samples.gauge("quarantined_streams", "Streams that it leaves out.", report.quarantined(), of);
+      if (report.position() >= 0) {
+        long behind = Math.max(0, node.reader().nextPosition() - report.position());
+        samples.gauge("lag_events", "Events after the position of its last report.", behind, of);
+      }
+    }
+    return samples.all();
   }
 
   private void groups(PrometheusRegistry registry) {

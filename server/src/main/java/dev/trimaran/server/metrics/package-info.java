@@ -1,4 +1,4 @@
-/** What monitoring scrapes, under etcd's own names where there is such a number. */
+/** What monitoring scrapes, under the names of etcd, redis_exporter and KurrentDB too. */
 @NullMarked
 package dev.trimaran.server.metrics;
 

@@ -4,6 +4,7 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.notification.KeyListener;
+import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.cache.node.cluster.RingStatus;
@@ -223,6 +224,11 @@ public final class CacheNode implements AutoCloseable {
   /** The figures of the node, at most a second old. */
   public CacheStats stats() {
     return execution.stats();
+  }
+
+  /** The numbers of {@code INFO} that monitoring wants, at most a second old. */
+  public ServerFigures figures() {
+    return execution.figures();
   }
 
   /** How the node stands in its cluster, a moment ago; empty for a node alone. */

@@ -28,6 +28,7 @@ import dev.trimaran.cache.core.server.ObservationCommands;
 import dev.trimaran.cache.core.server.Parameters;
 import dev.trimaran.cache.core.server.ServerCommands;
 import dev.trimaran.cache.core.server.ServerContext;
+import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.core.session.Outbox;
 import dev.trimaran.cache.core.session.Sessions;
 import dev.trimaran.cache.core.settings.Settings;
@@ -65,6 +66,7 @@ public final class CacheEngine {
   private final Runner runner;
   private final ScriptRun scriptRun;
   private final Libraries libraries;
+  private final ServerContext server;
   private @Nullable Client current;
   private long nextClient = 1;
 
@@ -98,7 +100,7 @@ public final class CacheEngine {
     scriptRun = new ScriptRun(this, dispatcher, checks, context, limits);
     EngineParameters.register(settings, scriptRun, context.interpreter());
     libraries = new Libraries(context.interpreter());
-    ServerContext server =
+    server =
         new ServerContext(
             databases,
             table,
@@ -110,10 +112,10 @@ public final class CacheEngine {
             context.process(),
             new ServerContext.Scripts(
                 new ScriptCache(context.interpreter()), libraries, context.interpreter()));
-    register(table, server);
+    register();
   }
 
-  private void register(CommandTable table, ServerContext server) {
+  private void register() {
     Transactions.register(table, this, users);
     ConnectionCommands.register(
         table,
@@ -127,6 +129,11 @@ public final class CacheEngine {
     ScriptCommands.register(table, server.scripts().cache(), libraries, scriptRun);
     LeaseCommands.register(table, changes.leases);
     TopKeyCommands.register(table, observer.hotKeys, observer.bigKeys);
+  }
+
+  /** What monitoring shows. */
+  public ServerFigures figures() {
+    return ServerFigures.of(server);
   }
 
   /** The parameters, to which the shell adds its own. */

@@ -25,7 +25,7 @@ final class InfoCounts {
       case "stats" -> stats(text);
       case "commandstats" -> {
         text.section("Commandstats");
-        commands(spec -> stats(text, spec));
+        commands(server, spec -> stats(text, spec));
       }
       case "errorstats" -> {
         text.section("Errorstats");
@@ -36,7 +36,7 @@ final class InfoCounts {
         text.section("Latencystats");
         if (server.settings().text("latency-tracking").equals("yes")) {
           String[] percents = Percentiles.of(server.settings());
-          commands(spec -> percentiles(text, spec, percents));
+          commands(server, spec -> percentiles(text, spec, percents));
         }
       }
       case "keyspace" -> keyspace(text);
@@ -90,7 +90,8 @@ final class InfoCounts {
         .known("client_output_buffer_limit_disconnections");
   }
 
-  private void commands(Consumer<CommandSpec> action) {
+  /** Visits the commands that clients have sent. */
+  static void commands(ServerContext server, Consumer<CommandSpec> action) {
     for (CommandSpec spec : server.table().all()) {
       seen(spec, action);
       spec.subcommands().forEach(sub -> seen(sub, action));

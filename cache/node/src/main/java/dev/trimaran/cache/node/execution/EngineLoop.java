@@ -18,6 +18,7 @@ import dev.trimaran.cache.core.notification.KeyListener;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.routing.ConnectedClient;
+import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.core.session.Outbox;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
@@ -89,6 +90,7 @@ public final class EngineLoop implements RequestHandler {
   private boolean timeIsFresh;
   private long commands;
   private volatile CacheStats stats = CacheStats.NONE;
+  private volatile ServerFigures figures = ServerFigures.NONE;
 
   /**
    * What the engine needs of the process.
@@ -489,6 +491,7 @@ public final class EngineLoop implements RequestHandler {
     settle();
     if (listener != null) {
       stats = Stats.of(store, listener, persistence, commands);
+      figures = engine.figures();
     }
   }
 
@@ -505,6 +508,11 @@ public final class EngineLoop implements RequestHandler {
   /** The figures of the node, at most a second old. */
   public CacheStats stats() {
     return stats;
+  }
+
+  /** The numbers of {@code INFO}, at most a second old. */
+  public ServerFigures figures() {
+    return figures;
   }
 
   /**

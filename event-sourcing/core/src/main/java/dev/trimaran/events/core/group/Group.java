@@ -370,6 +370,21 @@ public final class Group {
     return oldest == none ? -1 : oldest;
   }
 
+  /** The messages that consumers have. */
+  public int inFlight() {
+    return consumers.inFlight();
+  }
+
+  /** The messages that are parked. */
+  public long parked() {
+    return parking.count();
+  }
+
+  /** The place of the last checkpoint; -1: none. */
+  public long checkpointed() {
+    return progress.written();
+  }
+
   /** The group's statistics. Each call resets the consumers' counts of recent messages. */
   public GroupStatistics measure(long time) {
     long oldest = Math.min(progress.oldestSince(time), parking.oldestSince(time));

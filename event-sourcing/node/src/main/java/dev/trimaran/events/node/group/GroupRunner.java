@@ -65,6 +65,14 @@ final class GroupRunner {
   /** As of the last tick: {@link Group#oldestCreated}. */
   private volatile long oldest = -1;
 
+  /** As of the last tick; null before the first. */
+  private volatile @Nullable GroupFigures figures;
+
+  // Only the stepping thread uses these: the source's last place when the log had that length.
+  private long last = -1;
+  private long logAtLast = -1;
+  private long delivered;
+
   GroupRunner(GroupDefinition definition, GroupContext context) throws IOException {
     this.definition = definition;
     this.context = context;
@@ -99,6 +107,11 @@ final class GroupRunner {
   long oldestMs() {
     long created = oldest;
     return created < 0 ? 0 : Math.max(0, context.clock().currentTimeMillis() - created);
+  }
+
+  /** What monitoring shows; null before the first tick. */
+  @Nullable GroupFigures figures() {
+    return figures;
   }
 
   /** Waits until the group has ended. Call {@link #end} before. */
@@ -206,6 +219,7 @@ final class GroupRunner {
           ticked = context.now();
           step(new GroupInput.Tick());
           oldest = group.oldestCreated();
+          measure();
         }
       }
     } catch (InterruptedException e) {
@@ -215,6 +229,27 @@ final class GroupRunner {
     } finally {
       finish();
     }
+  }
+
+  private void measure() {
+    long log = context.reader().nextPosition();
+    try {
+      if (log != logAtLast) {
+        last = source.last();
+        logAtLast = log;
+      }
+    } catch (IOException e) {
+      LOG.debug("the end of what group {} reads is not known", definition.key().id(), e);
+    }
+    figures =
+        new GroupFigures(
+            definition.key(),
+            consumers.size(),
+            group.inFlight(),
+            group.parked(),
+            delivered,
+            group.checkpointed(),
+            last);
   }
 
   private long untilTick() {
@@ -262,8 +297,10 @@ final class GroupRunner {
       case GroupEffect.Accept(long number) -> with(number, GroupConsumer::accepted);
       case GroupEffect.Refuse(long number) -> leave(number, GroupConsumer.End.REFUSED);
       case GroupEffect.Drop(long number) -> leave(number, GroupConsumer.End.DROPPED);
-      case GroupEffect.Deliver(long number, GroupEvent event, int retries) ->
-          with(number, consumer -> consumer.event(event, retries));
+      case GroupEffect.Deliver(long number, GroupEvent event, int retries) -> {
+        delivered++;
+        with(number, consumer -> consumer.event(event, retries));
+      }
       case GroupEffect.Park(GroupEvent event, String reason) ->
           after(
               "parking",

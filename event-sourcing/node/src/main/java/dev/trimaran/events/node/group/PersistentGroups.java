@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -348,6 +349,11 @@ public final class PersistentGroups implements AutoCloseable {
     Map<GroupKey, Long> ages = new HashMap<>();
     runners.values().forEach(runner -> ages.put(runner.definition().key(), runner.oldestMs()));
     return ages;
+  }
+
+  /** The figures of the groups, a moment old. Empty when this node does not lead. Never waits. */
+  public List<GroupFigures> figures() {
+    return runners.values().stream().map(GroupRunner::figures).filter(Objects::nonNull).toList();
   }
 
   /**

@@ -1,0 +1,45 @@
+package dev.trimaran.server.metrics;
+
+import io.grpc.Metadata;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts the calls of the event store as KurrentDB does. All calls share one tracer. */
+final class KurrentCalls extends ServerStreamTracer.Factory {
+
+  private final LongAdder started = new LongAdder();
+  private final LongAdder ended = new LongAdder();
+  private final LongAdder failed = new LongAdder();
+  private final LongAdder unimplemented = new LongAdder();
+
+  private final ServerStreamTracer tracer =
+      new ServerStreamTracer() {
+        @Override
+        public void streamClosed(Status status) {
+          ended.increment();
+          if (!status.isOk()) {
+            failed.increment();
+          }
+          if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            unimplemented.increment();
+          }
+        }
+      };
+
+  @Override
+  public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
+    started.increment();
+    return tracer;
+  }
+
+  void addTo(Samples samples) {
+    long over = ended.sum(); // first, so that the difference is never negative
+    long all = started.sum();
+    samples.gauge("current_incoming_grpc_calls", "Calls that are open.", all - over);
+    String help = "Calls, and those of them that did not end well.";
+    samples.counter("incoming_grpc_calls", help, all, "kind", "total");
+    samples.counter("incoming_grpc_calls", help, failed.sum(), "kind", "failed");
+    samples.counter("incoming_grpc_calls", help, unimplemented.sum(), "kind", "unimplemented");
+  }
+}

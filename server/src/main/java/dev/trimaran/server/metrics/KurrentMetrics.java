@@ -1,0 +1,116 @@
+package dev.trimaran.server.metrics;
+
+import dev.trimaran.events.node.EventNode;
+import dev.trimaran.events.node.group.GroupFigures;
+import dev.trimaran.events.node.group.PersistentGroups;
+import dev.trimaran.events.node.log.ProjectionReports;
+import dev.trimaran.events.node.model.ScavengeStatus;
+import dev.trimaran.raft.core.model.View;
+import io.grpc.ServerStreamTracer;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** The numbers of an event store under the names of KurrentDB 25. */
+public final class KurrentMetrics implements MultiCollector {
+
+  /** KurrentDB's word for each state of a projection. */
+  private static final Map<String, String> STATUSES =
+      Map.of("running", "Running", "failing", "Faulted", "stopped", "Stopped");
+
+  private final EventNode node;
+  private final PersistentGroups groups;
+  private final ProjectionReports reports;
+  private final Path directory;
+  private final KurrentCalls calls = new KurrentCalls();
+
+  /**
+   * @param directory of the node's data
+   */
+  public KurrentMetrics(
+      EventNode node, PersistentGroups groups, ProjectionReports reports, Path directory) {
+    this.node = node;
+    this.groups = groups;
+    this.reports = reports;
+    this.directory = directory;
+  }
+
+  /** What the server of the event store must tell of its calls. */
+  public ServerStreamTracer.Factory calls() {
+    return calls;
+  }
+
+  List<ProjectionReports.Report> projections() {
+    return reports.all();
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    Samples samples = new Samples("kurrentdb_");
+    long events = node.reader().nextPosition();
+    View view = node.raft().view();
+    samples.counter("io_events", "Events recorded.", events, "activity", "written");
+    long changes = node.raft().metrics().leaderChanges();
+    samples.counter("elections_count", "Changes of leader seen.", changes);
+    checkpoint(samples, "writer", view.lastIndex());
+    checkpoint(samples, "replication", view.committed());
+    checkpoint(samples, "chaser", node.raft().applied());
+    status(samples, "Node", role(view));
+    boolean scavenges = node.scavenging().status().state() == ScavengeStatus.State.RUNNING;
+    status(samples, "Scavenge", scavenges ? "Chunk Execution" : "Idle");
+    groups.figures().forEach(group -> group(samples, group));
+    projections().forEach(report -> projection(samples, report, events));
+    calls.addTo(samples);
+    KurrentProcess.addTo(samples, directory);
+    return samples.all();
+  }
+
+  private static void checkpoint(Samples samples, String name, long index) {
+    String help = "The last entry of the log that is written, committed or applied.";
+    samples.gauge("checkpoints", help, index, "name", name, "read", "non-flushed");
+  }
+
+  private static String role(View view) {
+    if (view.leader() == null) {
+      return "Unknown";
+    }
+    return view.self().equals(view.leader()) ? "Leader" : "Follower";
+  }
+
+  private static void status(Samples samples, String name, String status) {
+    String help = "When something last had a status, in seconds since 1970.";
+    samples.gauge("statuses", help, Instant.now().getEpochSecond(), "name", name, "status", status);
+  }
+
+  private static void group(Samples samples, GroupFigures group) {
+    String[] of = {"event_stream_id", group.key().stream(), "group_name", group.key().name()};
+    String name = "persistent_sub_";
+    samples.gauge(name + "connections", "Consumers of a group.", group.consumers(), of);
+    samples.gauge(name + "in_flight_messages", "Messages that they have.", group.inFlight(), of);
+    samples.gauge(name + "parked_messages", "Messages that are parked.", group.parked(), of);
+    samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), of);
+    // Clients see positions one higher than they are here, and revisions as they are.
+    int shift = group.key().all() ? 1 : 0;
+    String place = group.key().all() ? "_event_commit_position" : "_event_number";
+    samples.gauge(name + "last_known" + place, "The last event.", group.last() + shift, of);
+    samples.gauge(name + "checkpointed" + place, "The checkpoint.", group.checkpoint() + shift, of);
+  }
+
+  private static void projection(Samples samples, ProjectionReports.Report report, long events) {
+    String name = report.name();
+    STATUSES.forEach((state, status) -> {
+      int has = report.state().equals(state) ? 1 : 0;
+      String[] of = {"projection", name, "status", status};
+      samples.gauge("projection_status", "Whether it has a status, 1 or 0.", has, of);
+    });
+    int runs = report.state().equals("running") ? 1 : 0;
+    samples.gauge("projection_running", "Whether it runs, 1 or 0.", runs, "projection", name);
+    if (report.position() >= 0) {
+      double share = report.position() >= events ? 1 : (double) report.position() / events;
+      samples.gauge("projection_progress", "Share of the log handled.", share, "projection", name);
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.trimaran.server.metrics;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Network;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * A network that counts its frames, under the names of etcd. All Raft groups of a node share it, so
+ * the numbers are of all.
+ */
+public final class PeerMetrics implements Network, MultiCollector {
+
+  private record Counts(LongAdder sent, LongAdder received, LongAdder failures) {}
+
+  private final Network network;
+  private final Map<NodeId, Counts> peers = new HashMap<>();
+
+  /** Counts what goes to these peers, and comes from them. */
+  public PeerMetrics(Network network, Set<NodeId> peers) {
+    this.network = network;
+    for (NodeId peer : peers) {
+      this.peers.put(peer, new Counts(new LongAdder(), new LongAdder(), new LongAdder()));
+    }
+  }
+
+  @Override
+  public void open(Receiver receiver) {
+    network.open(
+        new Receiver() {
+          @Override
+          public void received(NodeId from, ByteBuffer frame) {
+            Counts counts = peers.get(from);
+            if (counts != null) {
+              counts.received().add(frame.remaining());
+            }
+            receiver.received(from, frame);
+          }
+
+          @Override
+          public void unreachable(NodeId peer) {
+            receiver.unreachable(peer);
+          }
+        });
+  }
+
+  @Override
+  public boolean send(NodeId to, ByteBuffer... parts) {
+    long bytes = 0;
+    for (ByteBuffer part : parts) {
+      bytes += part.remaining();
+    }
+    return count(to, bytes, network.send(to, parts));
+  }
+
+  @Override
+  public boolean sendLater(NodeId to, ByteBuffer frame) {
+    return count(to, frame.remaining(), network.sendLater(to, frame));
+  }
+
+  private boolean count(NodeId to, long bytes, boolean taken) {
+    Counts counts = peers.get(to);
+    if (counts != null && taken) {
+      counts.sent().add(bytes);
+    } else if (counts != null) {
+      counts.failures().increment();
+    }
+    return taken;
+  }
+
+  @Override
+  public void close() {
+    network.close();
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    Samples samples = new Samples("etcd_network_peer_");
+    peers.forEach((peer, counts) -> {
+      String id = peer.toString();
+      samples.counter("sent_bytes", "Bytes of frames to a peer.", counts.sent().sum(), "To", id);
+      samples.counter("received_bytes", "Bytes from one.", counts.received().sum(), "From", id);
+      samples.counter("sent_failures", "Frames dropped.", counts.failures().sum(), "To", id);
+    });
+    return samples.all();
+  }
+}

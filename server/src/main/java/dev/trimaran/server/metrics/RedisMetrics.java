@@ -1,0 +1,119 @@
+package dev.trimaran.server.metrics;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.server.ServerFigures;
+import dev.trimaran.cache.node.CacheNode;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+
+/** The numbers of a cache under the names that redis_exporter gives those of Redis. */
+final class RedisMetrics implements MultiCollector {
+
+  /** The exporter's names for fields of {@code INFO}; a gauge that is not here keeps its own. */
+  private static final Map<String, String> GAUGES =
+      Map.of(
+          "maxclients", "max_clients",
+          "used_memory", "memory_used_bytes",
+          "used_memory_peak", "memory_used_peak_bytes",
+          "maxmemory", "memory_max_bytes",
+          "rdb_last_save_time", "rdb_last_save_timestamp_seconds");
+
+  /** Fields that the exporter has from {@code CONFIG GET} too. */
+  private static final Map<String, String> SETTINGS =
+      Map.of("maxclients", "config_maxclients", "maxmemory", "config_maxmemory");
+
+  private static final Map<String, String> COUNTERS =
+      Map.of(
+          "total_connections_received", "connections_received",
+          "total_commands_processed", "commands_processed",
+          "total_net_input_bytes", "net_input_bytes",
+          "total_net_output_bytes", "net_output_bytes",
+          "rejected_connections", "rejected_connections",
+          "evicted_clients", "evicted_clients",
+          "expired_keys", "expired_keys",
+          "evicted_keys", "evicted_keys",
+          "keyspace_hits", "keyspace_hits",
+          "keyspace_misses", "keyspace_misses");
+
+  private static final double MICROS = 1e6;
+
+  private final CacheNode node;
+
+  RedisMetrics(CacheNode node) {
+    this.node = node;
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    Samples samples = new Samples("redis_");
+    boolean up = !node.stopped().isDone();
+    samples.gauge("up", "Whether the cache runs, 1 or 0.", up ? 1 : 0);
+    if (up) {
+      ServerFigures figures = node.figures();
+      figures.fields().forEach((field, value) -> field(samples, field, value));
+      figures.commands().forEach(command -> command(samples, command));
+      figures.databases().forEach(database -> database(samples, database));
+      memory(samples);
+      int clustered = node.ring().isPresent() ? 1 : 0;
+      samples.gauge("cluster_enabled", "Whether it is in a cluster, 1 or 0.", clustered);
+      node.ring().ifPresent(ring -> cluster(samples, ring.numbers()));
+    }
+    return samples.all();
+  }
+
+  private static void field(Samples samples, String field, long value) {
+    String help = "The field " + field + " of INFO.";
+    String counter = COUNTERS.get(field);
+    if (counter != null) {
+      samples.counter(counter, help, value);
+    } else {
+      samples.gauge(GAUGES.getOrDefault(field, field), help, value);
+    }
+    String setting = SETTINGS.get(field);
+    if (setting != null) {
+      samples.gauge(setting, help, value);
+    }
+  }
+
+  private static void command(Samples samples, ServerFigures.OfCommand command) {
+    String[] of = {"cmd", command.name()};
+    samples.counter("commands", "Calls of a command.", command.calls(), of);
+    samples.counter("commands_duration_seconds", "Time they took.", command.micros() / MICROS, of);
+    samples.counter("commands_rejected_calls", "Calls that were not run.", command.rejected(), of);
+    samples.counter("commands_failed_calls", "Calls that gave an error.", command.failed(), of);
+  }
+
+  private static void database(Samples samples, ServerFigures.OfDatabase database) {
+    String[] of = {"db", "db" + database.number()};
+    samples.gauge("db_keys", "Keys of a database.", database.keys(), of);
+    samples.gauge("db_keys_expiring", "Those with a deadline.", database.expiring(), of);
+  }
+
+  private static void memory(Samples samples) {
+    long total =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    samples.gauge("total_system_memory_bytes", "Memory of the machine or container.", total);
+    Long resident = ProcessFiles.fields("self/status").get("VmRSS");
+    if (resident != null) {
+      samples.gauge("memory_used_rss_bytes", "Resident memory of the process.", resident);
+    }
+  }
+
+  /** As {@code CLUSTER INFO} has them. */
+  private static void cluster(Samples samples, Map<String, Long> ring) {
+    Long vnodes = ring.get("ring_vnodes");
+    Long unavailable = ring.get("ring_vnodes_unavailable");
+    Long nodes = ring.get("ring_nodes");
+    if (vnodes == null || unavailable == null || nodes == null) {
+      return; // it has not looked at its table yet
+    }
+    long failed = unavailable * Slots.COUNT / vnodes;
+    samples.gauge("cluster_state", "0 when no slot has a primary.", failed < Slots.COUNT ? 1 : 0);
+    samples.gauge("cluster_slots_ok", "Slots with a primary.", Slots.COUNT - failed);
+    samples.gauge("cluster_slots_fail", "Slots without one.", failed);
+    samples.gauge("cluster_known_nodes", "Nodes in the table.", nodes);
+  }
+}
