@@ -142,6 +142,8 @@ class CacheClusterTest {
     awaitReady();
     assertThat(get(2, Port.CLIENT, "/readyz?verbose").body()).contains("[+]cache ok");
     assertThat(get(2, Port.CLIENT, "/metrics").body())
+        .containsPattern("etcd_network_peer_sent_bytes_total\\{To=\"\\w+\"} [1-9]")
+        .containsPattern("etcd_network_peer_received_bytes_total\\{From=\"\\w+\"} [1-9]")
         .contains("trimaran_cache_ring_nodes 3", "trimaran_cache_ring_takeovers_total ");
     stop(1);
     assertHolds(3, "old");

@@ -186,9 +186,7 @@ public final class CacheServer implements AutoCloseable {
 
   /** The numbers to expose. */
   public CacheMetrics metrics() {
-    return new CacheMetrics(
-        node::stats,
-        () -> node.ring().<Map<String, Long>>map(RingStatus::numbers).orElse(Map.of()));
+    return new CacheMetrics(node);
   }
 
   /** Where Redis clients connect to. */

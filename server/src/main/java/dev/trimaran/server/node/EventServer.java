@@ -14,6 +14,7 @@ import dev.trimaran.events.node.group.GroupContext;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.log.EventLogContext;
 import dev.trimaran.events.node.log.EventLogService;
+import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.LinkReader;
@@ -36,6 +37,7 @@ import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.http.MessageSplitter;
 import dev.trimaran.server.metrics.EventMetrics;
 import dev.trimaran.server.metrics.Exposition;
+import dev.trimaran.server.metrics.KurrentMetrics;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -78,6 +80,8 @@ public final class EventServer implements AutoCloseable {
   private final EventProbes probes;
   private final MemberDiscovery members;
   private final PersistentGroups groups;
+  private final ProjectionReports reports;
+  private final KurrentMetrics kurrent;
   private final Ports ports;
   private final ServerConfig.Events config;
 
@@ -120,6 +124,8 @@ public final class EventServer implements AutoCloseable {
             loops,
             ApiConfig.DEFAULT.withPackMark(packMark()));
     this.groups = PersistentGroups.start(ports(host));
+    this.reports = new ProjectionReports(host.world().clock());
+    this.kurrent = new KurrentMetrics(node, groups, reports, config.member().dataDir());
     Access access = access(host);
     try {
       boolean alone = !config.roles().contains(ServerConfig.Role.KV);
@@ -134,7 +140,7 @@ public final class EventServer implements AutoCloseable {
                   config.events().authentication() || vault != null,
                   config.events().limits().appendBytes() + MESSAGE_MARGIN,
                   MAX_CALLS,
-                  Optional.empty(),
+                  Optional.of(kurrent.calls()),
                   SILENCE),
               access.guard(services.definitions(others(host, services, access), this::figures)),
               routes(others, access));
@@ -242,7 +248,7 @@ public final class EventServer implements AutoCloseable {
     List<BindableService> others =
         new ArrayList<>(access.services(node.raft(), members, groups, node.scavenging()));
     others.add(services.persistentSubscriptions(groups));
-    others.add(new EventLogService(logPorts(services)));
+    others.add(new EventLogService(logPorts(services), reports));
     others.add(new SubjectsService(vault));
     others.add(
         new BackupService(
@@ -314,7 +320,7 @@ public final class EventServer implements AutoCloseable {
 
   /** The numbers to expose. */
   public EventMetrics metrics() {
-    return new EventMetrics(node, groups);
+    return new EventMetrics(node, groups, kurrent);
   }
 
   /** Where clients connect to. */

@@ -91,6 +91,7 @@ public final class KvServer implements AutoCloseable {
         new Exposition(registry -> {
           metrics.register(registry);
           calls.register(registry);
+          registry.register(host.peers());
           others.forEach(other -> other.accept(registry));
         });
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());

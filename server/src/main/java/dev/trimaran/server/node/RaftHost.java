@@ -8,6 +8,7 @@ import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.metrics.PeerMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class RaftHost implements AutoCloseable {
 
   private final Topology topology;
   private final RealWorld world;
+  private final PeerMetrics peers;
   private final RaftGroups groups;
   private final ServerConfig.Raft raft;
   private final boolean rejoin;
@@ -38,7 +40,10 @@ public final class RaftHost implements AutoCloseable {
     this.raft = config.raft();
     this.rejoin =
         config.cluster().start() == ServerConfig.Start.REJOIN && !takesPart(topology, world);
-    this.groups = RaftGroups.open(world.world(), shortestHeartbeat(config));
+    World real = world.world();
+    this.peers = new PeerMetrics(real.network(), topology.peers().keySet());
+    World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
+    this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
   }
 
   /** Idle heartbeats wait for each other, but none longer than its own group allows. */
@@ -109,6 +114,10 @@ public final class RaftHost implements AutoCloseable {
 
   World world() {
     return world.world();
+  }
+
+  PeerMetrics peers() {
+    return peers;
   }
 
   RaftGroups groups() {

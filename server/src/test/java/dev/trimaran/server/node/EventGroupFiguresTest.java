@@ -56,6 +56,12 @@ class EventGroupFiguresTest {
     }
   }
 
+  private static void untilGroupHas(EventServer server, String figure, int value) throws Exception {
+    String labels = "{event_stream_id=\"s-1\",group_name=\"g\"} ";
+    String line = "kurrentdb_persistent_sub_" + figure + labels + value + ".0\n";
+    until(server, "/metrics", Pattern.quote(line));
+  }
+
   private static void append(ManagedChannel channel) throws Exception {
     var call = StreamsGrpc.newBlockingV2Stub(channel).append();
     call.write(
@@ -141,7 +147,16 @@ class EventGroupFiguresTest {
             server,
             "/stats",
             "\"groups\":\\[\\{\"stream\":\"s-1\",\"group\":\"g\",\"oldestUnacknowledgedMs\":[1-9]");
-        acknowledgeOne(channel, () -> until(server, "/metrics", Pattern.quote(GAUGE) + "0\\.0\\n"));
+        untilGroupHas(server, "last_known_event_number", 0);
+        untilGroupHas(server, "connections", 0);
+        acknowledgeOne(
+            channel,
+            () -> {
+              until(server, "/metrics", Pattern.quote(GAUGE) + "0\\.0\\n");
+              untilGroupHas(server, "connections", 1);
+              untilGroupHas(server, "items_processed_total", 1);
+              untilGroupHas(server, "in_flight_messages", 0);
+            });
       } finally {
         channel.shutdownNow();
       }
