@@ -6,6 +6,7 @@ import dev.trimaran.base.file.CommandLineText;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.ImageSettings;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.Usage;
@@ -33,6 +34,9 @@ public final class Main {
   /** Makes the data directory from a backup, and ends. */
   private static final String RESTORE = "--restore-events";
 
+  /** The entry point of the image: the other words are the command of a container. */
+  private static final String IMAGE = "--image";
+
   private Main() {}
 
   public static void main(String[] args) {
@@ -51,6 +55,11 @@ public final class Main {
       List<String> words = Arrays.asList(CommandLineText.arguments(args));
       CommandLineText.requireKnown(System.getenv(), "TRIMARAN_");
       CommandLineText.requireKnown(System.getenv(), "ETCD_");
+      if (words.contains(IMAGE)) {
+        for (String prefix : List.of("REDIS_", "KURRENTDB_", "EVENTSTORE_")) {
+          CommandLineText.requireKnown(System.getenv(), prefix);
+        }
+      }
       return Optional.of(words);
     } catch (IllegalArgumentException e) {
       err.println("trimaran: " + e.getMessage());
@@ -99,7 +108,13 @@ public final class Main {
     ResolvedSettings resolution;
     ServerConfig config;
     try {
-      resolution = ResolvedSettings.of(dialect, flags, System.getenv());
+      if (flags.indexOf(IMAGE) == 0) {
+        ImageSettings image = ImageSettings.of(flags.subList(1, flags.size()), System.getenv());
+        dialect = image.dialect();
+        resolution = image.settings();
+      } else {
+        resolution = ResolvedSettings.of(dialect, flags, System.getenv());
+      }
       config = ConfigReader.read(resolution);
     } catch (ConfigException e) {
       err.println(dialect.command() + ": " + e.getMessage());

@@ -1,0 +1,145 @@
+package dev.trimaran.server.config;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What a container runs. It takes the place of the image of etcd, Redis or KurrentDB, whichever its
+ * command or its variables are for.
+ */
+public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
+
+  /** What Kubernetes sets for each service: one called {@code redis} makes no pod a cache. */
+  private static final Pattern OF_SERVICE =
+      Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP).*)=.*|.*_PORT=(tcp|udp)://.*");
+
+  private static final String NO_LOGIN = "ALLOW_NONE_AUTHENTICATION";
+
+  private enum Product {
+    ETCD("ETCD_", NO_LOGIN),
+    REDIS(RedisImage.PREFIX, RedisImage.NO_PASSWORD),
+    KURRENTDB(KurrentImage.PREFIX, KurrentImage.OLD_PREFIX),
+    TRIMARAN("TRIMARAN_ROLES", "TRIMARAN_CONFIG");
+
+    private final String sign;
+    private final String otherSign;
+
+    Product(String sign, String otherSign) {
+      this.sign = sign;
+      this.otherSign = otherSign;
+    }
+
+    boolean isIn(Map<String, String> environment) {
+      return environment.keySet().stream()
+          .anyMatch(name -> name.startsWith(sign) || name.startsWith(otherSign));
+    }
+  }
+
+  /**
+   * @param words the command of the container
+   * @throws ConfigException when something is not valid, or would be missed
+   */
+  public static ImageSettings of(List<String> words, Map<String, String> all) {
+    Map<String, String> environment = new HashMap<>(all);
+    environment
+        .entrySet()
+        .removeIf(one -> one.getValue().isEmpty() || OF_SERVICE.matcher(one.toString()).matches());
+    return switch (product(words, environment)) {
+      case ETCD -> etcd(flags(words), environment);
+      case REDIS -> other(RedisImage.read(words, environment), all);
+      case KURRENTDB -> other(KurrentImage.read(words, environment), all);
+      case TRIMARAN -> {
+        var given = ResolvedSettings.of(Dialect.TRIMARAN, flags(words), all);
+        var options = new ImageOptions();
+        options.set(Setting.DATA_DIR, "/data");
+        yield new ImageSettings(Dialect.TRIMARAN, below(given, options));
+      }
+    };
+  }
+
+  private static List<String> flags(List<String> words) {
+    boolean command = !words.isEmpty() && !words.getFirst().startsWith("-");
+    return command ? words.subList(1, words.size()) : words;
+  }
+
+  private static Product product(List<String> words, Map<String, String> environment) {
+    if (flags(words).size() < words.size()) {
+      return switch (words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1)) {
+        case "etcd" -> Product.ETCD;
+        case "redis-server" -> Product.REDIS;
+        case "server" -> Product.TRIMARAN;
+        default ->
+            throw new ConfigException(
+                "the image runs etcd, redis-server or server; for other verbs make trimaran the"
+                    + " entry point");
+      };
+    }
+    if (Product.TRIMARAN.isIn(environment)) {
+      return Product.TRIMARAN;
+    }
+    List<Product> found =
+        List.of(Product.values()).stream().filter(one -> one.isIn(environment)).toList();
+    if (found.size() > 1) {
+      throw new ConfigException(
+          "there are variables for %s; keep those of one, or set TRIMARAN_ROLES".formatted(found));
+    }
+    if (!words.isEmpty() && !found.contains(Product.ETCD)) {
+      return Product.KURRENTDB; // the only one of the images that takes flags without a command
+    }
+    return found.isEmpty() ? Product.TRIMARAN : found.getFirst();
+  }
+
+  /** Only Bitnami's image listens on every address unasked, when it is allowed to have no login. */
+  private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
+    var options = new ImageOptions();
+    for (String name : List.of("ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE", NO_LOGIN)) {
+      String text = environment.get(name);
+      if (text != null) {
+        options.put(name, new Value(text, new SettingSource.Environment(name)));
+      }
+    }
+    options.refuse(
+        "the key-value store has no login", "ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE");
+    boolean bitnami = options.isOn(false, NO_LOGIN);
+    options.set(Setting.DATA_DIR, bitnami ? "/bitnami/etcd/data" : "/data");
+    if (bitnami) {
+      options.set(Setting.CLIENT_LISTEN, "0.0.0.0:2379");
+      options.set(Setting.CLIENT_ADVERTISE, "127.0.0.1:2379");
+      if (environment.containsKey("ETCD_INITIAL_CLUSTER")) {
+        options.set(Setting.PEER_LISTEN, "0.0.0.0:2380");
+      }
+    }
+    var given = ResolvedSettings.of(Dialect.ETCD, flags, environment);
+    return new ImageSettings(Dialect.ETCD, below(given, options));
+  }
+
+  private static ImageSettings other(ImageOptions options, Map<String, String> environment) {
+    var given = ResolvedSettings.of(Dialect.TRIMARAN, List.of(), environment);
+    return new ImageSettings(Dialect.TRIMARAN, below(given, options));
+  }
+
+  /** What the options make counts only where nothing else is given. */
+  private static ResolvedSettings below(ResolvedSettings given, ImageOptions options) {
+    Map<Setting, Value> values = new EnumMap<>(given.values());
+    options
+        .settings()
+        .forEach((setting, value) -> {
+          if (given.value(setting).origin() instanceof SettingSource.Default) {
+            values.put(setting, value);
+          }
+        });
+    List<String> warnings = new ArrayList<>(given.warnings());
+    if (!options.unused().isEmpty()) {
+      warnings.add(
+          options.unused().stream()
+              .map(Object::toString)
+              .collect(Collectors.joining(", ", "accepted, but nothing here is set by ", "")));
+    }
+    return new ResolvedSettings(values, warnings);
+  }
+}

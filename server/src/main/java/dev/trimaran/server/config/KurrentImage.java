@@ -1,0 +1,108 @@
+package dev.trimaran.server.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The variables and flags of KurrentDB, also under their names in EventStoreDB. */
+final class KurrentImage {
+
+  static final String PREFIX = "KURRENTDB_";
+  static final String OLD_PREFIX = "EVENTSTORE_";
+
+  private final ImageOptions options = new ImageOptions();
+
+  private KurrentImage() {}
+
+  static ImageOptions read(List<String> words, Map<String, String> environment) {
+    var image = new KurrentImage();
+    ImageOptions options = image.options;
+    options.variables(environment, OLD_PREFIX);
+    options.variables(environment, PREFIX);
+    options.flags(words);
+    options.refuse("set variables", "CONFIG");
+    options.refuse("name the other nodes by KURRENTDB_GOSSIP_SEED", "CLUSTER_DNS");
+    options.refuse(
+        "give certificate and key in PEM, without a password",
+        "CERTIFICATE_PASSWORD",
+        "CERTIFICATE_PRIVATE_KEY_PASSWORD");
+    if (options.isOn(false, "READ_ONLY_REPLICA")) {
+      options.refuse("every node votes", "READ_ONLY_REPLICA");
+    }
+    options.set(Setting.ROLES, "events");
+    boolean old = environment.keySet().stream().anyMatch(name -> name.startsWith(OLD_PREFIX));
+    String directory = options.text(old ? "/var/lib/eventstore" : "/var/lib/kurrentdb", "DB");
+    options.set(Setting.DATA_DIR, directory + "/trimaran");
+    image.security();
+    image.addresses(environment.getOrDefault("HOSTNAME", "127.0.0.1"));
+    return options;
+  }
+
+  private void security() {
+    if (options.isOn(false, "INSECURE")) {
+      options.set(Setting.SECURITY_INSECURE_BIND, "true");
+      return;
+    }
+    if (options.take("CERTIFICATE_FILE").isEmpty()) {
+      throw new ConfigException(
+          "set KURRENTDB_CERTIFICATE_FILE and KURRENTDB_CERTIFICATE_PRIVATE_KEY_FILE, or"
+              + " KURRENTDB_INSECURE=true where the network is trusted");
+    }
+    options.copy(Setting.EVENTS_TLS_CERT, "CERTIFICATE_FILE");
+    options.copy(Setting.EVENTS_TLS_KEY, "CERTIFICATE_PRIVATE_KEY_FILE");
+    options.copy(Setting.EVENTS_ADMIN_PASSWORD, "DEFAULT_ADMIN_PASSWORD");
+  }
+
+  private void addresses(String hostName) {
+    String port = options.text("2113", "NODE_PORT", "HTTP_PORT");
+    String bound = options.text("0.0.0.0", "NODE_IP", "EXT_IP");
+    options.set(Setting.EVENTS_LISTEN, ImageOptions.address(bound, port));
+    String own = options.text(reachable(bound, hostName), "NODE_HOST_ADVERTISE_AS");
+    options.set(
+        Setting.EVENTS_ADVERTISE,
+        ImageOptions.address(
+            options.text(own, "ADVERTISE_HOST_TO_CLIENT_AS"),
+            options.text(
+                port, "ADVERTISE_NODE_PORT_TO_CLIENT_AS", "ADVERTISE_HTTP_PORT_TO_CLIENT_AS")));
+    String peerPort = options.text("1112", "REPLICATION_PORT", "INT_TCP_PORT");
+    String size = options.text("1", "CLUSTER_SIZE");
+    if (size.equals("1")) {
+      options.set(Setting.PEER_LISTEN, ImageOptions.address("127.0.0.1", peerPort));
+      return;
+    }
+    String peerBound = options.text("0.0.0.0", "REPLICATION_IP", "INT_IP");
+    options.set(Setting.PEER_LISTEN, ImageOptions.address(peerBound, peerPort));
+    String self =
+        options.text(
+            reachable(peerBound, own), "REPLICATION_HOST_ADVERTISE_AS", "INT_HOST_ADVERTISE_AS");
+    options.set(Setting.NAME, self);
+    options.set(
+        Setting.CLUSTER_INITIAL,
+        hosts(self, size).stream()
+            .map(host -> host + "=" + ImageOptions.address(host, peerPort))
+            .collect(Collectors.joining(",")));
+  }
+
+  private static String reachable(String bound, String otherwise) {
+    return new HostPort(bound, 0).isEveryAddress() ? otherwise : bound;
+  }
+
+  /** Raft must know all members from the start, so the seeds name all others. */
+  private SortedSet<String> hosts(String self, String size) {
+    SortedSet<String> hosts = new TreeSet<>(List.of(self));
+    for (String seed : options.text("", "GOSSIP_SEED").split(",", -1)) {
+      if (!seed.isBlank()) {
+        hosts.add(HostPort.parse("KURRENTDB_GOSSIP_SEED", seed).host());
+      }
+    }
+    if (!size.equals(Integer.toString(hosts.size()))) {
+      throw new ConfigException(
+          "KURRENTDB_CLUSTER_SIZE is %s, but this node and KURRENTDB_GOSSIP_SEED are the hosts %s;"
+                  .formatted(size, hosts)
+              + " name all others as seeds, and this one by KURRENTDB_REPLICATION_HOST_ADVERTISE_AS");
+    }
+    return hosts;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.trimaran.server.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The variables of Bitnami's Redis and of Redis Stack, and the flags of {@code redis-server}. */
+final class RedisImage {
+
+  static final String PREFIX = "REDIS_";
+  static final String NO_PASSWORD = "ALLOW_EMPTY_PASSWORD";
+
+  private static final Pattern WORD = Pattern.compile("([\"'])(.*?)\\1|\\S+");
+
+  private final ImageOptions options = new ImageOptions();
+
+  /** Redis's own images are given flags. Bitnami's is not, and has other defaults. */
+  private final boolean bitnami;
+
+  private RedisImage(boolean bitnami) {
+    this.bitnami = bitnami;
+  }
+
+  /**
+   * @param words empty, or {@code redis-server} and its flags
+   */
+  static ImageOptions read(List<String> words, Map<String, String> environment) {
+    var image = new RedisImage(words.isEmpty() && !environment.containsKey("REDIS_ARGS"));
+    ImageOptions options = image.options;
+    options.variables(environment, PREFIX);
+    String open = environment.get(NO_PASSWORD);
+    if (open != null) {
+      options.put(NO_PASSWORD, new Value(open, new SettingSource.Environment(NO_PASSWORD)));
+    }
+    options.flags(words.isEmpty() ? words : words.subList(1, words.size()));
+    options.refuse("everybody on this machine can read it: set REDIS_PASSWORD", "requirepass");
+    for (String more : List.of("EXTRA_FLAGS", "ARGS")) {
+      options.take(more).ifPresent(flags -> options.flags(split(flags.text())));
+    }
+    image.refusals();
+    image.access();
+    image.data();
+    for (SettingSource unknown : options.unused()) {
+      if (unknown instanceof SettingSource.Flag) {
+        throw new ConfigException(unknown + " is not supported; leave it out");
+      }
+    }
+    return options;
+  }
+
+  /** The words of a variable with flags; quotes hold a word together. */
+  private static List<String> split(String flags) {
+    return WORD.matcher(flags)
+        .results()
+        .map(word -> word.group(1) == null ? word.group() : word.group(2))
+        .toList();
+  }
+
+  private void refusals() {
+    String cluster = "a cluster of caches is set up by TRIMARAN_CACHE_VNODES";
+    options.refuse(cluster, "MASTER_HOST", "NODES", "SENTINEL_HOST");
+    Value mode = options.take("REPLICATION_MODE").orElse(null);
+    if (mode != null && !mode.text().equals("master")) {
+      options.refuse(cluster, "REPLICATION_MODE");
+    }
+    options.refuse("put users into users.acl in the data directory", "ACLFILE", "DISABLE_COMMANDS");
+    options.refuse("give a key without a password", "TLS_KEY_FILE_PASS");
+    options.refuse("name one file by REDIS_TLS_CA_FILE", "TLS_CA_DIR");
+  }
+
+  private void access() {
+    options.set(Setting.ROLES, "cache");
+    String port = options.text("6379", "port", "PORT_NUMBER");
+    if (options.isOn(false, "TLS_ENABLED")) {
+      port = options.text("6379", "TLS_PORT_NUMBER");
+      require(Setting.CACHE_TLS_CERT, "TLS_CERT_FILE");
+      require(Setting.CACHE_TLS_KEY, "TLS_KEY_FILE");
+      if (options.isOn(true, "TLS_AUTH_CLIENTS")) {
+        require(Setting.CACHE_TLS_CA, "TLS_CA_FILE");
+      }
+    }
+    boolean remote = options.isOn(true, "ALLOW_REMOTE_CONNECTIONS");
+    String host = options.text(remote ? "0.0.0.0" : "127.0.0.1", "bind");
+    options.set(Setting.CACHE_LISTEN, ImageOptions.address(host, port));
+    // Flags in a variable are on no command line.
+    options
+        .take("requirepass", "PASSWORD")
+        .ifPresent(password -> options.set(Setting.CACHE_PASSWORD, password.text()));
+    options.copy(Setting.CACHE_PASSWORD_FILE, "PASSWORD_FILE");
+    boolean allowed = options.isOn(false, NO_PASSWORD);
+    if (!options.isOn(true, "protected-mode") || allowed) {
+      options.set(Setting.SECURITY_INSECURE_BIND, "true");
+    }
+  }
+
+  private void require(Setting setting, String name) {
+    if (options.take(name).isEmpty()) {
+      throw new ConfigException("REDIS_TLS_ENABLED needs " + PREFIX + name);
+    }
+    options.copy(setting, name);
+  }
+
+  private void data() {
+    String directory = options.text(bitnami ? "/bitnami/redis/data" : "/data", "dir", "DATA_DIR");
+    options.set(Setting.CACHE_DIR, directory); // where Redis has left its dump.rdb
+    options.set(Setting.DATA_DIR, directory + "/trimaran");
+    boolean logs = options.isOn(bitnami, "appendonly", "AOF_ENABLED");
+    options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(logs));
+    options
+        .take("RDB_POLICY")
+        .ifPresent(points -> options.set(Setting.CACHE_SAVE, points.text().replace('#', ' ')));
+    if (options.isOn(false, "RDB_POLICY_DISABLED")) {
+      options.set(Setting.CACHE_SAVE, "");
+    }
+    options.copy(Setting.CACHE_SAVE, "save");
+    options.copy(Setting.CACHE_APPEND_FSYNC, "appendfsync");
+    options.copy(Setting.CACHE_MAX_MEMORY, "maxmemory");
+    options.set(Setting.CACHE_MAX_MEMORY_POLICY, "noeviction"); // as in Redis, also with a limit
+    options.copy(Setting.CACHE_MAX_MEMORY_POLICY, "maxmemory-policy");
+    options.copy(Setting.CACHE_MAX_CLIENTS, "maxclients");
+    options.copy(Setting.CACHE_DATABASES, "databases");
+    options.copy(Setting.CACHE_TIMEOUT_SECONDS, "timeout");
+    options.copy(Setting.CACHE_KEYSPACE_EVENTS, "notify-keyspace-events");
+    options.take("loglevel").ifPresent(level -> options.set(Setting.LOG_LEVEL, level(level)));
+  }
+
+  private static String level(Value ofRedis) {
+    return switch (ofRedis.text()) {
+      case "debug", "verbose" -> "debug";
+      case "warning", "nothing" -> "warn";
+      default -> "info";
+    };
+  }
+}

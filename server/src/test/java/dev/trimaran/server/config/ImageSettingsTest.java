@@ -1,0 +1,123 @@
+package dev.trimaran.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.server.config.ServerConfig.Role;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the image makes of the commands and variables of other images. Nothing is opened. */
+class ImageSettingsTest {
+
+  /**
+   * @param variables {@code NAME=value}, with semicolons
+   */
+  private static ImageSettings image(String command, String variables) {
+    Map<String, String> environment = new HashMap<>();
+    for (String variable : variables.isEmpty() ? new String[0] : variables.split(";", -1)) {
+      String[] parts = variable.split("=", 2);
+      environment.put(parts[0], parts[1]);
+    }
+    return ImageSettings.of(
+        command.isEmpty() ? List.of() : List.of(command.split(" ", -1)), environment);
+  }
+
+  private static ServerConfig config(String command, String variables) {
+    return ConfigReader.read(image(command, variables).settings());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''|''|CLIENT_LISTEN|127.0.0.1:2379
+          ''|REDIS_PORT=tcp://10.0.0.1:6379;REDIS_SERVICE_HOST=h;REDIS_PORT_6379_TCP_PORT=6379|ROLES|kv
+          server --roles events|REDIS_PASSWORD=p|ROLES|events
+          ''|TRIMARAN_ROLES=events;REDIS_PASSWORD=p|DATA_DIR|/data
+          /usr/local/bin/etcd --name a|''|NAME|a
+          ''|ETCD_DATA_DIR=/etcd-data|DATA_DIR|/etcd-data
+          ''|ETCD_NAME=a|CLIENT_LISTEN|127.0.0.1:2379
+          ''|ALLOW_NONE_AUTHENTICATION=yes|CLIENT_LISTEN|0.0.0.0:2379
+          ''|ALLOW_NONE_AUTHENTICATION=no|CLIENT_LISTEN|127.0.0.1:2379
+          ''|REDIS_PASSWORD=p;REDIS_PORT_NUMBER=7000|CACHE_LISTEN|0.0.0.0:7000
+          ''|REDIS_PASSWORD=p|SECURITY_INSECURE_BIND|false
+          ''|ALLOW_EMPTY_PASSWORD=yes|CACHE_APPEND_ONLY|true
+          ''|REDIS_ALLOW_REMOTE_CONNECTIONS=no|CACHE_LISTEN|127.0.0.1:6379
+          ''|REDIS_PASSWORD=p;REDIS_RDB_POLICY=900#1 60#5|CACHE_SAVE|900 1 60 5
+          ''|REDIS_PASSWORD=p;TRIMARAN_CACHE_APPEND_ONLY=false|CACHE_APPEND_ONLY|false
+          ''|REDIS_ARGS=--requirepass "a b" --save ""|CACHE_PASSWORD|a b
+          ''|REDIS_ARGS=--requirepass "a b" --save ""|CACHE_SAVE|''
+          redis-server --protected-mode no --save 60 1|''|CACHE_SAVE|60 1
+          redis-server --maxmemory 1mb|REDIS_PASSWORD=p|CACHE_MAX_MEMORY_POLICY|noeviction
+          redis-server|REDIS_PASSWORD=p|CACHE_DIR|/data
+          --insecure --run-projections=All|''|EVENTS_LISTEN|0.0.0.0:2113
+          ''|EVENTSTORE_INSECURE=True|DATA_DIR|/var/lib/eventstore/trimaran
+          --insecure|EVENTSTORE_AdvertiseNodePortToClientAs=21;HOSTNAME=h|EVENTS_ADVERTISE|h:21
+          """)
+  void givesASetting(String command, String variables, Setting setting, String text) {
+    ResolvedSettings settings = image(command, variables).settings();
+    assertThat(settings.text(setting)).isEqualTo(text);
+    assertThat(ConfigReader.read(settings).roles()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sh|''|the image runs etcd
+          ''|ETCD_NAME=a;REDIS_PASSWORD=hush|variables for [ETCD, REDIS]
+          ''|ETCD_ROOT_PASSWORD=hush|has no login
+          redis-server|''|nobody needs a password
+          ''|ALLOW_EMPTY_PASSWORD=no|nobody needs a password
+          ''|ALLOW_EMPTY_PASSWORD=perhaps|it is yes or no
+          redis-server --requirepass hush|''|set REDIS_PASSWORD
+          redis-server /etc/redis.conf|''|reads no configuration file
+          redis-server --masterauth hush|''|--masterauth is not supported
+          ''|REDIS_PASSWORD=hush;REDIS_REPLICATION_MODE=slave|TRIMARAN_CACHE_VNODES
+          ''|REDIS_PASSWORD=hush;REDIS_DISABLE_COMMANDS=FLUSHALL|users.acl
+          ''|REDIS_PASSWORD=hush;REDIS_TLS_ENABLED=yes|needs REDIS_TLS_CERT_FILE
+          ''|KURRENTDB_NODE_PORT=2113|KURRENTDB_INSECURE=true
+          --insecure --cluster-size 3 --gossip-seed a:2113|''|name all others as seeds
+          """)
+  void isRefused(String command, String variables, String message) {
+    assertThatThrownBy(() -> config(command, variables))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("hush");
+  }
+
+  @Test
+  void allNodesOfKurrentDbMakeTheSameCluster() {
+    String node = "KURRENTDB_CLUSTER_SIZE=3;KURRENTDB_REPLICATION_IP=";
+    ServerConfig first =
+        config("--insecure --gossip-seed 10.0.0.3:2113,10.0.0.2:2113", node + "10.0.0.1");
+    ServerConfig second =
+        config("--insecure --gossip-seed 10.0.0.1:2113,10.0.0.3:2113", node + "10.0.0.2");
+    assertThat(first.cluster().members()).hasSize(3).isEqualTo(second.cluster().members());
+    assertThat(second.member().peerListen()).isEqualTo(new HostPort("10.0.0.2", 1112));
+  }
+
+  @Test
+  void aCertificateTurnsLoginOnAndWhatSetsNothingIsNamed() {
+    ImageSettings image =
+        image(
+            "--certificate-file c --certificate-private-key-file k",
+            "KURRENTDB_DEFAULT_ADMIN_PASSWORD=hush;KURRENTDB_MEM_DB=true");
+    ServerConfig config = ConfigReader.read(image.settings());
+    assertThat(config.roles()).containsExactly(Role.EVENTS);
+    assertThat(config.events().tls()).contains(new ServerConfig.Tls(Path.of("c"), Path.of("k")));
+    assertThat(config.events().authentication()).isTrue();
+    assertThat(image.settings().text(Setting.EVENTS_ADMIN_PASSWORD)).isEqualTo("hush");
+    assertThat(image.settings().describe()).doesNotContain("hush");
+    assertThat(image.settings().warnings())
+        .containsExactly("accepted, but nothing here is set by environment KURRENTDB_MEM_DB");
+  }
+}
