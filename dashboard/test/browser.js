@@ -35,7 +35,7 @@ async function keysAndCache(page) {
   await row(page, "Keys", ([key, value]) => key === MARKUP && value === MARKUP);
   await inspect(page, "cluster");
   await page.keyboard.press("3");
-  await shows(page, "#ring", "256 virtual nodes");
+  await shows(page, "#ring", "256 virtual nodes: 0 moving");
   await type(page, "Set", MARKUP, `${MARKUP}!`);
   await type(page, "Look up", MARKUP);
   await shows(page, "#found", `${MARKUP}!`);

@@ -18,7 +18,7 @@ const browser = await chromium.launch({
 });
 
 export async function until(what, condition) {
-  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(30)) {
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(50)) {
     const found = await condition();
     if (found) return found;
   }
@@ -89,6 +89,7 @@ export async function inspect(page, name) {
       offences.push(`${name}, ${colorScheme}: ${id}: ${nodes[0].html}`);
     }
     const directory = process.env.SCREENSHOTS;
+    if (directory) await page.evaluate(() => scrollTo(0, 0));
     if (directory) await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` });
   }
 }
