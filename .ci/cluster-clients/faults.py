@@ -148,19 +148,24 @@ def spread():
     cluster.run("down", "--force")
 
 
+def sets(cluster):
+    return sum(cluster.client(node).info("commandstats")["cmdstat_set"]["calls"] for node in ("n1", "n2", "n3"))
+
+
 def move():
     print("check: a list of a million elements moves while it and other keys are written", flush=True)
-    cluster = Cluster("move", "--cache-vnodes", "256")
+    cluster = Cluster("move", "--cache-vnodes", "256", "--", "--cache-move-rate", "512kb")
     primary = cluster.primary("large")
     other = "n2" if primary == "n1" else "n1"
     client = cluster.client(other)
     for first in range(0, 1_000_000, 10_000):
         client.rpush("large", *range(first, first + 10_000))
-    load = ["redis-benchmark", "-p", str(cluster.plain(other)), "-c", "8", "-P", "32", "-r", "100000", "-t", "set"]
+    load = ["redis-benchmark", "-p", str(cluster.plain(other)), "-c", "8", "-P", "64", "-r", "100000", "-d", "100"]
+    load += ["-t", "set"]
     subprocess.run([*load, "-n", "1000000"], check=True, stdout=subprocess.DEVNULL)
     writers = subprocess.Popen([*load, "-n", "2000000000"], stdout=subprocess.DEVNULL)
     try:
-        before, began, length = client.info("commandstats")["cmdstat_set"]["calls"], time.monotonic(), 1_000_000
+        before, began, length = sets(cluster), time.monotonic(), 1_000_000
         removal = threading.Thread(target=cluster.run, args=["ring", "remove", primary])
         removal.start()
         while removal.is_alive():
@@ -168,14 +173,14 @@ def move():
             need(client.rpush("large", length - 1) == length, "the list has another length")
             time.sleep(0.005)
         seconds = time.monotonic() - began
-        writes = client.info("commandstats")["cmdstat_set"]["calls"] - before
+        writes = sets(cluster) - before
         need(writers.poll() is None, "redis-benchmark has met an error")
     finally:
         writers.kill()
         writers.wait()
     need(cluster.primary("large") != primary, "the list has not moved")
     need(client.lrange("large", 0, -1) == [str(i) for i in range(length)], "the list has changed")
-    print(f"  {primary} gave all away in {seconds:.1f} s; {other} alone ran {writes / seconds:,.0f} SET a second")
+    print(f"  {primary} gave all away in {seconds:.1f} s, under {writes / seconds:,.0f} SET a second")
     cluster.run("down", "--force")
 
 

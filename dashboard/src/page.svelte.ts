@@ -50,7 +50,9 @@ class Page {
           this.recording.add(line);
         }
       },
-      lost: (node) => {
+      lost: (node, health) => {
+        this.recording.ended(node, health);
+        hasNews = true;
         lost = node;
         this.gone = `${node}, which served this page, is gone. Looking for another node …`;
       },

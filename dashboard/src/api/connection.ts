@@ -30,7 +30,7 @@ export interface Figures {
 
 export interface Listener {
   got(line: Hello | Figures | Line): void;
-  lost(node: string): void;
+  lost(node: string, health: "dead" | "silent"): void;
   needsPassword(): void;
 }
 
@@ -58,9 +58,10 @@ export class Connection {
         if (line.kind === "hello") [this.hello, node] = [line, line.node];
         listener.got(line);
       };
-      if ((await this.read(heard).catch(() => 0)) === 401) return listener.needsPassword();
+      const end = await this.read(heard).catch((error: Error) => error.name);
+      if (end === 401) return listener.needsPassword();
       if (this.hello?.file) return;
-      if (node) listener.lost(node);
+      if (node) listener.lost(node, end === "AbortError" ? "silent" : "dead");
       else await new Promise((done) => setTimeout(done, 200));
       const names = Object.keys(this.hello?.nodes ?? {});
       if (node) turn = names.indexOf(node);

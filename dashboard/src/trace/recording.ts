@@ -14,6 +14,12 @@ export class Recording {
     this.known = new Map(this.latest);
   }
 
+  /** The node of the feed is gone. Nobody else may have seen when: after its last line. */
+  ended(node: string, health: string) {
+    const times = [...this.latest].flatMap(([source, t]) => (source.startsWith(`${node} `) ? [t] : []));
+    this.add({ kind: "health", t: Math.max(0, ...times) + 1, node, health, links: "" });
+  }
+
   add(line: Line) {
     const source = `${line.node} ${line.kind === "health" ? "" : line.group}`;
     if (line.t <= (this.known.get(source) ?? -1)) return;

@@ -1,5 +1,7 @@
 package dev.trimaran.cli;
 
+import org.junit.jupiter.api.Tag;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -143,6 +145,7 @@ class CacheClusterIT {
   }
 
   @Test
+  @Tag("long")
   void aSpreadClusterGrowsAndShrinks() {
     up(" --cache-vnodes 256");
     write(1);

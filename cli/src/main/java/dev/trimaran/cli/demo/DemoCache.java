@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;

@@ -147,8 +147,8 @@ public final class DemoCommand implements Callable<Integer> {
     Path projection = Files.writeString(cluster.resolve("orders.sql"), DemoOrders.PROJECTION);
     String database = "jdbc:sqlite:" + cluster.resolve("orders.db");
     start(() -> {
-      verb(silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start");
-      verb(silent, "proj", "run", projection.toString(), "--db", database);
+      verb(silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start", "--timeout=60");
+      verb(silent, "proj", "run", projection.toString(), "--db", database, "--timeout=60");
     });
     return loads;
   }

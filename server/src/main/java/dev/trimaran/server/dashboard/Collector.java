@@ -113,7 +113,7 @@ final class Collector {
     private volatile String figures = "{}";
     private String run = "";
     private long offset;
-    private long heardMicros = Instruments.micros();
+    private long heardMicros;
     private String condition = "";
 
     Source(String name, HostPort address) {
@@ -131,6 +131,7 @@ final class Collector {
     private void askOn(HttpClient http) {
       asking.lock();
       try {
+        heardMicros = Instruments.micros();
         while (pages.get() > 0) {
           ask(http);
           Thread.sleep(PAUSE);
