@@ -17,6 +17,7 @@ export interface NodeMoment {
 export interface Moment {
   nodes: NodeMoment[];
   leader?: State;
+  /** Of each link the latest message that has not arrived. */
   inFlight: Message[];
 }
 
@@ -97,7 +98,7 @@ export class Timeline {
       if (line.kind === "send") sent.push(line);
       else sent.splice(0, 1 + sent.findLastIndex((each) => isSame(each, line)));
     }
-    return [...links.values()].flatMap((sent) => sent.slice(-3)).slice(0, MOST_IN_FLIGHT);
+    return [...links.values()].flatMap((sent) => sent.slice(-1)).slice(0, MOST_IN_FLIGHT);
   }
 }
 

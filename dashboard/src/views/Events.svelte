@@ -27,12 +27,15 @@
   const oldestStream = $derived(streams.value?.at(-1)?.number);
   const oldestEvent = $derived(events.value?.at(-1)?.[stream && stream !== "$all" ? "revision" : "position"]);
 
+  /** A projection that fails before it has read its checkpoint has no position. */
+  const lag = (position: number) => (position < 0 ? "" : count(Math.max(0, most("events") - position)));
+
   /** A runner reports to any node: the latest report of each projection counts. */
   const projections = $derived.by(() => {
     const reports = page.figures.flatMap((node) => node.projections ?? []).sort((a, b) => a.atMs - b.atMs);
     return [...new Map(reports.map((report) => [report.name, report])).values()]
       .sort((a, b) => a.name.localeCompare(b.name))
-      .map((each) => [each.name, each.state, count(Math.max(0, most("events") - each.position)), each.quarantined]);
+      .map((each) => [each.name, each.state, lag(each.position), each.quarantined]);
   });
 
   const groups = $derived.by(() => {

@@ -1,17 +1,16 @@
 package dev.trimaran.benchmarks;
 
-import dev.trimaran.benchmarks.cache.server.CacheProgram;
-import java.util.concurrent.Callable;
 import dev.trimaran.benchmarks.cache.cluster.ClusterBenchmark;
-import java.util.List;
-import java.util.Map;
-import java.io.PrintWriter;
+import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputPlan;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputReport;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

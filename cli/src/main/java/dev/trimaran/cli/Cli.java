@@ -1,14 +1,13 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.cli.demo.DemoCommand;
-import dev.trimaran.cli.cluster.FaultCommand;
-
 import dev.trimaran.cli.cache.CacheVerbs;
 import dev.trimaran.cli.cluster.DownCommand;
+import dev.trimaran.cli.cluster.FaultCommand;
 import dev.trimaran.cli.cluster.LogsCommand;
 import dev.trimaran.cli.cluster.PsCommand;
 import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
+import dev.trimaran.cli.demo.DemoCommand;
 import dev.trimaran.cli.kv.KvVerbs;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
@@ -44,7 +43,8 @@ final class Cli {
     this.console = console;
     this.verbs =
         List.of(
-            Verb.leaf("demo", () -> new DemoCommand(console, (on, words) -> new Cli(on).run(words))),
+            Verb.leaf(
+                "demo", () -> new DemoCommand(console, (on, words) -> new Cli(on).run(words))),
             Verb.leaf("up", () -> new UpCommand(console)),
             Verb.leaf("down", () -> new DownCommand(console)),
             Verb.leaf("ps", () -> new PsCommand(console)),

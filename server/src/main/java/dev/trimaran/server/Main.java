@@ -1,7 +1,5 @@
 package dev.trimaran.server;
 
-import dev.trimaran.server.dashboard.TraceViewer;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.CommandLineText;
@@ -12,6 +10,7 @@ import dev.trimaran.server.config.ImageSettings;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.Usage;
+import dev.trimaran.server.dashboard.TraceViewer;
 import dev.trimaran.server.logging.Logging;
 import dev.trimaran.server.node.EventRestore;
 import dev.trimaran.server.node.KvServer;

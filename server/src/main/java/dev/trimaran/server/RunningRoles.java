@@ -1,10 +1,9 @@
 package dev.trimaran.server;
 
-import dev.trimaran.server.dashboard.Dashboard;
-
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
+import dev.trimaran.server.dashboard.Dashboard;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.KvServer;

@@ -1,23 +1,23 @@
 package dev.trimaran.server;
 
-import java.util.ArrayList;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.chaos.process.cluster.FreePorts;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import dev.trimaran.server.config.ResolvedSettings;
-import dev.trimaran.server.config.ServerConfig;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.server.config.ConfigReader;
+import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.config.ServerConfig;
+import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who gets what from the dashboard's port. The page itself is tested in a browser. */
 class DashboardTest {

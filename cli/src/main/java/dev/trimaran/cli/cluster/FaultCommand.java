@@ -1,21 +1,20 @@
 package dev.trimaran.cli.cluster;
 
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
+import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.OutputOptions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.trimaran.cli.output.OutputOptions;
 import java.util.Set;
-
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import dev.trimaran.cli.cluster.Layout.Member;
 
 /** {@code trimaran fault}. */
 @Command(

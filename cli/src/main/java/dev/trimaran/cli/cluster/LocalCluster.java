@@ -1,21 +1,20 @@
 package dev.trimaran.cli.cluster;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
+import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.etcd.EndpointStatus;
-import java.io.IOException;
+import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.raft.client.KvClientConfig;
-import java.util.concurrent.locks.LockSupport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.TreeMap;
-
-import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.transport.Transport;
-import java.nio.file.Path;
-import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Where the nodes of the cluster in a directory serve clients. */
 public final class LocalCluster {

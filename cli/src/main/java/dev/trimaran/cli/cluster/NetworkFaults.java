@@ -1,19 +1,19 @@
 package dev.trimaran.cli.cluster;
 
-import java.util.ArrayList;
-import java.util.Base64;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import java.io.IOException;
-import dev.trimaran.cli.output.Json;
-import java.util.List;
-import java.util.Map;
-import java.net.URI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Json;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 
 /** Tells the nodes of a local cluster what to do with the frames that they send to each other. */
 record NetworkFaults(ClusterDirectory cluster) {

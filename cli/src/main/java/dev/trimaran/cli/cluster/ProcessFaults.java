@@ -1,13 +1,12 @@
 package dev.trimaran.cli.cluster;
 
-import java.util.ArrayList;
+import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-
-import dev.trimaran.cli.cluster.Layout.Member;
 
 /**
  * Kills and pauses the processes of a local cluster. A timer ends each fault: a shell of its own

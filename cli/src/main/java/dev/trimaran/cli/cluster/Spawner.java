@@ -121,7 +121,8 @@ final class Spawner {
     if (isChaos || PortCheck.isFree(layout.dashboardPort(member))) {
       flags.addAll(List.of("--dashboard-listen", layout.dashboard(member)));
       flags.addAll(
-          List.of("--dashboard-nodes", founders(each -> each.name() + "=" + layout.dashboard(each))));
+          List.of(
+              "--dashboard-nodes", founders(each -> each.name() + "=" + layout.dashboard(each))));
     }
     if (isChaos) {
       flags.addAll(List.of("--chaos", "--chaos-cluster", absolute(cluster.path())));

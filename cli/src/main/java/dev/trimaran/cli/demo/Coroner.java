@@ -1,12 +1,12 @@
 package dev.trimaran.cli.demo;
 
-import java.util.function.Consumer;
+import dev.trimaran.cli.cluster.LocalCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import dev.trimaran.cli.cluster.LocalCluster;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Notices the death of a node, by whatever hand, and says in a sentence what came of it. */

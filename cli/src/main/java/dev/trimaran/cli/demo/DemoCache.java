@@ -1,11 +1,10 @@
 package dev.trimaran.cli.demo;
 
 import java.util.BitSet;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;

@@ -1,31 +1,31 @@
 package dev.trimaran.cli.demo;
 
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import dev.trimaran.cli.output.Console;
-import java.time.Duration;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.cli.model.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import dev.trimaran.raft.client.KvClientConfig;
-import java.util.List;
-import dev.trimaran.cli.cluster.LocalCluster;
-import java.util.Locale;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputFormat;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.io.PrintStream;
-import dev.trimaran.events.toolkit.remote.RemoteConfig;
-import dev.trimaran.events.toolkit.remote.RemoteEventLog;
-import java.util.stream.Stream;
-import java.util.function.ToIntBiFunction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.cli.etcd.EtcdClient;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.remote.RemoteConfig;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.raft.client.KvClientConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,7 +39,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
 
-  private static final String KEYS = "k kill · p pause · c cut the leader · h heal · o open · q quit";
+  private static final String KEYS =
+      "k kill · p pause · c cut the leader · h heal · o open · q quit";
   private static final String FAULT_SECONDS = "15";
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Duration STORE_PAUSE = Duration.ofMillis(100);
@@ -177,7 +178,8 @@ public final class DemoCommand implements Callable<Integer> {
   private void open() {
     String url = LocalCluster.dashboard(cluster);
     try {
-      new ProcessBuilder(System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open", url)
+      new ProcessBuilder(
+              System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open", url)
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start();

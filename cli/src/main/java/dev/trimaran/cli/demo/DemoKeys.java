@@ -1,11 +1,12 @@
 package dev.trimaran.cli.demo;
 
-import java.util.BitSet;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.cli.etcd.EtcdCall;
 import dev.trimaran.cli.etcd.EtcdClient;
 import dev.trimaran.cli.etcd.EtcdMessage;
+import java.util.BitSet;
 import java.util.Locale;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The demo's keys in the key-value store. */
 record DemoKeys(EtcdClient client) implements RecordedLoad.Target {

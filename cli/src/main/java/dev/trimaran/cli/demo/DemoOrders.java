@@ -1,12 +1,8 @@
 package dev.trimaran.cli.demo;
 
-import java.util.BitSet;
-import dev.trimaran.cli.output.Json;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cli.output.Json;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -16,6 +12,10 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
 /** The demo's events: orders that are placed, paid and shipped, each step the cause of the next. */
 record DemoOrders(EventLog log) implements RecordedLoad.Target {

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.demo;
 
-import java.util.BitSet;
 import java.time.Duration;
+import java.util.BitSet;
 
 /** Writes numbered things to one system, and remembers which it has acknowledged. */
 final class RecordedLoad {

@@ -1,13 +1,12 @@
 package dev.trimaran.server.config;
 
-import java.util.Arrays;
-import java.io.File;
-
 import dev.trimaran.raft.kv.api.HistoryRetention;
 import dev.trimaran.server.config.ServerConfig.Role;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.trimaran.server.config;
 
-import java.util.SequencedMap;
-
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.cluster.NodeSettings;
 import dev.trimaran.cache.node.model.CacheConfig;
@@ -12,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**

@@ -1,8 +1,8 @@
 package dev.trimaran.server.config;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.SequencedMap;
 import java.util.Set;
 

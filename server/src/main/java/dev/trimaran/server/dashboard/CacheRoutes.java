@@ -1,17 +1,17 @@
 package dev.trimaran.server.dashboard;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.cache.node.model.CacheConfig;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import redis.clients.jedis.ClientSetInfoConfig;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Asks this node's cache as any client does, so that a key is found wherever it lives. */

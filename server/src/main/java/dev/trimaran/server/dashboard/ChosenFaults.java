@@ -1,12 +1,12 @@
 package dev.trimaran.server.dashboard;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.trimaran.base.port.LinkFaults;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.TreeMap;
 
 /** The faults that {@code trimaran fault} has chosen for what this node sends. For any thread. */
 final class ChosenFaults implements LinkFaults {

@@ -1,27 +1,27 @@
 package dev.trimaran.server.dashboard;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.time.Duration;
-import dev.trimaran.raft.node.trace.FlightRecorder;
-import dev.trimaran.server.config.HostPort;
-import java.io.IOException;
-import dev.trimaran.server.node.Instruments;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.io.OutputStream;
-import java.util.concurrent.locks.ReentrantLock;
-import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.raft.node.trace.TraceLine;
-import java.net.URI;
-import java.io.UncheckedIOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.http.HttpTimeoutException;
+import dev.trimaran.raft.node.trace.FlightRecorder;
+import dev.trimaran.raft.node.trace.TraceLine;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.node.Instruments;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -34,7 +34,9 @@ final class Collector {
   private static final Duration PATIENCE = Duration.ofMillis(700);
   private static final long KEPT_BYTES = 16 << 20;
 
-  /** A page gets the figures with every so many lines of its feed, and when a node comes or goes. */
+  /**
+   * A page gets the figures with every so many lines of its feed, and when a node comes or goes.
+   */
   private static final int FIGURES_EVERY = 3;
 
   private final ServerConfig.Dashboard config;
@@ -173,7 +175,9 @@ final class Collector {
       is("alive", last.path("links").asString());
     }
 
-    /** A node that is missed has gone right after its last answer: before what the others then did. */
+    /**
+     * A node that is missed has gone right after its last answer: before what the others then did.
+     */
     private void is(String health, String links) {
       if (!condition.equals(health + links)) {
         condition = health + links;

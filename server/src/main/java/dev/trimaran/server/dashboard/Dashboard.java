@@ -1,22 +1,22 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.base.port.LinkFaults;
+import dev.trimaran.raft.node.trace.FlightRecorder;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
-import dev.trimaran.raft.node.trace.FlightRecorder;
-import java.util.HashMap;
-import dev.trimaran.server.config.HostPort;
-import java.io.IOException;
 import dev.trimaran.server.node.Instruments;
 import dev.trimaran.server.node.KvServer;
-import dev.trimaran.base.port.LinkFaults;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
-import dev.trimaran.server.config.ServerConfig;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** What a node has for people who watch it: its recorder, its faults, and the page. */
 public final class Dashboard implements AutoCloseable {

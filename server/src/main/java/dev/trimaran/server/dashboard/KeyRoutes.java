@@ -1,15 +1,15 @@
 package dev.trimaran.server.dashboard;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.server.http.HttpPostHandler;
+import dev.trimaran.server.http.HttpReply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.concurrent.CompletableFuture;
-import dev.trimaran.server.http.HttpPostHandler;
-import dev.trimaran.server.http.HttpReply;
 import java.util.List;
 import java.util.Map;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.util.concurrent.CompletableFuture;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up and writes keys of the key-value store, through its JSON gateway. */

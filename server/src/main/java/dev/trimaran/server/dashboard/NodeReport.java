@@ -1,12 +1,12 @@
 package dev.trimaran.server.dashboard;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** The figures of this node. They are gathered once a second, and only while somebody asks. */
 final class NodeReport {

@@ -1,28 +1,28 @@
 package dev.trimaran.server.dashboard;
 
-import java.util.ArrayList;
-import dev.trimaran.events.core.model.CommandResult;
-import java.util.concurrent.CompletableFuture;
-import dev.trimaran.events.core.model.EventCommand;
-import dev.trimaran.events.core.model.EventId;
-import dev.trimaran.events.node.model.EventReader;
-import dev.trimaran.server.node.EventServer;
-import dev.trimaran.events.node.group.GroupInfo;
-import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import dev.trimaran.events.core.model.StreamNames;
-import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.group.GroupInfo;
+import dev.trimaran.events.node.group.GroupKey;
+import dev.trimaran.events.node.group.GroupRefusal;
+import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.server.node.EventServer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import tools.jackson.core.JacksonException;
 
 /** Reads and writes events. Data of subjects is shown as it is stored: encrypted. */

@@ -1,15 +1,15 @@
 package dev.trimaran.server.dashboard;
 
-import java.time.Duration;
-import java.nio.file.Files;
 import dev.trimaran.raft.node.trace.FlightRecorder;
 import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies the lines of a recorder to a file, some times a second, so that they outlive a process

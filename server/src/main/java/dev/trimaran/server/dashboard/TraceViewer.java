@@ -1,22 +1,21 @@
 package dev.trimaran.server.dashboard;
 
-import java.util.ArrayList;
-import java.io.BufferedOutputStream;
-import java.util.Comparator;
-import java.nio.file.Files;
+import dev.trimaran.base.file.TextInput;
+import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.io.PrintStream;
-import dev.trimaran.server.config.ServerConfig;
 import java.util.stream.Stream;
-import dev.trimaran.base.file.TextInput;
-
-import dev.trimaran.raft.node.trace.Trace;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

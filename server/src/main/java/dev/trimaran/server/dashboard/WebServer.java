@@ -1,25 +1,25 @@
 package dev.trimaran.server.dashboard;
 
-import java.util.Base64;
-import java.util.concurrent.Executors;
-import dev.trimaran.server.config.HostPort;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.LinkedHashSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.security.MessageDigest;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import dev.trimaran.server.config.ServerConfig;
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves the page to everybody, and its routes to those who may have them.

@@ -1,12 +1,11 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.base.port.LinkFaults;
-
 import dev.trimaran.cache.node.CacheNode;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;

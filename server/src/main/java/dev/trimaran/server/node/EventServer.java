@@ -1,7 +1,5 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.events.node.model.Heads;
-
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.access.Access;
@@ -19,6 +17,7 @@ import dev.trimaran.events.node.log.EventLogService;
 import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
+import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.QueryReader;
 import dev.trimaran.events.node.scavenge.ScavengeConfig;
@@ -138,7 +137,8 @@ public final class EventServer implements AutoCloseable {
     this.groups = PersistentGroups.start(ports(host));
     this.reports = new ProjectionReports(host.world().clock());
     this.kurrent = new KurrentMetrics(node, groups, reports, config.member().dataDir());
-    this.parts = new Parts(node.reader(), node.links(), node.heads(), services.writer(), groups, reports);
+    this.parts =
+        new Parts(node.reader(), node.links(), node.heads(), services.writer(), groups, reports);
     Access access = access(host);
     try {
       boolean alone = !config.roles().contains(ServerConfig.Role.KV);

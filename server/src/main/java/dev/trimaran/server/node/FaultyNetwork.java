@@ -1,12 +1,12 @@
 package dev.trimaran.server.node;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
-import dev.trimaran.base.NodeId;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Loses and delays the frames of Raft as {@link LinkFaults} says, by the names of peers. */
 record FaultyNetwork(Network network, LinkFaults faults, Function<NodeId, String> names)

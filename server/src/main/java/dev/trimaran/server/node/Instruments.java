@@ -1,9 +1,9 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.base.port.LinkFaults;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
-import java.time.Instant;
-import dev.trimaran.base.port.LinkFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

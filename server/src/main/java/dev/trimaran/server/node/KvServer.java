@@ -1,7 +1,5 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.server.http.HttpPostHandler;
-
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.ApiLimits;
 import dev.trimaran.raft.kv.api.KvApi;
@@ -13,6 +11,7 @@ import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.HttpGuard;
+import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.HttpRoute;
 import dev.trimaran.server.http.HttpRoutes;

@@ -1,15 +1,15 @@
 package dev.trimaran.server.node;
 
-import java.util.ArrayList;
 import dev.trimaran.raft.node.ConsensusFactory;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.server.config.ServerConfig;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Finds the {@link ConsensusFactory} that {@code --consensus} names. */
 final class OwnConsensus {

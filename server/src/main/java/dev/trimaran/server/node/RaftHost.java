@@ -1,24 +1,23 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.raft.node.ConsensusFactory;
-import java.util.function.Consumer;
 import dev.trimaran.base.port.LinkFaults;
-import java.util.List;
 import dev.trimaran.base.port.Network;
-
 import dev.trimaran.base.port.World;
-import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
+import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.metrics.PeerMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * What the Raft groups of a server have in common: the data directory, the connections to the other

@@ -1,7 +1,6 @@
 package dev.trimaran.server.released;
 
 import dev.trimaran.base.port.LinkFaults;
-
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;

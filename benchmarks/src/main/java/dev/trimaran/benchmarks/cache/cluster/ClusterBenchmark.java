@@ -1,20 +1,20 @@
 package dev.trimaran.benchmarks.cache.cluster;
 
-import java.util.ArrayList;
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
-import java.util.function.Consumer;
-import dev.trimaran.benchmarks.machine.CpuMeter;
-import dev.trimaran.benchmarks.machine.CpuReading;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputBenchmark;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputPlan;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputReport;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+import dev.trimaran.benchmarks.machine.CpuMeter;
+import dev.trimaran.benchmarks.machine.CpuReading;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Measures two clusters in pairs, as {@link ThroughputBenchmark} does two servers. Both run for all

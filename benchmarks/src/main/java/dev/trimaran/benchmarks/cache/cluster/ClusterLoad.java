@@ -1,25 +1,25 @@
 package dev.trimaran.benchmarks.cache.cluster;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.EOFException;
-import java.util.function.Function;
-import org.HdrHistogram.Histogram;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import dev.trimaran.chaos.process.resp.RespClient;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
-import java.net.StandardSocketOptions;
-import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
-import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
-
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import java.util.function.Function;
+import org.HdrHistogram.Histogram;
 
 /**
  * The load of a cluster client: one thread, and connections to each primary that ask only for its
@@ -128,7 +128,8 @@ final class ClusterLoad {
   private final class Connection {
     private final SocketChannel channel;
     private final Target target;
-    private final ByteBuffer out = ByteBuffer.allocateDirect(pipeline * longestRequest + WAIT.length);
+    private final ByteBuffer out =
+        ByteBuffer.allocateDirect(pipeline * longestRequest + WAIT.length);
     private final ByteBuffer in = ByteBuffer.allocate(replies.length);
     private boolean asked;
     private long askedNanos;

@@ -1,25 +1,25 @@
 package dev.trimaran.benchmarks.cache.cluster;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import static java.net.InetAddress.getLoopbackAddress;
+import static java.util.stream.Collectors.joining;
+
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
-import java.time.Duration;
-import java.nio.file.Files;
+import dev.trimaran.benchmarks.machine.Memory;
+import dev.trimaran.benchmarks.process.Scratch;
+import dev.trimaran.benchmarks.process.ServerProcess;
 import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.trimaran.benchmarks.machine.Memory;
-import java.nio.file.Path;
-import dev.trimaran.chaos.process.resp.RespClient;
-import dev.trimaran.benchmarks.process.Scratch;
-import dev.trimaran.benchmarks.process.ServerProcess;
-
-import static java.net.InetAddress.getLoopbackAddress;
-import static java.util.stream.Collectors.joining;
 
 /** A cluster with three primaries on loopback, nothing kept on disk; gone after close. */
 final class RunningCluster implements AutoCloseable {
@@ -74,7 +74,8 @@ final class RunningCluster implements AutoCloseable {
     for (Node node : nodes) {
       Path data = Files.createDirectory(scratch.directory().resolve(node.name()));
       List<String> line =
-          new ArrayList<>(program.commandLine(program.isRedis() ? node.port() : node.plain(), data));
+          new ArrayList<>(
+              program.commandLine(program.isRedis() ? node.port() : node.plain(), data));
       line.addAll(List.of((program.isRedis() ? redisFlags(node) : ourFlags(node)).split(" ")));
       processes.add(ServerProcess.start(line, scratch.directory().resolve(node.name() + ".log")));
     }

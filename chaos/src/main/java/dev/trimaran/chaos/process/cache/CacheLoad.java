@@ -1,5 +1,7 @@
 package dev.trimaran.chaos.process.cache;
 
+import java.util.Locale;
+
 import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.chaos.process.workload.OutageMeter;
@@ -46,7 +48,7 @@ final class CacheLoad implements AutoCloseable {
   }
 
   private static String restingValue(int number) {
-    return "%08d".formatted(number).repeat(25);
+    return String.format(Locale.ROOT, "%08d", number).repeat(25);
   }
 
   void start() throws IOException {

@@ -1,11 +1,10 @@
 package dev.trimaran.chaos.process.cluster;
 
-import java.util.HashMap;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,8 +37,7 @@ public final class ServerGroup implements AutoCloseable {
     String variable = commandLine.contains("etcd") ? "ETCD_TRACE_FILE" : "TRIMARAN_TRACE_FILE";
     traced.put(variable, directory.resolve(member.name() + ".ndjson").toString());
     var server =
-        new ServerProcess(
-            member, commandLine, traced, directory.resolve(member.name() + ".log"));
+        new ServerProcess(member, commandLine, traced, directory.resolve(member.name() + ".log"));
     servers.add(server);
     return server;
   }

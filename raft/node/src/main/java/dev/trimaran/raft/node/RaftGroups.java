@@ -1,7 +1,5 @@
 package dev.trimaran.raft.node;
 
-import java.util.function.BiFunction;
-
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Loops;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,6 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.port.LinkFaults;
-
 import dev.trimaran.cache.core.link.Bus;
 import dev.trimaran.cache.core.ring.RingRules;
 import dev.trimaran.cache.node.listener.Transport;

@@ -1,8 +1,7 @@
 package dev.trimaran.cache.node.bus;
 
-import dev.trimaran.base.port.LinkFaults;
-
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.core.link.Bus;
 import dev.trimaran.cache.node.listener.Transport;
 import io.netty.bootstrap.Bootstrap;

@@ -59,7 +59,8 @@ final class ClusterSimulationTest {
 
   @Test
   void nothingThatWasAcknowledgedIsLostAndReadsAreAsFreshAsTheirLevel() {
-    SeedRunner.run(FIRST_SEED, Integer.getInteger("sim.seeds", 3), simulation -> run(simulation, Set.of()));
+    SeedRunner.run(
+        FIRST_SEED, Integer.getInteger("sim.seeds", 3), simulation -> run(simulation, Set.of()));
   }
 
   @Test

@@ -1,11 +1,10 @@
 package dev.trimaran.cache.node.cluster;
 
-import dev.trimaran.base.port.LinkFaults;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.core.cluster.NodeSettings;
 import dev.trimaran.cache.core.ring.Member;
 import dev.trimaran.cache.core.ring.NodeFacts;

@@ -1,7 +1,5 @@
 package dev.trimaran.raft.core.engine;
 
-import dev.trimaran.raft.core.role.Leader;
-
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.election.LeadershipTransfer;
@@ -22,6 +20,7 @@ import dev.trimaran.raft.core.read.LeaderReads;
 import dev.trimaran.raft.core.replication.CommitRule;
 import dev.trimaran.raft.core.replication.ProposalHandler;
 import dev.trimaran.raft.core.replication.Replication;
+import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.snapshot.LogCompaction;
 import dev.trimaran.raft.core.snapshot.SnapshotReceiving;
 import dev.trimaran.raft.core.snapshot.SnapshotSending;

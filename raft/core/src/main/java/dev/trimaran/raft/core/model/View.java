@@ -1,8 +1,7 @@
 package dev.trimaran.raft.core.model;
 
-import java.util.List;
-
 import dev.trimaran.base.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package dev.trimaran.raft.core.progress;
 
-import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.base.Checks;
 import dev.trimaran.raft.core.log.RaftLog;
+import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.raft.core.model.RaftLimits;
 
 /**

@@ -1,12 +1,12 @@
 package dev.trimaran.raft.core.replication;
 
-import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.raft.core.progress.Progress;
 import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;

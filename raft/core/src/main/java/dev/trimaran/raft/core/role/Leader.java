@@ -1,14 +1,13 @@
 package dev.trimaran.raft.core.role;
 
-import java.util.List;
-import dev.trimaran.raft.core.model.View;
-
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.core.progress.Progress;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

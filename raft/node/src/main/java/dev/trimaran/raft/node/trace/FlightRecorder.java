@@ -1,12 +1,13 @@
 package dev.trimaran.raft.node.trace;
 
-import java.util.ArrayDeque;
-import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.base.Checks;
-import java.util.function.Consumer;
 import java.io.IOException;
 import java.io.OutputStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
 
 /**
  * Keeps the latest lines of traces in a fixed number of bytes, which it takes as they are needed.

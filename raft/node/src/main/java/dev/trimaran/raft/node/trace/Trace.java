@@ -1,20 +1,20 @@
 package dev.trimaran.raft.node.trace;
 
-import java.util.ArrayDeque;
-import dev.trimaran.raft.core.model.Consensus;
-import java.util.function.Consumer;
-import dev.trimaran.raft.core.model.Effect;
-import java.util.function.Function;
-import dev.trimaran.raft.core.model.Input;
-import java.util.List;
-import java.util.Locale;
-import java.util.function.LongSupplier;
-import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.model.View;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps any consensus, and tells what it does in lines of JSON: each change of its state, each

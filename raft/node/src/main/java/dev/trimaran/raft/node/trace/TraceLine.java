@@ -1,9 +1,9 @@
 package dev.trimaran.raft.node.trace;
 
 import java.util.Collection;
-import java.util.function.Function;
 import java.util.HexFormat;
 import java.util.StringJoiner;
+import java.util.function.Function;
 
 /** Writes an object of JSON on one line. The library of Raft brings no library for JSON. */
 public final class TraceLine {

@@ -1,9 +1,6 @@
 package dev.trimaran.raft.node.simulation;
 
-import java.io.IOException;
-import java.io.PrintWriter;
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.node.simulation.cluster.ClusterRun;
@@ -13,6 +10,8 @@ import dev.trimaran.raft.node.simulation.cluster.Options;
 import dev.trimaran.raft.node.simulation.cluster.RealNodes;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -1,23 +1,23 @@
 package dev.trimaran.raft.node.trace;
 
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.trimaran.base.NodeId;
-import dev.trimaran.raft.core.engine.RaftCore;
-import dev.trimaran.raft.core.model.RaftLimits;
-import dev.trimaran.raft.core.model.Restored;
-import dev.trimaran.base.random.SeededRandomness;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class TraceTest {
 

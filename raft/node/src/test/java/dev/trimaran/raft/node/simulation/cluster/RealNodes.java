@@ -1,22 +1,21 @@
 package dev.trimaran.raft.node.simulation.cluster;
 
-import java.util.function.BiFunction;
-import dev.trimaran.raft.core.model.Consensus;
-import java.util.function.Consumer;
-import dev.trimaran.raft.core.model.Restored;
-import dev.trimaran.simulation.Simulation;
-
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.node.PlantedNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
-import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
+import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.raft.node.wal.WalConfig;
+import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /** The production node and core, with small numbers so that every limit is reached. */
 public final class RealNodes {
