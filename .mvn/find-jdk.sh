@@ -36,7 +36,8 @@ jdk_roots() {
 }
 
 find_jdk() {
-  for home in "${TRIMARAN_JAVA_HOME:-}" "${JAVA_HOME:-}"; do
+  # An archive may bring a runtime of its own.
+  for home in "${TRIMARAN_JAVA_HOME:-}" "${packaged:+$root/runtime}" "${JAVA_HOME:-}"; do
     if [ -n "$home" ] && is_new_enough "$home"; then
       printf '%s\n' "$home"
       return 0

@@ -1,28 +1,59 @@
 # Sourced by ./trimaran package: makes an archive of what the launcher runs.
 
+# What the jars need of a JDK, and what lets an operator look into a running node.
+modules=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql
+modules=$modules,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsupported
+
+package_usage() {
+  cat <<'END'
+Usage: trimaran package [--runtime | --image] [DIRECTORY]
+Makes an archive that needs a Java 25 and nothing else, and its SHA-256 checksum.
+      [DIRECTORY]   Where they go (default: target).
+      --runtime     With a Java runtime, for this machine's system and processor.
+      --image       An OCI image with that runtime, for Docker, Podman or containerd. Needs Linux.
+END
+}
+
 package() {
-  case ${1:-} in
-    -*)
-      echo "Usage: trimaran package [DIRECTORY]"
-      echo "Makes an archive that needs a Java 25 and nothing else, and its SHA-256 checksum."
-      echo "      [DIRECTORY]   Where they go (default: target)."
-      return
-      ;;
-  esac
-  target=${1:-$root/target}
+  form=
+  target=
+  for word; do
+    case $word in
+      -h | --help) package_usage && return ;;
+      --runtime) [ -n "$form" ] || form=runtime ;;
+      --image) form=image ;;
+      -*) package_usage >&2 && exit 2 ;;
+      *)
+        [ -z "$target" ] || { package_usage >&2 && exit 2; }
+        target=$word
+        ;;
+    esac
+  done
+  [ "$form" != image ] || [ "$(uname -s)" = Linux ] || fail "an image is made on Linux, of its C library"
+  target=${target:-$root/target}
   mkdir -p "$target" || exit 1
   version=$(sed -n 's#.*/trimaran-cli-\(.*\)\.jar$#\1#p' "$out/$generation/jars")
   name=trimaran-$version
+  platform=$(uname -s | tr '[:upper:]' '[:lower:]')-$(uname -m)
   stage=$out/package.$$
   trap 'rm -rf "$stage"' EXIT
   trap 'exit 130' INT TERM HUP
   umask 022
   mkdir -p "$stage/$name/bin" "$stage/$name/lib"
   fill "$stage/$name"
-  compress
-  mv -f "$stage/$name.tar.gz" "$target/"
-  (cd "$target" && checksum "$name.tar.gz" >"$name.tar.gz.sha256")
-  printf '%s\n' "$target/$name.tar.gz"
+  [ -z "$form" ] || add_runtime "$stage/$name"
+  if [ "$form" = image ]; then
+    . "$root/.mvn/image.sh"
+    file=$name-$platform.oci.tar
+    make_image "$stage/$name" "$stage/$file"
+  else
+    file=$name${form:+-$platform}.tar.gz
+    pack "$stage" 0 -cf "$stage/${file%.gz}" "$name"
+    gzip -n -9 "$stage/${file%.gz}"
+  fi
+  mv -f "$stage/$file" "$target/"
+  (cd "$target" && checksum "$file" >"$file.sha256")
+  printf '%s\n' "$target/$file"
 }
 
 fill() {
@@ -30,6 +61,7 @@ fill() {
   cp "$root/.mvn/find-jdk.sh" "$1/lib/"
   cp "$root/LICENSE" "$1/"
   cp -r "$root/cli/src/licenses" "$1/licenses"
+  cp -r "$root/server/src/operating" "$1/share"
   for list in jars cli.jars; do
     sed 's#.*/#lib/#' "$out/$generation/$list" >"$1/lib/$list"
   done
@@ -53,21 +85,30 @@ has_licence() {
   fail "cli/src/licenses/README has no license for $1"
 }
 
-# The same files make the same archive: names are sorted, and all have one time and one owner.
-compress() {
-  case $(tar --version) in
-    *GNU*) owner='--owner=0 --group=0' ;;
-    *) owner='--uid 0 --gid 0' ;;
-  esac
-  find "$stage/$name" -exec env TZ=UTC touch -t 202611010000 {} +
-  (
-    cd "$stage"
-    find "$name" | LC_ALL=C sort >files
-    # shellcheck disable=SC2086 # flags are words
-    tar --format=ustar --numeric-owner $owner --no-recursion -cf "$name.tar" -T files
-    gzip -n -9 "$name.tar"
-  )
+add_runtime() {
+  [ -x "$jdk/bin/jlink" ] || fail "$jdk has no jlink: export TRIMARAN_JAVA_HOME=/path/to/a/whole/jdk-25"
+  "$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-header-files \
+    --no-man-pages --output "$1/runtime" >"$stage/jlink.log" 2>&1 ||
+    fail "jlink has failed: $(cat "$stage/jlink.log")"
+  chmod -R u+w "$1/runtime"
 }
+
+# pack DIRECTORY OWNER -cf|-rf ARCHIVE NAME...
+# The same files make the same archive: names are sorted, and all have one time and one owner.
+pack() (
+  case $(tar --version) in
+    *GNU*) owner="--owner=$2 --group=0" ;;
+    *) owner="--uid $2 --gid 0" ;;
+  esac
+  how=$3
+  archive=$4
+  cd "$1"
+  shift 4
+  find "$@" -exec env TZ=UTC touch -h -t 202611010000 {} +
+  find "$@" | LC_ALL=C sort >"$stage/files"
+  # shellcheck disable=SC2086 # flags are words
+  tar --format=ustar --numeric-owner $owner --no-recursion "$how" "$archive" -T "$stage/files"
+)
 
 checksum() {
   if command -v sha256sum >/dev/null; then
