@@ -1,5 +1,7 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.events.node.model.Heads;
+
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.access.Access;
@@ -83,7 +85,17 @@ public final class EventServer implements AutoCloseable {
   private final ProjectionReports reports;
   private final KurrentMetrics kurrent;
   private final Ports ports;
+  private final Parts parts;
   private final ServerConfig.Events config;
+
+  /** What the dashboard reads and writes; the reader does not decrypt. */
+  public record Parts(
+      EventReader reader,
+      LinkReader links,
+      Heads heads,
+      EventWriter writer,
+      PersistentGroups groups,
+      ProjectionReports projections) {}
 
   private EventServer(
       RaftHost host,
@@ -126,6 +138,7 @@ public final class EventServer implements AutoCloseable {
     this.groups = PersistentGroups.start(ports(host));
     this.reports = new ProjectionReports(host.world().clock());
     this.kurrent = new KurrentMetrics(node, groups, reports, config.member().dataDir());
+    this.parts = new Parts(node.reader(), node.links(), node.heads(), services.writer(), groups, reports);
     Access access = access(host);
     try {
       boolean alone = !config.roles().contains(ServerConfig.Role.KV);
@@ -316,6 +329,10 @@ public final class EventServer implements AutoCloseable {
 
   private static CompletableFuture<HttpReply> now(HttpReply reply) {
     return CompletableFuture.completedFuture(reply);
+  }
+
+  public Parts parts() {
+    return parts;
   }
 
   /** The numbers to expose. */
