@@ -40,7 +40,7 @@ public record CommandSpec(
   public CommandSpec {
     EnumSet<Flag> own = EnumSet.noneOf(Flag.class);
     own.addAll(flags);
-    flags = Collections.unmodifiableSet(own);
+    flags = own; // Without a wrapper: each request asks for several.
     keys = List.copyOf(keys);
     subcommands = List.copyOf(subcommands);
   }
@@ -60,6 +60,11 @@ public record CommandSpec(
     return name.length() > container.length()
         && name.charAt(container.length()) == '|'
         && name.startsWith(container);
+  }
+
+  @Override
+  public Set<Flag> flags() {
+    return Collections.unmodifiableSet(flags);
   }
 
   public boolean is(Flag flag) {
