@@ -208,7 +208,9 @@ public final class Units implements Journal {
       primary.lastRemoval = primary.opened;
     }
     holdings.storage.append(unit.array(), 0, unit.length());
-    holdings.backlog.add(unit.array(), 0, unit.length());
+    if (!primary.followers.isEmpty() || peers.table().shape().copies() > 1) {
+      holdings.backlog.add(unit.array(), 0, unit.length()); // Else no copy will ask for it.
+    }
     for (int i = 0; i < primary.followers.size(); i++) {
       Follower follower = primary.followers.get(i);
       if (follower.getsUnits()) {
