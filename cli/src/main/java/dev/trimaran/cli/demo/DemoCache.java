@@ -1,13 +1,16 @@
 package dev.trimaran.cli.demo;
 
+import java.util.Arrays;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.stream.IntStream;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The demo's keys in the cache. After an error it asks the next node. */
@@ -18,24 +21,25 @@ final class DemoCache implements RecordedLoad.Target {
 
   private final List<String> endpoints;
   private int node;
-  private Jedis client;
+  private Connection client;
 
   DemoCache(List<String> endpoints) {
     this.endpoints = endpoints;
     client = connect();
   }
 
-  private Jedis connect() {
-    return new Jedis(
+  private Connection connect() {
+    return new Connection(
         HostAndPort.from(endpoints.get(node++ % endpoints.size())),
         DefaultJedisClientConfig.builder().resp2().timeoutMillis(PATIENCE_MS).build());
   }
 
-  private synchronized <T> T ask(Function<Jedis, T> request) {
+  private synchronized Object ask(Protocol.Command command, String... words) {
     try {
-      return request.apply(client);
+      client.sendCommand(command, words);
+      return client.getOne();
     } catch (JedisException e) {
-      Jedis failed = client;
+      Connection failed = client;
       client = connect();
       failed.close();
       throw e;
@@ -46,9 +50,9 @@ final class DemoCache implements RecordedLoad.Target {
   @Override
   public void write(int number) {
     int other = ThreadLocalRandom.current().nextInt(number + number / 8 + 1);
-    ask(cache -> cache.get("demo:" + other));
-    ask(cache -> cache.zincrby("demo:ranking", 1, "player-" + other % 500));
-    ask(cache -> cache.set("demo:" + number, Integer.toString(number)));
+    ask(Protocol.Command.GET, "demo:" + other);
+    ask(Protocol.Command.ZINCRBY, "demo:ranking", "1", "player-" + other % 500);
+    ask(Protocol.Command.SET, "demo:" + number, Integer.toString(number));
   }
 
   @Override
@@ -57,9 +61,10 @@ final class DemoCache implements RecordedLoad.Target {
     for (int first = 0; first < end; first += BATCH) {
       String[] keys =
           IntStream.range(first, first + BATCH).mapToObj(i -> "demo:" + i).toArray(String[]::new);
-      List<String> values = ask(cache -> cache.mget(keys));
+      List<?> values = (List<?>) ask(Protocol.Command.MGET, keys);
       for (int i = 0; i < BATCH; i++) {
-        found.set(first + i, Integer.toString(first + i).equals(values.get(i)));
+        byte[] wanted = Integer.toString(first + i).getBytes(UTF_8);
+        found.set(first + i, Arrays.equals(wanted, (byte[]) values.get(i)));
       }
     }
     return found;
