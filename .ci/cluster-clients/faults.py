@@ -154,16 +154,16 @@ def sets(cluster):
 
 def move():
     print("check: a list of a million elements moves while it and other keys are written", flush=True)
-    cluster = Cluster("move", "--cache-vnodes", "256", "--", "--cache-move-rate", "512kb")
+    cluster = Cluster("move", "--cache-vnodes", "256", "--", "--cache-move-rate", "2mb")
     primary = cluster.primary("large")
     other = "n2" if primary == "n1" else "n1"
     client = cluster.client(other)
     for first in range(0, 1_000_000, 10_000):
         client.rpush("large", *range(first, first + 10_000))
-    load = ["redis-benchmark", "-p", str(cluster.plain(other)), "-c", "8", "-P", "64", "-r", "100000", "-d", "100"]
-    load += ["-t", "set"]
+    load = ["redis-benchmark", "--cluster", "-p", str(BASE + 4622), "-c", "12", "-P", "64", "-r", "100000"]
+    load += ["-d", "100", "-t", "set"]
     subprocess.run([*load, "-n", "1000000"], check=True, stdout=subprocess.DEVNULL)
-    writers = subprocess.Popen([*load, "-n", "2000000000"], stdout=subprocess.DEVNULL)
+    writers = subprocess.Popen([*load, "-n", "2000000000"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
         before, began, length = sets(cluster), time.monotonic(), 1_000_000
         removal = threading.Thread(target=cluster.run, args=["ring", "remove", primary])
