@@ -36,6 +36,7 @@
     <module>event-sourcing/examples</module>
     <module>spring-boot</module>
     <module>chaos</module>
+    <module>learn</module>
     <module>server</module>
     <module>cli</module>
     <module>benchmarks</module>

@@ -52,6 +52,9 @@ final class ImportArrows {
               Set.of("cache.node", "events.toolkit", "events.toolkit.remote", "events.embedded")),
           Map.entry("chaos", Set.of("base", "raft.client", "events.client")),
           Map.entry(
+              "learn",
+              Set.of("base", "raft.core", "raft.node", "raft.client", "events.toolkit", "chaos")),
+          Map.entry(
               "cli",
               Set.of(
                   "base",

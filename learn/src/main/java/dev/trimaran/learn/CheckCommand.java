@@ -1,0 +1,117 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.project.Compilation;
+import dev.trimaran.learn.week.Course;
+import dev.trimaran.learn.grader.Gate;
+import dev.trimaran.learn.grader.Grader;
+import java.io.IOException;
+import dev.trimaran.learn.project.LearnException;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Verdict;
+import dev.trimaran.learn.grader.Week;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import java.net.URLClassLoader;
+@Command(name = "check", description = "Compiles your class and grades it, up to the first failure.")
+final class CheckCommand extends ProjectVerb {
+
+  @Option(names = "--week", paramLabel = "N", description = "Default: that of the last init.")
+  private @Nullable Integer number;
+
+  @Option(
+      names = "--step",
+      paramLabel = "NAME",
+      description = "Only this step, with its whole trace.")
+  private @Nullable String only;
+
+  @Option(names = "--seed", paramLabel = "N", description = "Only this seed of that step.")
+  private @Nullable Long seed;
+
+  @Override
+  public Integer call() throws IOException {
+    Project project = project();
+    Week week = week(number == null ? project.number("week") : number);
+    List<Step> steps = only == null ? Course.steps(week) : List.of(Lab.step(week, only));
+    if (seed != null && (only == null || steps.getFirst().gate() != Gate.SEEDS)) {
+      throw wrongUse("--seed needs --step with a step that runs seeds");
+    }
+    say("Week %d: %s", week.number(), week.title());
+    String name = "lab." + week.exercise();
+    try (URLClassLoader loader =
+        Compilation.compile(project.sources(), project.output().resolve("classes"), List.of(name))) {
+      return grade(project, week, steps, Class.forName(name, false, loader));
+    } catch (ClassNotFoundException _) {
+      throw new LearnException(Project.source(week.exercise()) + " must declare the class " + name);
+    }
+  }
+
+  private int grade(Project project, Week week, List<Step> steps, Class<?> solution)
+      throws IOException {
+    OptionalLong onlySeed = seed == null ? OptionalLong.empty() : OptionalLong.of(seed);
+    int earlier = only == null ? steps.size() - week.steps().size() : 0;
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      switch (Grader.grade(step, solution, onlySeed)) {
+        case Verdict.Passed(String note) -> {
+          if (i >= earlier) {
+            say(row("ok", step) + (note.isEmpty() ? "" : " (" + note + ")"));
+          } else if (i == earlier - 1) {
+            say("  ok    the %d examples and stories of earlier weeks", earlier);
+          }
+        }
+        case Verdict.Failed failed -> {
+          say(row("FAIL", step));
+          explain(project, week, step, failed);
+          remember(project, week, Math.max(0, i - earlier));
+          return 1;
+        }
+      }
+    }
+    if (only == null) {
+      project.set("hint.for", "");
+      remember(project, week, week.steps().size());
+      say("%nAll steps of week %d pass. Next: %s", week.number(), next(project, week.number()));
+    }
+    return 0;
+  }
+
+  private static String row(String verdict, Step step) {
+    String gate = step.gate().name().toLowerCase(Locale.ROOT);
+    return String.format(Locale.ROOT, "  %-5s %-9s %-15s %s", verdict, gate, step.name(), step.goal());
+  }
+
+  private void remember(Project project, Week week, int passed) throws IOException {
+    if (only == null) {
+      project.set("passed." + week.number(), passed);
+    }
+    project.save();
+  }
+
+  private void explain(Project project, Week week, Step step, Verdict.Failed failed)
+      throws IOException {
+    say("");
+    failed.explain(only != null).forEach(this::say);
+    String replay = command("check", project) + " --week " + week.number() + " --step " + step.name();
+    say("%nreplay:  %s", replay + (failed.seed().isEmpty() ? "" : " --seed " + failed.seed().getAsLong()));
+    if (!failed.story().trace().isEmpty()) {
+      String viewer = viewer(failed.story(), project.output().resolve("failure.ndjson"));
+      say("viewer:  %s --at %d", viewer, failed.story().micros());
+    }
+    say("hint:    %s", command("hint", project));
+    String subject = "step " + step.name() + ", " + failed.rule().name();
+    if (!subject.equals(project.text("hint.for"))) {
+      project.set("hint.for", subject);
+      project.set("hint.shown", 0);
+    }
+    List<String> hints = failed.rule().hints();
+    for (int i = 0; i < hints.size(); i++) {
+      project.set("hint." + (i + 1), hints.get(i));
+    }
+  }
+}

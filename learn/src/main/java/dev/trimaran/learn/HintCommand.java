@@ -1,0 +1,29 @@
+package dev.trimaran.learn;
+
+import java.io.IOException;
+import java.util.List;
+import dev.trimaran.learn.project.Project;
+
+import picocli.CommandLine.Command;
+@Command(name = "hint", description = "Gives one more hint for the last failure.")
+final class HintCommand extends ProjectVerb {
+
+  private static final List<String> KINDS = List.of("Ask yourself", "Look at", "Read");
+
+  @Override
+  public Integer call() throws IOException {
+    Project project = project();
+    if (project.text("hint.for").isEmpty()) {
+      say("No step has failed. Run %s", command("check", project));
+      return 0;
+    }
+    int shown = Math.min(KINDS.size(), project.number("hint.shown") + 1);
+    say("Hints for %s:", project.text("hint.for"));
+    for (int i = 1; i <= shown; i++) {
+      say("  %d of %d  %s: %s", i, KINDS.size(), KINDS.get(i - 1), project.text("hint." + i));
+    }
+    project.set("hint.shown", shown);
+    project.save();
+    return 0;
+  }
+}

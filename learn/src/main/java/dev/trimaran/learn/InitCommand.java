@@ -1,0 +1,33 @@
+package dev.trimaran.learn;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.grader.Week;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+@Command(
+    name = "init",
+    description = "Makes a Maven project for a week, or adds the week to one. Your code stays.")
+final class InitCommand extends Verb {
+
+  @Parameters(index = "0", paramLabel = "WEEK", description = "1 to 12.")
+  private int number;
+
+  @Parameters(index = "1", paramLabel = "DIR", description = "A new directory, or your project.")
+  private Path directory = Path.of(".");
+
+  @Override
+  public Integer call() throws IOException {
+    Week week = week(number);
+    Project project = Project.init(directory, week);
+    Path lesson = launcher().resolveSibling(week.page());
+    say("Week %d: %s (about %d hours)", number, week.title(), week.hours());
+    say("  read   %s", Files.exists(lesson) ? shown(lesson) : week.page() + " of Trimaran");
+    say("  write  %s", shown(project.root().resolve(Project.source(week.exercise()))));
+    say("  run    %s", command("check", project));
+    return 0;
+  }
+}

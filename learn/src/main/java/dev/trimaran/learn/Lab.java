@@ -1,0 +1,42 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.week.Course;
+import dev.trimaran.learn.grader.Grader;
+import dev.trimaran.learn.project.LearnException;
+import java.util.List;
+import java.util.OptionalLong;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Verdict;
+import dev.trimaran.learn.grader.Week;
+
+/** The grader for the tests in a learner's project, so that Maven and an IDE can run it. */
+public final class Lab {
+
+  private Lab() {}
+
+  /** The names of a week's steps, in their order. */
+  public static List<String> steps(int week) {
+    return Course.steps(Course.week(week)).stream().map(Step::name).toList();
+  }
+
+  /**
+   * Grades one step.
+   *
+   * @throws AssertionError with the broken rule and its trace
+   */
+  public static void check(int week, String step, Class<?> solution) {
+    Verdict verdict = Grader.grade(step(Course.week(week), step), solution, OptionalLong.empty());
+    if (verdict instanceof Verdict.Failed failed) {
+      throw new AssertionError(String.join("\n", failed.explain(false)));
+    }
+  }
+
+  static Step step(Week week, String name) {
+    return Course.steps(week).stream()
+        .filter(step -> step.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new LearnException(
+                "week " + week.number() + " has no step " + name + ", only " + steps(week.number())));
+  }
+}

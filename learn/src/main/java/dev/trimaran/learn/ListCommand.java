@@ -1,0 +1,22 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.week.Course;
+import dev.trimaran.learn.grader.Week;
+
+import picocli.CommandLine.Command;
+@Command(name = "list", description = "Lists the weeks.")
+final class ListCommand extends Verb {
+
+  @Override
+  public Integer call() {
+    say("WEEK  %-40s %-14s STEPS  HOURS  LESSON", "TOPIC", "YOU WRITE");
+    for (int number = 1; number <= Course.WEEKS; number++) {
+      Week week = week(number);
+      say(
+          "%4d  %-40s %-14s %5d  %5d  %s",
+          number, week.title(), week.exercise(), week.steps().size(), week.hours(), week.page());
+    }
+    say("%nTo warm up:  %s learn hunt%nTo begin:    %1$s learn init 1 DIR", trimaran());
+    return 0;
+  }
+}

@@ -1,0 +1,54 @@
+package dev.trimaran.learn;
+
+import picocli.CommandLine;
+import dev.trimaran.learn.project.LearnException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import picocli.CommandLine.Command;
+/** {@code trimaran learn}: exit code 0 when all is right, 1 when not, 2 for a wrong command line. */
+@Command(
+    name = "trimaran learn",
+    mixinStandardHelpOptions = true,
+    scope = CommandLine.ScopeType.INHERIT,
+    description = "Twelve weeks of distributed systems: lessons, exercises and their grader.",
+    footer = "%nBegin with `trimaran learn hunt`, or with docs/learn/README.md.",
+    subcommands = {
+      ListCommand.class,
+      HuntCommand.class,
+      InitCommand.class,
+      CheckCommand.class,
+      WatchCommand.class,
+      HintCommand.class,
+      StatusCommand.class,
+      FinaleCommand.class
+    })
+public final class Main {
+
+  private Main() {}
+
+  public static void main(String[] args) {
+    var out = new PrintWriter(System.out, true, UTF_8);
+    var err = new PrintWriter(System.err, true, UTF_8);
+    // A learner's thread that never ends may go on printing.
+    System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
+    System.setErr(System.out);
+    System.exit(run(out, err, args));
+  }
+
+  static int run(PrintWriter out, PrintWriter err, String... args) {
+    var line = new CommandLine(new Main()).setOut(out).setErr(err).setExpandAtFiles(false);
+    line.setExecutionExceptionHandler((failure, _, _) -> {
+      boolean expected =
+          failure instanceof LearnException || failure instanceof IllegalArgumentException;
+      err.println("trimaran learn: " + (expected ? failure.getMessage() : failure));
+      return 1;
+    });
+    int code = line.execute(args);
+    out.flush();
+    err.flush();
+    return code;
+  }
+}

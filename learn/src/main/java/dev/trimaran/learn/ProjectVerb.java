@@ -1,0 +1,31 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.nio.file.Path;
+import dev.trimaran.learn.project.Project;
+
+import picocli.CommandLine.Option;
+/** A verb that works on a learner's directory. */
+abstract class ProjectVerb extends Verb {
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description = "The exercise (default: the current directory).")
+  private Path directory = Path.of(".");
+
+  final Project project() throws IOException {
+    return Project.find(directory);
+  }
+
+  /** What comes after a week whose steps all pass. */
+  static String next(Project project, int week) {
+    if (week == 4 && project.number("finale") == 0) {
+      return command("finale", project);
+    }
+    return week == Course.WEEKS
+        ? "nothing: this was the last week"
+        : trimaran() + " learn init " + (week + 1) + " " + shown(project.root());
+  }
+}

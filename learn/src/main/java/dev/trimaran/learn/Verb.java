@@ -1,0 +1,78 @@
+package dev.trimaran.learn;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import dev.trimaran.learn.week.Course;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Locale;
+import java.nio.file.Path;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.grader.Story;
+import java.util.stream.Stream;
+import dev.trimaran.learn.grader.Week;
+
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Model.CommandSpec;
+/** What the verbs share: their output, and the words for a command that the reader can copy. */
+abstract class Verb implements Callable<Integer> {
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  final void say(String line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
+  }
+
+  final void say(String format, Object first, Object... more) {
+    Object[] arguments = Stream.concat(Stream.of(first), Stream.of(more)).toArray();
+    say(String.format(Locale.ROOT, format, arguments));
+  }
+
+  final RuntimeException wrongUse(String message) {
+    return new CommandLine.ParameterException(spec.commandLine(), message);
+  }
+
+  final Week week(int number) {
+    try {
+      return Course.week(number);
+    } catch (IllegalArgumentException e) {
+      throw wrongUse(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The command as the reader has called it. */
+  static String trimaran() {
+    return quoted(System.getProperty("trimaran.command", "trimaran"));
+  }
+
+  static Path launcher() {
+    return Path.of(System.getProperty("trimaran.launcher", "trimaran"));
+  }
+
+  /** A path as a word of a shell: relative, if it lies below the current directory. */
+  static String shown(Path path) {
+    Path here = Path.of("").toAbsolutePath();
+    Path full = path.toAbsolutePath().normalize();
+    return full.equals(here)
+        ? "."
+        : quoted((full.startsWith(here) ? here.relativize(full) : full).toString());
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w./+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** A verb's command for this project. */
+  static String command(String verb, Project project) {
+    String root = shown(project.root());
+    return trimaran() + " learn " + verb + (root.equals(".") ? "" : " --dir " + root);
+  }
+
+  /** Writes a story's trace, and returns the command that shows it in the viewer. */
+  static String viewer(Story story, Path file) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    Files.write(file, story.trace());
+    return trimaran() + " trace open " + shown(file);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.trimaran.learn;
+
+import java.util.stream.Collectors;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import dev.trimaran.learn.project.Project;
+import java.util.stream.Stream;
+import java.io.UncheckedIOException;
+
+import picocli.CommandLine.Command;
+/** Each check is a process of its own, so that an endless loop ends with it. */
+@Command(name = "watch", description = "Checks again whenever you save a file, until Ctrl-C.")
+final class WatchCommand extends ProjectVerb {
+
+  private static final long POLL_MILLIS = 300;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Project project = project();
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+    String checked = null;
+    while (true) {
+      String now = fingerprint(project);
+      if (!now.equals(checked)) {
+        checked = now;
+        var check =
+            new ProcessBuilder(
+                launcher().toString(), "learn", "check", "--dir", project.root().toString());
+        check.environment().put("TRIMARAN_NO_BUILD", "1");
+        check.inheritIO().start().waitFor();
+        say("%n--- Watching %s. Ctrl-C ends. ---", shown(project.sources()));
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  private static String fingerprint(Project project) throws IOException {
+    int week = Project.find(project.root()).number("week");
+    try (Stream<Path> files = Files.walk(project.sources())) {
+      return week
+          + files
+              .filter(file -> file.toString().endsWith(".java"))
+              .sorted()
+              .map(file -> file + " " + file.toFile().lastModified() + " " + file.toFile().length())
+              .collect(Collectors.joining("\n"));
+    } catch (UncheckedIOException | NoSuchFileException _) {
+      return ""; // an editor is replacing a file; the next look sees it
+    }
+  }
+}

@@ -1,0 +1,333 @@
+package dev.trimaran.learn.adapter;
+
+import dev.trimaran.learn.raft.AppendEntries;
+import dev.trimaran.learn.raft.AppendReply;
+import java.util.function.Function;
+import java.util.List;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.raft.core.log.RaftLog;
+import dev.trimaran.learn.raft.RequestVote;
+import dev.trimaran.learn.raft.Status;
+import dev.trimaran.learn.raft.VoteReply;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Proposal;
+import dev.trimaran.raft.core.model.Refusal;
+import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.View;
+
+/** Hands each input to the learner's Raft, or to the part that does what the weeks leave out. */
+final class Adapter implements Consensus {
+
+  private final LabNode node;
+  private final Function<Node, Raft> factory;
+  private final boolean guarded;
+  private final ElectionGuards guards;
+  private final Reads reads;
+  private final SnapshotInstall install;
+  private Raft raft;
+  private Status status;
+  private long ticks;
+
+  Adapter(LabNode node, Function<Node, Raft> factory, boolean guarded) {
+    this.node = node;
+    this.factory = factory;
+    this.guarded = guarded;
+    guards = new ElectionGuards(node);
+    reads = new Reads(node);
+    install = new SnapshotInstall(node);
+    raft = factory.apply(node);
+    status = requireNonNull(raft.status(), "status() returned null");
+  }
+
+  @Override
+  public List<Effect> step(Input input) {
+    dispatch(input);
+    noticeChange();
+    if (node.takeTimerReset()) {
+      guards.endCanvass();
+    }
+    reads.flush(status);
+    node.write();
+    install.flush(status.term());
+    List<Entry> committed = install.isInstalling() ? List.of() : node.stored.takeCommitted();
+    if (!committed.isEmpty()) {
+      node.emit(new Effect.Apply(committed));
+    }
+    return node.takeEffects();
+  }
+
+  private void dispatch(Input input) {
+    switch (input) {
+      case Input.Tick _ -> tick();
+      case Input.Received i -> received(i.from(), i.message());
+      case Input.Proposed i -> proposed(i.proposals());
+      case Input.ReadRequested i -> reads.requested(i.id(), status);
+      case Input.TransferRequested i ->
+          node.emit(new Effect.TransferEnded(i.id(), transferFailure(i.target())));
+      case Input.Persisted i -> node.persisted(i.sequence());
+      case Input.Applied i -> node.stored.applied(i.index());
+      case Input.SnapshotTaken i -> compact(i);
+      case Input.SnapshotChunkRead i -> node.catchUp.chunkRead(i, status.term());
+      case Input.SnapshotChunkFailed i -> node.catchUp.chunkFailed(i);
+      case Input.SnapshotChunkWritten i -> install.written(i);
+      case Input.SnapshotInstalled i -> install.installed(i.meta());
+      case Input.EntriesRead _, Input.EntriesUnreadable _, Input.Unreachable _ -> {
+        // The first two belong to a kept log, and the last is only a hint.
+      }
+    }
+  }
+
+  /** A learner's node takes leadership over, but hands it to nobody. */
+  private @Nullable Refusal transferFailure(NodeId target) {
+    if (!leads()) {
+      return Refusal.NO_LEADER;
+    }
+    return target.equals(node.self()) ? null : Refusal.TRANSFER_FAILED;
+  }
+
+  private boolean leads() {
+    return status.role() == Role.LEADER;
+  }
+
+  private void noticeChange() {
+    Status now = requireNonNull(raft.status(), "status() returned null");
+    if (now.equals(status)) {
+      return;
+    }
+    status = now;
+    reads.refuseAll();
+    node.catchUp.clear();
+    node.emit(new Effect.RoleChanged(now.role(), now.term(), now.leader()));
+    if (guarded && leads()) {
+      // Section 8: this entry commits those of earlier terms, which reads wait for.
+      node.log().append(Entry.noop(node.log().lastIndex() + 1, now.term()));
+      raft.onNewEntries();
+    }
+  }
+
+  private void tick() {
+    reads.tick();
+    node.catchUp.tick();
+    if (guards.tick(status) && guarded) {
+      raft = factory.apply(node); // figure 2 has no other way to step down than a restart
+      return;
+    }
+    if (node.tickTimer()) {
+      timeout();
+    }
+    if (++ticks % node.limits.heartbeatTicks() == 0) {
+      raft.onHeartbeatTimer();
+    }
+  }
+
+  private void timeout() {
+    if (install.isInstalling()) {
+      node.resetElectionTimer(node.electionTicks());
+    } else if (guarded && !leads() && !node.peers().isEmpty()) {
+      guards.canvass(status.term());
+    } else {
+      raft.onElectionTimeout();
+    }
+  }
+
+  private void received(NodeId from, Message message) {
+    switch (message) {
+      case Message.VoteRequest m when m.pre() -> guards.answer(from, m, status);
+      case Message.VoteRequest m -> vote(from, m);
+      case Message.VoteResponse m when m.pre() -> preVoted(from, m);
+      case Message.VoteResponse m -> raft.onVoteReply(from, new VoteReply(m.term(), m.granted()));
+      case Message.AppendRequest m -> append(from, m);
+      case Message.AppendResponse m -> appended(from, m);
+      case Message.SnapshotChunk m -> chunk(from, m);
+      case Message.SnapshotResponse m -> chunkAnswered(from, m);
+      case Message.TimeoutNow m -> {
+        if (m.term() == status.term() && !install.isInstalling()) {
+          node.asTransfer(raft::onElectionTimeout);
+        }
+      }
+      case Message.ForwardedProposals m -> take(from, m.proposals());
+      case Message.ProposalsRefused m ->
+          node.emit(new Effect.ProposalsRefused(m.ids(), m.why(), m.leader()));
+      case Message.ReadIndexRequest m -> reads.asked(from, m.context(), status);
+      case Message.ReadIndexResponse m -> reads.answered(m);
+      case Message.RejoinRequest _ -> {
+        if (leads() && node.catchUp.rejoin(from, status.term())) {
+          raft.onNewEntries();
+        }
+      }
+      case Message.RejoinResponse _ -> {
+        // The driver handles it.
+      }
+    }
+  }
+
+  private void vote(NodeId from, Message.VoteRequest request) {
+    VoteReply reply =
+        raft.onRequestVote(
+            from, new RequestVote(request.term(), request.lastIndex(), request.lastTerm()));
+    requireNonNull(reply, "onRequestVote returned null");
+    node.sendDurable(from, new Message.VoteResponse(reply.term(), false, reply.granted()));
+  }
+
+  private void preVoted(NodeId from, Message.VoteResponse vote) {
+    if (!vote.granted() && vote.term() > status.term()) {
+      raft.onVoteReply(from, new VoteReply(vote.term(), false));
+    } else if (vote.granted()
+        && vote.term() == status.term() + 1
+        && guards.counted(from)
+        && !install.isInstalling()) {
+      raft.onElectionTimeout();
+    }
+  }
+
+  private void append(NodeId from, Message.AppendRequest request) {
+    AppendReply reply =
+        deliver(from, install.isInstalling() ? heartbeat(request.term()) : trimmed(request));
+    long echo = reply.term() == request.term() ? request.readContext() : 0;
+    if (reply.success()) {
+      node.sendDurable(
+          from, new Message.AppendResponse(reply.term(), true, reply.index(), 0, 0, echo));
+      return;
+    }
+    long most = Math.min(request.prevIndex() - 1, node.log().lastIndex());
+    long hint = Math.max(0, Math.min(reply.index(), most));
+    node.sendDurable(
+        from,
+        new Message.AppendResponse(
+            reply.term(), false, request.prevIndex(), hint, node.log().termAt(hint), echo));
+  }
+
+  private AppendReply deliver(NodeId from, AppendEntries request) {
+    AppendReply reply =
+        requireNonNull(raft.onAppendEntries(from, request), "onAppendEntries returned null");
+    if (reply.term() == request.term()) {
+      guards.leaderHeard();
+    }
+    return reply;
+  }
+
+  /** The request without what the snapshot includes: that is committed, so it matches. */
+  private AppendEntries trimmed(Message.AppendRequest request) {
+    long base = node.stored.snapshotIndex();
+    if (request.prevIndex() >= base) {
+      return new AppendEntries(
+          request.term(),
+          request.prevIndex(),
+          request.prevTerm(),
+          request.entries(),
+          request.leaderCommit());
+    }
+    List<Entry> rest = request.entries().stream().filter(entry -> entry.index() > base).toList();
+    return new AppendEntries(
+        request.term(), base, node.log().termAt(base), rest, request.leaderCommit());
+  }
+
+  private AppendEntries heartbeat(long term) {
+    long base = node.stored.snapshotIndex();
+    return new AppendEntries(term, base, node.log().termAt(base), List.of(), 0);
+  }
+
+  private void appended(NodeId from, Message.AppendResponse answer) {
+    long index = answer.success() ? answer.matchIndex() : answer.hintIndex();
+    replied(from, new AppendReply(answer.term(), answer.success(), index));
+    if (leads() && answer.term() == status.term()) {
+      reads.echoed(from, answer.readContext());
+    }
+  }
+
+  private void replied(NodeId from, AppendReply reply) {
+    boolean current = leads() && reply.term() == status.term();
+    if (current) {
+      guards.followerHeard(from);
+    }
+    if (!current || node.catchUp.passes(from, reply)) {
+      raft.onAppendReply(from, reply);
+    }
+  }
+
+  private void chunk(NodeId from, Message.SnapshotChunk chunk) {
+    long term = deliver(from, heartbeat(chunk.term())).term();
+    if (term == chunk.term()) {
+      install.received(from, chunk);
+    } else {
+      node.sendDurable(from, new Message.SnapshotResponse(term, chunk.meta().index(), 0, false));
+    }
+  }
+
+  private void chunkAnswered(NodeId from, Message.SnapshotResponse answer) {
+    if (answer.term() > status.term()) {
+      replied(from, new AppendReply(answer.term(), false, 0));
+    } else if (answer.term() == status.term() && node.catchUp.chunkAnswered(from, answer)) {
+      replied(from, new AppendReply(answer.term(), true, answer.snapshotIndex()));
+    }
+  }
+
+  private void proposed(List<Proposal> proposals) {
+    NodeId leader = status.leader();
+    if (leads() || leader == null || leader.equals(node.self())) {
+      take(node.self(), proposals);
+    } else {
+      node.sendNow(leader, new Message.ForwardedProposals(status.term(), proposals));
+    }
+  }
+
+  private void take(NodeId origin, List<Proposal> proposals) {
+    LabLog log = node.log();
+    long most = (long) node.limits.maxBatchEntries() * node.limits.maxInflightMessages();
+    if (leads() && log.lastIndex() - log.commitIndex() < most) {
+      for (Proposal proposal : proposals) {
+        log.append(
+            new Entry(log.lastIndex() + 1, status.term(), EntryKind.COMMAND, proposal.data()));
+      }
+      raft.onNewEntries();
+      return;
+    }
+    Refusal why = leads() ? Refusal.OVERLOADED : Refusal.NO_LEADER;
+    List<Long> ids = proposals.stream().map(Proposal::id).toList();
+    if (origin.equals(node.self())) {
+      node.emit(new Effect.ProposalsRefused(ids, why, status.leader()));
+    } else {
+      node.sendNow(origin, new Message.ProposalsRefused(status.term(), ids, why, status.leader()));
+    }
+  }
+
+  private void compact(Input.SnapshotTaken taken) {
+    RaftLog log = node.stored;
+    long first = log.firstIndex();
+    if (taken.meta().index() > log.snapshotIndex()) {
+      log.compact(taken.meta(), taken.retainFrom(), taken.retainedBytes());
+    }
+    if (log.firstIndex() > first) {
+      node.emit(new Effect.CompactLog(log.firstIndex()));
+    }
+  }
+
+  @Override
+  public View view() {
+    RaftLog log = node.stored;
+    return new View(
+        node.self(),
+        status.role(),
+        status.term(),
+        node.savedVote(),
+        status.leader(),
+        log.firstIndex(),
+        log.snapshotIndex(),
+        log.applied(),
+        log.committed(),
+        log.durable(),
+        log.lastIndex(),
+        log.lastTerm(),
+        node.configuration);
+  }
+}

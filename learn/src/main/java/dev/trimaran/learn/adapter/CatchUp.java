@@ -1,0 +1,183 @@
+package dev.trimaran.learn.adapter;
+
+import dev.trimaran.learn.raft.AppendEntries;
+import dev.trimaran.learn.raft.AppendReply;
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+
+/**
+ * Stands between a leading learner and the followers that figure 2 cannot serve. One that needs
+ * compacted entries gets the snapshot (section 7). One that lost its disk gets the log from here,
+ * because a learner's matchIndex never falls; the learner hears of it again once it holds the
+ * barrier ({@link dev.trimaran.raft.core.replication.Rejoin}).
+ */
+final class CatchUp {
+
+  private static final class Transfer {
+    long index;
+    long offset;
+    int ticks;
+  }
+
+  private static final class Rejoining {
+    long barrier;
+    long next;
+  }
+
+  private final LabNode node;
+  private final Map<NodeId, Transfer> transfers = new TreeMap<>();
+  private final Map<NodeId, Rejoining> rejoining = new TreeMap<>();
+
+  CatchUp(LabNode node) {
+    this.node = node;
+  }
+
+  /** The leadership has ended. */
+  void clear() {
+    transfers.clear();
+    rejoining.clear();
+  }
+
+  /** Whether this follower's answers count towards a majority. */
+  boolean counts(NodeId follower) {
+    return !rejoining.containsKey(follower);
+  }
+
+  void send(NodeId to, AppendEntries wanted) {
+    Rejoining voter = rejoining.get(to);
+    AppendEntries request = voter == null ? wanted : from(voter.next, wanted.term());
+    if (request.prevLogIndex() >= 0 && request.prevLogIndex() < node.log().base()) {
+      if (!transfers.containsKey(to)) {
+        begin(to);
+      }
+      heartbeat(to, request.term());
+      return;
+    }
+    node.sendDurable(
+        to,
+        new Message.AppendRequest(
+            request.term(),
+            request.prevLogIndex(),
+            request.prevLogTerm(),
+            request.entries(),
+            request.leaderCommit(),
+            node.rounds.context()));
+  }
+
+  /** A request that every log matches. */
+  void heartbeat(NodeId to, long term) {
+    node.sendDurable(
+        to, new Message.AppendRequest(term, 0, 0, List.of(), 0, node.rounds.context()));
+  }
+
+  private AppendEntries from(long next, long term) {
+    LabLog log = node.log();
+    return new AppendEntries(
+        term, next - 1, log.termAt(next - 1), log.entriesFrom(next), log.commitIndex());
+  }
+
+  /** Takes a reply of the leader's own term; returns whether the learner gets it too. */
+  boolean passes(NodeId from, AppendReply reply) {
+    if (transfers.containsKey(from)) {
+      if (!reply.success() || reply.index() < node.log().base()) {
+        return false;
+      }
+      transfers.remove(from);
+    }
+    Rejoining voter = rejoining.get(from);
+    if (voter == null) {
+      return true;
+    }
+    if (reply.success() && Math.min(reply.index(), node.log().commitIndex()) >= voter.barrier) {
+      rejoining.remove(from);
+      return true;
+    }
+    long next = Math.min(reply.index(), node.log().lastIndex()) + 1;
+    if (reply.success() ? next > voter.next : next < voter.next) {
+      voter.next = next;
+      send(from, from(next, reply.term()));
+    }
+    return false;
+  }
+
+  /** A voter has lost its disk. Returns whether a barrier was appended for it. */
+  boolean rejoin(NodeId from, long term) {
+    Rejoining voter = rejoining.computeIfAbsent(from, _ -> new Rejoining());
+    boolean fresh = voter.barrier <= node.log().commitIndex();
+    if (fresh) {
+      voter.barrier = node.log().lastIndex() + 1;
+      node.log().append(Entry.noop(voter.barrier, term));
+    }
+    voter.next = voter.barrier;
+    transfers.remove(from);
+    node.sendNow(from, new Message.RejoinResponse(term, voter.barrier));
+    return fresh;
+  }
+
+  /** Starts to send the latest snapshot. */
+  private void begin(NodeId to) {
+    var transfer = new Transfer();
+    transfer.index = node.stored.snapshotIndex();
+    transfers.put(to, transfer);
+    read(to, transfer);
+  }
+
+  private void read(NodeId to, Transfer transfer) {
+    transfer.ticks = 0;
+    int bytes = node.limits.snapshotChunkBytes();
+    node.emit(new Effect.ReadSnapshotChunk(to, transfer.index, transfer.offset, bytes));
+  }
+
+  /** Sends a chunk again when its answer is overdue. */
+  void tick() {
+    transfers.forEach((to, transfer) -> {
+      if (++transfer.ticks >= 4 * node.limits.heartbeatTicks()) {
+        read(to, transfer);
+      }
+    });
+  }
+
+  void chunkRead(Input.SnapshotChunkRead chunk, long term) {
+    Transfer transfer = transfer(chunk.to(), chunk.meta().index());
+    if (transfer != null && transfer.offset == chunk.offset()) {
+      node.sendNow(
+          chunk.to(),
+          new Message.SnapshotChunk(
+              term, chunk.meta(), chunk.offset(), chunk.data(), chunk.last()));
+    }
+  }
+
+  void chunkFailed(Input.SnapshotChunkFailed failed) {
+    if (transfer(failed.to(), failed.snapshotIndex()) != null) {
+      begin(failed.to());
+    }
+  }
+
+  /** Takes the answer to a chunk; returns whether the follower now holds the snapshot. */
+  boolean chunkAnswered(NodeId from, Message.SnapshotResponse answer) {
+    Transfer transfer = transfer(from, answer.snapshotIndex());
+    if (transfer == null) {
+      return false;
+    }
+    if (answer.installed()) {
+      transfers.remove(from);
+    } else if (answer.nextOffset() != transfer.offset) {
+      transfer.offset = answer.nextOffset();
+      read(from, transfer);
+    }
+    return answer.installed();
+  }
+
+  private @Nullable Transfer transfer(NodeId to, long index) {
+    Transfer transfer = transfers.get(to);
+    return transfer != null && transfer.index == index ? transfer : null;
+  }
+}

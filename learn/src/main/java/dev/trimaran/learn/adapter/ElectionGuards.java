@@ -1,0 +1,85 @@
+package dev.trimaran.learn.adapter;
+
+import java.util.HashSet;
+import dev.trimaran.base.NodeId;
+import java.util.Set;
+import dev.trimaran.learn.raft.Status;
+
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Role;
+
+/**
+ * Pre-vote (dissertation 9.6) and check-quorum (6.2). The learner's election timeout comes only
+ * when a majority would vote for it, and a leader that no majority answers steps down.
+ */
+final class ElectionGuards {
+
+  private final LabNode node;
+  private final Set<NodeId> preVotes = new HashSet<>();
+  private final Set<NodeId> heard = new HashSet<>();
+  private int sinceLeader;
+  private int leadingTicks;
+
+  ElectionGuards(LabNode node) {
+    this.node = node;
+  }
+
+  void leaderHeard() {
+    sinceLeader = 0;
+  }
+
+  void followerHeard(NodeId follower) {
+    heard.add(follower);
+  }
+
+  /** Counts a tick; returns whether this node leads and has lost its majority. */
+  boolean tick(Status status) {
+    sinceLeader = Math.min(sinceLeader + 1, node.electionTicks());
+    leadingTicks = status.role() == Role.LEADER ? leadingTicks + 1 : 0;
+    if (leadingTicks < node.electionTicks()) {
+      return false;
+    }
+    boolean lost = heard.stream().filter(node.catchUp::counts).count() + 1 < node.majority();
+    heard.clear();
+    leadingTicks = 0;
+    return lost;
+  }
+
+  /** Asks for pre-votes, and sets the timer for the next try. */
+  void canvass(long term) {
+    node.resetElectionTimer(node.electionTicks() + node.random(node.electionTicks()));
+    node.takeTimerReset();
+    preVotes.clear();
+    preVotes.add(node.self());
+    var request =
+        new Message.VoteRequest(
+            term + 1, true, false, node.log().lastIndex(), node.log().lastTerm());
+    node.peers().forEach(peer -> node.sendNow(peer, request));
+  }
+
+  /** The learner has set its timer: it no longer wants to stand. */
+  void endCanvass() {
+    preVotes.clear();
+  }
+
+  /** Counts a pre-vote; returns whether it completes the majority. */
+  boolean counted(NodeId from) {
+    if (preVotes.isEmpty() || !preVotes.add(from) || preVotes.size() < node.majority()) {
+      return false;
+    }
+    preVotes.clear();
+    return true;
+  }
+
+  void answer(NodeId from, Message.VoteRequest request, Status status) {
+    boolean led =
+        status.role() == Role.LEADER
+            || (status.leader() != null && sinceLeader < node.electionTicks());
+    boolean granted =
+        !led
+            && request.term() > status.term()
+            && node.stored.isUpToDate(request.lastIndex(), request.lastTerm());
+    long term = granted ? request.term() : status.term();
+    node.sendNow(from, new Message.VoteResponse(term, true, granted));
+  }
+}

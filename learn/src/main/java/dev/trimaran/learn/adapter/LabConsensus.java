@@ -1,0 +1,52 @@
+package dev.trimaran.learn.adapter;
+
+import dev.trimaran.base.Checks;
+import java.util.function.Function;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.base.port.Randomness;
+
+import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.Restored;
+import dev.trimaran.raft.core.model.Retention;
+
+/** The consensus of a server, made of a learner's Raft. A subclass names the learner's class. */
+public class LabConsensus implements ConsensusFactory {
+
+  private final Function<Node, Raft> raft;
+  private final boolean guarded;
+
+  /** With all that a real cluster needs. */
+  public LabConsensus(Function<Node, Raft> raft) {
+    this(raft, true);
+  }
+
+  private LabConsensus(Function<Node, Raft> raft, boolean guarded) {
+    this.raft = raft;
+    this.guarded = guarded;
+  }
+
+  /**
+   * Figure 2 alone: no pre-vote, no check-quorum, no entry that opens a term. These would hide
+   * mistakes from the grader.
+   */
+  public static LabConsensus bare(Function<Node, Raft> raft) {
+    return new LabConsensus(raft, false);
+  }
+
+  @Override
+  public final Consensus create(
+      NodeId self,
+      Configuration initial,
+      RaftLimits limits,
+      Restored restored,
+      Randomness randomness) {
+    Checks.argument(
+        restored.retention() == Retention.COMPACT, "a learner's Raft runs no event store");
+    return new Adapter(new LabNode(self, initial, limits, restored, randomness), raft, guarded);
+  }
+}

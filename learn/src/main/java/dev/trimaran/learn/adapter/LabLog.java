@@ -1,0 +1,96 @@
+package dev.trimaran.learn.adapter;
+
+import java.util.List;
+import dev.trimaran.learn.raft.Log;
+import dev.trimaran.raft.core.log.RaftLog;
+
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.RaftLimits;
+
+/**
+ * The production log as the learner sees it. It hides compaction: an entry before {@link #base}
+ * seems to have the base's term, and {@link CatchUp} replaces a request that names one.
+ */
+final class LabLog implements Log {
+
+  private final RaftLog log;
+  private final RaftLimits limits;
+
+  LabLog(RaftLog log, RaftLimits limits) {
+    this.log = log;
+    this.limits = limits;
+  }
+
+  /** The first index whose term is known. */
+  long base() {
+    long before = log.firstIndex() - 1;
+    return log.termAt(before) == RaftLog.UNKNOWN_TERM ? before + 1 : before;
+  }
+
+  @Override
+  public long lastIndex() {
+    return log.lastIndex();
+  }
+
+  @Override
+  public long lastTerm() {
+    return log.lastTerm();
+  }
+
+  @Override
+  public long termAt(long index) {
+    within("termAt", index, 0, lastIndex());
+    return log.termAt(index == 0 ? 0 : Math.max(index, base()));
+  }
+
+  @Override
+  public List<Entry> entriesFrom(long index) {
+    within("entriesFrom", index, 1, lastIndex() + 1);
+    return index < log.firstIndex() || index > lastIndex()
+        ? List.of()
+        : log.batch(index, limits.maxBatchEntries(), limits.maxBatchBytes());
+  }
+
+  @Override
+  public void append(Entry entry) {
+    if (entry.index() != lastIndex() + 1) {
+      throw new IllegalArgumentException(
+          "append of entry " + entry.index() + ", but the log ends at " + lastIndex());
+    }
+    if (entry.term() < lastTerm()) {
+      throw new IllegalArgumentException(
+          "append of an entry of term " + entry.term() + " after one of term " + lastTerm());
+    }
+    log.append(entry);
+  }
+
+  @Override
+  public void truncateFrom(long index) {
+    within("truncateFrom", index, 1, lastIndex() + 1);
+    if (index <= commitIndex()) {
+      throw new IllegalArgumentException(
+          "truncateFrom(" + index + "), but entries up to " + commitIndex() + " are committed");
+    }
+    if (index <= lastIndex()) {
+      log.truncateFrom(index);
+    }
+  }
+
+  @Override
+  public long commitIndex() {
+    return log.knownCommit();
+  }
+
+  @Override
+  public void commit(long index) {
+    within("commit", index, 0, lastIndex());
+    log.commitTo(index);
+  }
+
+  private void within(String call, long index, long first, long last) {
+    if (index < first || index > last) {
+      throw new IllegalArgumentException(
+          call + "(" + index + "), but the log has " + lastIndex() + " entries, from index 1");
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package dev.trimaran.learn.adapter;
+
+import dev.trimaran.learn.raft.AppendEntries;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import dev.trimaran.base.Checks;
+import java.util.List;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.raft.core.log.RaftLog;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.learn.raft.RequestVote;
+
+import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.role.ReadRounds;
+import dev.trimaran.raft.core.model.Restored;
+
+/**
+ * Turns the learner's calls into effects. To the learner a write seems to block: a message waits
+ * here until all writes before it are durable.
+ */
+final class LabNode implements Node {
+
+  /** More effects in one step are a loop that sends without end. */
+  private static final int MAX_EFFECTS = 100_000;
+
+  private record Held(long sequence, Effect.Send send) {}
+
+  final RaftLog stored;
+  final RaftLimits limits;
+  final Configuration configuration;
+  final Randomness randomness;
+  final CatchUp catchUp = new CatchUp(this);
+  final ReadRounds rounds = new ReadRounds();
+
+  private final NodeId self;
+  private final List<NodeId> peers;
+  private final LabLog log;
+  private final ArrayDeque<Held> held = new ArrayDeque<>();
+  private List<Effect> effects = new ArrayList<>();
+  private HardState saved;
+  private boolean unwritten;
+  private long issued;
+  private long durable;
+  private int sent;
+  private int timer;
+  private boolean timerWasReset;
+  private boolean transfer;
+
+  LabNode(
+      NodeId self,
+      Configuration configuration,
+      RaftLimits limits,
+      Restored restored,
+      Randomness randomness) {
+    this.self = self;
+    this.configuration = configuration;
+    this.limits = limits;
+    this.randomness = randomness;
+    peers = configuration.voters().stream().filter(id -> !id.equals(self)).toList();
+    stored = new RaftLog(restored);
+    log = new LabLog(stored, limits);
+    saved = restored.hardState();
+  }
+
+  @Override
+  public NodeId self() {
+    return self;
+  }
+
+  @Override
+  public List<NodeId> peers() {
+    return peers;
+  }
+
+  @Override
+  public int majority() {
+    return (peers.size() + 1) / 2 + 1;
+  }
+
+  @Override
+  public long savedTerm() {
+    return saved.term();
+  }
+
+  @Override
+  public @Nullable NodeId savedVote() {
+    return saved.vote();
+  }
+
+  @Override
+  public void save(long term, @Nullable NodeId votedFor) {
+    var state = new HardState(term, votedFor);
+    unwritten |= !state.equals(saved);
+    saved = state;
+  }
+
+  @Override
+  public LabLog log() {
+    return log;
+  }
+
+  @Override
+  public void send(NodeId to, RequestVote request) {
+    sendDurable(
+        peer(to),
+        new Message.VoteRequest(
+            request.term(), false, transfer, request.lastLogIndex(), request.lastLogTerm()));
+  }
+
+  @Override
+  public void send(NodeId to, AppendEntries request) {
+    catchUp.send(peer(to), request);
+  }
+
+  private NodeId peer(NodeId to) {
+    if (!peers.contains(to)) {
+      throw new IllegalArgumentException("send to node " + to + ", which is not among peers()");
+    }
+    return to;
+  }
+
+  @Override
+  public int electionTicks() {
+    return limits.electionTicks();
+  }
+
+  @Override
+  public int random(int bound) {
+    return randomness.nextInt(bound);
+  }
+
+  @Override
+  public void resetElectionTimer(int ticks) {
+    Checks.argument(ticks > 0, "an election timeout is at least one tick");
+    timer = ticks;
+    timerWasReset = true;
+  }
+
+  /** Counts a tick; returns whether the election timer has just run out. */
+  boolean tickTimer() {
+    return timer > 0 && --timer == 0;
+  }
+
+  /** Whether the timer was set since the last call. */
+  boolean takeTimerReset() {
+    boolean was = timerWasReset;
+    timerWasReset = false;
+    return was;
+  }
+
+  /** Runs an election that the leader asked for, so that voters who hear the leader answer too. */
+  void asTransfer(Runnable election) {
+    transfer = true;
+    election.run();
+    transfer = false;
+  }
+
+  void emit(Effect effect) {
+    effects.add(effect);
+  }
+
+  /** Sends a message that promises nothing. */
+  void sendNow(NodeId to, Message message) {
+    emit(new Effect.Send(to, message));
+  }
+
+  void sendDurable(NodeId to, Message message) {
+    if (++sent > MAX_EFFECTS) {
+      throw new IllegalStateException("more than " + MAX_EFFECTS + " messages in one call");
+    }
+    write();
+    if (issued == durable) {
+      sendNow(to, message);
+    } else {
+      held.add(new Held(issued, new Effect.Send(to, message)));
+    }
+  }
+
+  /** Writes what has changed since the last write. */
+  void write() {
+    if (unwritten || stored.hasUnissued()) {
+      issued++;
+      emit(new Effect.Persist(issued, unwritten ? saved : null, stored.issue(issued)));
+      unwritten = false;
+    }
+  }
+
+  /** Releases the messages that waited for these writes, but for those of a past term. */
+  void persisted(long sequence) {
+    stored.persisted(sequence);
+    durable = sequence;
+    while (!held.isEmpty() && held.getFirst().sequence() <= sequence) {
+      Effect.Send send = held.removeFirst().send();
+      if (send.message().term() >= saved.term()) {
+        emit(send);
+      }
+    }
+  }
+
+  List<Effect> takeEffects() {
+    sent = 0;
+    if (effects.isEmpty()) {
+      return List.of();
+    }
+    List<Effect> taken = effects;
+    effects = new ArrayList<>();
+    return taken;
+  }
+}

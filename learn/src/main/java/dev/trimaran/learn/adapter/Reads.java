@@ -1,0 +1,116 @@
+package dev.trimaran.learn.adapter;
+
+import java.util.List;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.raft.Status;
+
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.role.ForwardedReads;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.role.ReadRounds;
+import dev.trimaran.raft.core.model.Refusal;
+import dev.trimaran.raft.core.model.Role;
+
+/** Linearizable reads by a read index (dissertation 6.4), on a leader and through a follower. */
+final class Reads {
+
+  private final LabNode node;
+  private final ForwardedReads forwarded = new ForwardedReads();
+  private long context;
+
+  Reads(LabNode node) {
+    this.node = node;
+    // Random, so that no answer to a request from before a restart passes for a new one.
+    context = node.randomness.nextLong();
+  }
+
+  void requested(long id, Status status) {
+    if (status.role() == Role.LEADER) {
+      node.rounds.add(new ReadRounds.Read(node.self(), id));
+    } else if (status.leader() != null) {
+      forwarded.add(id);
+    } else {
+      refuse(List.of(id));
+    }
+  }
+
+  void asked(NodeId from, long id, Status status) {
+    var read = new ReadRounds.Read(from, id);
+    if (status.role() == Role.LEADER) {
+      node.rounds.add(read);
+    } else {
+      answer(List.of(read), -1);
+    }
+  }
+
+  void answered(Message.ReadIndexResponse answer) {
+    if (forwarded.isAsked(answer.context())) {
+      forwarded.takeAsked().forEach(id -> answerOwn(id, answer.index()));
+    }
+  }
+
+  /** A follower has answered in the leader's term. */
+  void echoed(NodeId from, long echo) {
+    if (node.rounds.echo(from, echo)) {
+      confirm();
+    }
+  }
+
+  private void confirm() {
+    long echoes =
+        node.peers().stream().filter(node.rounds::hasEchoed).filter(node.catchUp::counts).count();
+    if (echoes + 1 >= node.majority()) {
+      answer(node.rounds.takeRound(), node.rounds.index());
+    }
+  }
+
+  void tick() {
+    if (forwarded.tick(node.electionTicks())) {
+      refuse(forwarded.takeAsked());
+    }
+  }
+
+  /** Role, term or leader have changed: no read that waits can be answered any more. */
+  void refuseAll() {
+    refuse(forwarded.takeAll());
+    answer(node.rounds.takeAll(), -1);
+  }
+
+  /** Starts the next round of heartbeats, or forwards the next batch. */
+  void flush(Status status) {
+    NodeId leader = status.leader();
+    if (status.role() == Role.LEADER && node.rounds.canStart()) {
+      long commit = node.log().commitIndex();
+      if (node.log().termAt(commit) == status.term()) {
+        node.rounds.start(commit);
+        node.peers().forEach(peer -> node.catchUp.heartbeat(peer, status.term()));
+        confirm();
+      }
+    } else if (leader != null && forwarded.canAsk()) {
+      forwarded.ask(++context);
+      node.sendNow(leader, new Message.ReadIndexRequest(status.term(), context));
+    }
+  }
+
+  private void refuse(List<Long> ids) {
+    ids.forEach(id -> answerOwn(id, -1));
+  }
+
+  private void answer(List<ReadRounds.Read> reads, long index) {
+    for (ReadRounds.Read read : reads) {
+      if (read.origin().equals(node.self())) {
+        answerOwn(read.id(), index);
+      } else {
+        node.sendNow(
+            read.origin(), new Message.ReadIndexResponse(node.savedTerm(), read.id(), index));
+      }
+    }
+  }
+
+  private void answerOwn(long id, long index) {
+    node.emit(
+        index < 0
+            ? new Effect.ReadRefused(id, Refusal.NO_LEADER)
+            : new Effect.ReadReady(id, index));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.trimaran.learn.adapter;
+
+import dev.trimaran.raft.core.state.IncomingSnapshot;
+import dev.trimaran.base.NodeId;
+
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.SnapshotMeta;
+
+/** The follower's side of InstallSnapshot (figure 13). The learner sees only heartbeats of it. */
+final class SnapshotInstall {
+
+  private final LabNode node;
+  private final IncomingSnapshot incoming = new IncomingSnapshot();
+  private long term;
+
+  SnapshotInstall(LabNode node) {
+    this.node = node;
+  }
+
+  /** While this holds, the log must not change and nothing is applied. */
+  boolean isInstalling() {
+    return incoming.isInstalling();
+  }
+
+  /** A chunk from the leader of the current term. */
+  void received(NodeId from, Message.SnapshotChunk chunk) {
+    SnapshotMeta meta = chunk.meta();
+    if (isInstalling()) {
+      return;
+    }
+    term = chunk.term();
+    if (isHeld(meta)) {
+      incoming.end();
+      node.stored.commitTo(meta.index());
+      answer(from, meta, true);
+      return;
+    }
+    if (!incoming.isFor(from, term, meta)) {
+      incoming.begin(from, term, meta);
+    }
+    if (incoming.phase() != IncomingSnapshot.Phase.WAITING) {
+      return;
+    }
+    if (chunk.offset() == incoming.nextOffset()) {
+      incoming.writing(chunk.data().length, chunk.last());
+      node.emit(new Effect.WriteSnapshotChunk(meta, chunk.offset(), chunk.data()));
+    } else {
+      answer(from, meta, false);
+    }
+  }
+
+  void written(Input.SnapshotChunkWritten written) {
+    SnapshotMeta meta = incoming.meta();
+    NodeId leader = incoming.leader();
+    if (meta == null
+        || leader == null
+        || incoming.phase() != IncomingSnapshot.Phase.WRITING
+        || meta.index() != written.snapshotIndex()
+        || incoming.nextOffset() != written.nextOffset()) {
+      return;
+    }
+    incoming.written();
+    if (incoming.phase() == IncomingSnapshot.Phase.WAITING) {
+      answer(leader, meta, false);
+    }
+  }
+
+  /** Installs a complete snapshot once the state machine rests, unless its term has passed. */
+  void flush(long currentTerm) {
+    SnapshotMeta meta = incoming.meta();
+    if (meta == null || incoming.phase() != IncomingSnapshot.Phase.COMPLETE) {
+      return;
+    }
+    if (currentTerm != term || isHeld(meta)) {
+      incoming.end();
+    } else if (!node.stored.isApplying()) {
+      incoming.installing();
+      node.emit(new Effect.InstallSnapshot(meta));
+    }
+  }
+
+  void installed(SnapshotMeta meta) {
+    NodeId leader = incoming.leader();
+    incoming.end();
+    node.stored.reset(meta);
+    if (leader != null) {
+      answer(leader, meta, true);
+    }
+  }
+
+  private boolean isHeld(SnapshotMeta meta) {
+    return meta.index() <= node.stored.knownCommit()
+        || node.stored.matches(meta.index(), meta.term());
+  }
+
+  private void answer(NodeId leader, SnapshotMeta meta, boolean installed) {
+    long offset = installed ? 0 : incoming.nextOffset();
+    node.sendDurable(leader, new Message.SnapshotResponse(term, meta.index(), offset, installed));
+  }
+}

@@ -1,0 +1,251 @@
+package dev.trimaran.learn.finale;
+
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.function.Consumer;
+import java.time.Duration;
+import dev.trimaran.chaos.process.cluster.FreePorts;
+import java.util.HashSet;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import java.util.List;
+import java.util.Locale;
+import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
+import io.grpc.ManagedChannel;
+import dev.trimaran.raft.client.etcd.MoveLeaderRequest;
+import io.grpc.netty.NettyChannelBuilder;
+import dev.trimaran.chaos.process.cluster.NoService;
+import dev.trimaran.chaos.process.cluster.NodeProbe;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.benchmarks.process.ServerProcess;
+import java.util.Set;
+import dev.trimaran.raft.client.etcd.StatusResponse;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
+
+import dev.trimaran.raft.client.KvException;
+import dev.trimaran.chaos.process.cluster.Member;
+import java.util.OptionalInt;
+
+/**
+ * Starts three servers on free ports of loopback, n1 with the learner's consensus. Clients write
+ * while nodes are killed, and at last every node must have every acknowledged key.
+ */
+public final class Finale {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final int WRITES_A_STAGE = 100;
+  private static final long POLL_MILLIS = 100;
+
+  private final List<ServerProcess> servers = new ArrayList<>();
+  private final List<NodeProbe> probes = new ArrayList<>();
+  private final Set<ServerProcess> running = new HashSet<>();
+  private final Consumer<String> out;
+
+  private Finale(Consumer<String> out) {
+    this.out = out;
+  }
+
+  /**
+   * Runs it, and returns whether all went well. The servers are gone afterwards; their files stay
+   * only after a failure.
+   *
+   * @param consensus the name of a {@link ConsensusFactory} in {@code classes}
+   */
+  public static boolean run(Path launcher, String consensus, Path classes, Consumer<String> out)
+      throws IOException, InterruptedException {
+    Program program = Program.server(launcher);
+    var finale = new Finale(out);
+    ServerGroup group = ServerGroup.in(Path.of(System.getProperty("java.io.tmpdir")), "finale");
+    try (group) {
+      finale.add(
+          group, program, List.of("--consensus", consensus, "--consensus-path", classes.toString()));
+      finale.play();
+    } catch (NoService | KvException e) {
+      out.accept("FAILED: " + e.getMessage());
+      out.accept("The logs of the three nodes are in " + group.directory());
+      return false;
+    } finally {
+      finale.probes.forEach(NodeProbe::close);
+    }
+    group.deleteFiles();
+    return true;
+  }
+
+  private void add(ServerGroup group, Program program, List<String> learner) throws IOException {
+    List<Integer> ports = FreePorts.pick(6);
+    String cluster =
+        IntStream.range(0, 3)
+            .mapToObj(i -> "n" + (i + 1) + "=127.0.0.1:" + ports.get(3 + i))
+            .collect(Collectors.joining(","));
+    for (int i = 0; i < 3; i++) {
+      var member = new Member("n" + (i + 1), ports.get(i), ports.get(3 + i), 0);
+      List<String> line = new ArrayList<>(program.command());
+      line.addAll(List.of("--name", member.name(), "--data-dir", group.data(member).toString()));
+      line.addAll(List.of("--listen-client", member.endpoint(), "--initial-cluster", cluster));
+      line.addAll(List.of("--listen-peer", "127.0.0.1:" + member.peerPort()));
+      line.addAll(List.of("--snapshot-count", "200"));
+      line.addAll(i == 0 ? learner : List.of());
+      servers.add(group.add(member, line, program.environment()));
+      probes.add(new NodeProbe(member.endpoint()));
+    }
+  }
+
+  private void play() throws InterruptedException {
+    out.accept("Starting n1 with your Raft, n2 and n3 with the production core ...");
+    start(0, 1, 2);
+    var writers = new Writers(servers.stream().map(one -> one.member().endpoint()).toList());
+    try (writers) {
+      lead(writers, "your Raft leads two production nodes");
+      kill(1);
+      lead(writers, "n2 is killed, your Raft goes on with n3");
+      start(1);
+      kill(0);
+      write(writers);
+      report(writers, "n2 is back, your node is killed, the others go on");
+      start(0);
+      kill(2);
+      lead(writers, "your node is back, n3 is killed, your Raft leads");
+      kill(0, 1);
+      start(0, 1, 2);
+      lead(writers, "all were dead at once, your Raft leads again");
+    }
+    Set<String> keys = writers.acknowledged();
+    for (ServerProcess server : servers) {
+      readBack(server.member(), keys);
+    }
+    OptionalInt byEtcdctl = writers.byEtcdctl();
+    out.accept(
+        keys.size()
+            + " acknowledged writes ("
+            + (byEtcdctl.isPresent() ? byEtcdctl.getAsInt() + " by etcdctl" : "no etcdctl found")
+            + "), all read back from every node: none is lost.");
+  }
+
+  private void start(int... nodes) throws InterruptedException {
+    for (int node : nodes) {
+      servers.get(node).start();
+      running.add(servers.get(node));
+    }
+    for (int node : nodes) {
+      await(
+          "n" + (node + 1) + " knows no leader",
+          () -> probes.get(node).status().filter(status -> status.getLeader() != 0).isPresent());
+    }
+  }
+
+  private void kill(int... nodes) {
+    for (int node : nodes) {
+      running.remove(servers.get(node));
+      servers.get(node).signalKill();
+    }
+    for (int node : nodes) {
+      servers.get(node).awaitDeath();
+    }
+  }
+
+  /** Makes n1 the leader, until one of its terms has seen a whole stage of writes. */
+  private void lead(Writers writers, String stage) throws InterruptedException {
+    for (int tries = 0; tries < 5; tries++) {
+      await("your node does not become the leader", this::handOver);
+      long term = termLedBy(0);
+      write(writers);
+      if (term != 0 && termLedBy(0) == term) {
+        report(writers, stage);
+        return;
+      }
+    }
+    throw new NoService("your node lost its leadership five times, though nothing failed");
+  }
+
+  private long termLedBy(int node) {
+    return probes
+        .get(node)
+        .status()
+        .filter(status -> status.getLeader() == status.getHeader().getMemberId())
+        .map(StatusResponse::getRaftTerm)
+        .orElse(0L);
+  }
+
+  /** Asks a production leader to hand over to n1; returns whether n1 leads. */
+  private boolean handOver() {
+    Optional<StatusResponse> learner = probes.getFirst().status();
+    for (int node = 1; node < servers.size() && learner.isPresent(); node++) {
+      if (termLedBy(node) != 0) {
+        moveLeader(servers.get(node).member(), learner.get().getHeader().getMemberId());
+      }
+    }
+    return termLedBy(0) != 0;
+  }
+
+  private static void moveLeader(Member leader, long target) {
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", leader.clientPort()).usePlaintext().build();
+    try {
+      var _ =
+          MaintenanceGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(5, TimeUnit.SECONDS)
+              .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(target).build());
+    } catch (StatusRuntimeException _) {
+      // The caller looks who leads, and asks again.
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  private void write(Writers writers) throws InterruptedException {
+    int goal = writers.count() + WRITES_A_STAGE;
+    int before = writers.byEtcdctl().orElse(0);
+    await(
+        "writes are not acknowledged",
+        () -> writers.count() >= goal && writers.byEtcdctl().orElse(before + 1) > before);
+  }
+
+  private void report(Writers writers, String stage) {
+    long term = Math.max(termLedBy(0), Math.max(termLedBy(1), termLedBy(2)));
+    out.accept(
+        String.format(Locale.ROOT, "  ok  %-52s term %d, %d writes", stage, term, writers.count()));
+  }
+
+  private void await(String failure, BooleanSupplier condition) throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.getAsBoolean()) {
+      for (ServerProcess server : running) {
+        if (!server.isAlive()) {
+          throw new NoService(server.member().name() + " stopped by itself:\n" + server.tail());
+        }
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new NoService(failure + " within " + PATIENCE.toSeconds() + " s");
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  private static void readBack(Member member, Set<String> keys) {
+    Set<String> lost = new TreeSet<>(keys);
+    var config = KvClientConfig.of(List.of(member.endpoint())).withTimeout(PATIENCE);
+    try (KvClient client = KvClient.connect(config)) {
+      var all =
+          RangeRequest.newBuilder()
+              .setKey(KvClient.bytes(Writers.PREFIX))
+              .setRangeEnd(KvClient.bytes(Writers.PREFIX + "~"));
+      KvClient.join(client.range(all.build())).getKvsList().stream()
+          .filter(found -> found.getKey().equals(found.getValue()))
+          .forEach(found -> lost.remove(found.getKey().toStringUtf8()));
+    }
+    if (!lost.isEmpty()) {
+      throw new NoService(
+          member.name() + " lacks " + lost.size() + " acknowledged keys: " + lost.iterator().next());
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.trimaran.learn.finale;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.io.IOException;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import java.util.List;
+import java.util.Set;
+
+import dev.trimaran.raft.client.KvException;
+import java.util.OptionalInt;
+
+/** Clients that put new keys all the time, and remember which were acknowledged. */
+final class Writers implements AutoCloseable {
+
+  static final String PREFIX = "finale/";
+
+  private static final long PAUSE_MILLIS = 10;
+  private static final long ETCDCTL_PAUSE_MILLIS = 200;
+
+  private final List<String> endpoints;
+  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger byEtcdctl = new AtomicInteger();
+  private final List<Thread> threads = new ArrayList<>();
+  private volatile boolean closed;
+  private volatile boolean hasEtcdctl = true;
+
+  Writers(List<String> endpoints) {
+    this.endpoints = endpoints;
+    for (String endpoint : endpoints) {
+      threads.add(Thread.ofPlatform().daemon().start(() -> put(endpoint)));
+    }
+    threads.add(Thread.ofPlatform().daemon().start(this::etcdctl));
+  }
+
+  /** The keys; each has itself as its value. */
+  Set<String> acknowledged() {
+    return Set.copyOf(acknowledged);
+  }
+
+  int count() {
+    return acknowledged.size();
+  }
+
+  /** How many of them etcdctl wrote; empty when it is not installed. */
+  OptionalInt byEtcdctl() {
+    return hasEtcdctl ? OptionalInt.of(byEtcdctl.get()) : OptionalInt.empty();
+  }
+
+  private void put(String endpoint) {
+    var config = KvClientConfig.of(List.of(endpoint)).withTimeout(Duration.ofSeconds(2));
+    try (KvClient client = KvClient.connect(config)) {
+      for (int number = 0; !closed; number++) {
+        String key = PREFIX + endpoint + "/" + number;
+        try {
+          KvClient.join(client.put(key, key));
+          acknowledged.add(key);
+        } catch (KvException _) {
+          // No promise was made, so the key may be there or not.
+        }
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void etcdctl() {
+    try {
+      for (int number = 0; !closed; number++) {
+        String key = PREFIX + "etcdctl/" + number;
+        String endpoint = endpoints.get(number % endpoints.size());
+        var command =
+            new ProcessBuilder(
+                "etcdctl", "--endpoints", endpoint, "--command-timeout", "1s", "put", key, key);
+        command.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
+        command.environment().put("ETCDCTL_API", "3");
+        command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        if (command.start().waitFor() == 0) {
+          acknowledged.add(key);
+          byEtcdctl.incrementAndGet();
+        }
+        Thread.sleep(ETCDCTL_PAUSE_MILLIS);
+      }
+    } catch (IOException _) {
+      hasEtcdctl = false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Waits for the puts under way. */
+  @Override
+  public void close() {
+    closed = true;
+    try {
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.trimaran.learn.grader;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.Locale;
+import java.util.OptionalLong;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
+
+/** One run of one step: the learner's class, and what the step reports. */
+public final class Attempt {
+
+  private final Class<?> solution;
+  private final OptionalLong onlySeed;
+  private final Story story = Story.recording();
+  private final AtomicLong progress = new AtomicLong();
+  private volatile OptionalLong seed = OptionalLong.empty();
+  private volatile String note = "";
+  private volatile boolean telling = true;
+
+  Attempt(Class<?> solution, OptionalLong onlySeed) {
+    this.solution = solution;
+    this.onlySeed = onlySeed;
+  }
+
+  /** Makes objects of the learner's class by its constructor with this one parameter. */
+  public <P, T> Function<P, T> factory(Class<T> type, Class<P> parameter) {
+    Constructor<?> constructor = constructor(type, parameter);
+    return argument -> type.cast(call(constructor, argument));
+  }
+
+  /** An object of the learner's class, by its constructor without parameters. */
+  public <T> T create(Class<T> type) {
+    return type.cast(call(constructor(type)));
+  }
+
+  private Constructor<?> constructor(Class<?> type, Class<?>... parameters) {
+    String name = solution.getSimpleName();
+    CodeRules.SHAPE.require(
+        type.isAssignableFrom(solution), "%s does not implement %s", name, type.getSimpleName());
+    CodeRules.SHAPE.require(Modifier.isPublic(solution.getModifiers()), "%s is not public", name);
+    try {
+      return solution.getConstructor(parameters);
+    } catch (NoSuchMethodException _) {
+      String list = parameters.length == 0 ? "" : parameters[0].getSimpleName();
+      throw new Violation(CodeRules.SHAPE, "there is no public " + name + "(" + list + ")");
+    }
+  }
+
+  private static Object call(Constructor<?> constructor, Object... arguments) {
+    try {
+      return constructor.newInstance(arguments);
+    } catch (InvocationTargetException e) {
+      switch (e.getCause()) {
+        case RuntimeException unchecked -> throw unchecked;
+        case Error error -> throw error;
+        case null, default -> throw new IllegalStateException("the constructor failed", e);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new Violation(CodeRules.SHAPE, "the class can't be instantiated: " + e);
+    }
+  }
+
+  public Story story() {
+    return story;
+  }
+
+  /** Something measured, which is printed beside a step that passes. */
+  public void note(String format, Object... arguments) {
+    note = String.format(Locale.ROOT, format, arguments);
+  }
+
+  String note() {
+    return note;
+  }
+
+  OptionalLong onlySeed() {
+    return onlySeed;
+  }
+
+  /** Whether the run under way is the one that the story tells. */
+  boolean isTelling() {
+    return telling;
+  }
+
+  /** A run of this seed begins. */
+  void running(long next, boolean told) {
+    telling = told;
+    seed = OptionalLong.of(next);
+    progress.incrementAndGet();
+  }
+
+  OptionalLong seed() {
+    return seed;
+  }
+
+  long progress() {
+    return progress.get();
+  }
+
+  /** The violation that a throwable stands for. */
+  Violation violation(Throwable thrown) {
+    String place = place(thrown.getStackTrace());
+    return switch (thrown) {
+      case Violation violation -> violation;
+      case OutOfMemoryError _ -> new Violation(CodeRules.MEMORY, "the heap is full" + place);
+      case StackOverflowError _ -> new Violation(CodeRules.ENDS, "endless recursion" + place);
+      case ExceptionInInitializerError e when e.getCause() != null -> violation(e.getCause());
+      default -> new Violation(CodeRules.NO_EXCEPTION, thrown + place);
+    };
+  }
+
+  /** The innermost line of the learner's code in a stack, as the end of a sentence. */
+  String place(StackTraceElement[] stack) {
+    String prefix = solution.getPackageName() + ".";
+    for (StackTraceElement frame : stack) {
+      if (frame.getClassName().startsWith(prefix)) {
+        return String.format(
+            Locale.ROOT,
+            ", in %s (%s:%d)",
+            frame.getMethodName(),
+            frame.getFileName(),
+            frame.getLineNumber());
+      }
+    }
+    return "";
+  }
+}

@@ -1,0 +1,104 @@
+package dev.trimaran.learn.grader;
+
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Set;
+import static java.util.Objects.requireNonNull;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+/**
+ * Reads the learner's class files, and refuses what a seed can't replay: clocks, threads, random
+ * numbers, files, and static fields that change. It guards against mistakes; it is no sandbox.
+ */
+final class Determinism {
+
+  /** Beginnings of {@code owner.method}. */
+  private static final List<String> FORBIDDEN =
+      List.of(
+          "java/lang/System.nanoTime",
+          "java/lang/System.currentTimeMillis",
+          "java/lang/System.exit",
+          "java/lang/Runtime.",
+          "java/lang/Thread.",
+          "java/lang/Math.random",
+          "java/util/Random.",
+          "java/util/SplittableRandom.",
+          "java/util/random/",
+          "java/util/UUID.randomUUID",
+          "java/util/Timer.",
+          "java/util/concurrent/Executors.",
+          "java/util/concurrent/CompletableFuture.",
+          "java/util/concurrent/ThreadLocalRandom.",
+          "java/util/concurrent/TimeUnit.sleep",
+          "java/security/SecureRandom.",
+          "java/time/Instant.now",
+          "java/time/LocalDateTime.now",
+          "java/time/Clock.",
+          "java/io/File",
+          "java/nio/file/",
+          "java/net/");
+
+  private Determinism() {}
+
+  /** Checks a class, and those of its package that it uses. */
+  static void check(Class<?> solution) throws IOException {
+    String prefix = solution.getPackageName().replace('.', '/') + "/";
+    var open = new ArrayDeque<>(List.of(solution.getName().replace('.', '/')));
+    Set<String> seen = new HashSet<>(open);
+    while (!open.isEmpty()) {
+      String name = open.remove();
+      ClassModel type;
+      try (InputStream in = solution.getResourceAsStream("/" + name + ".class")) {
+        type = ClassFile.of().parse(requireNonNull(in, name).readAllBytes());
+      }
+      String simple = name.substring(prefix.length());
+      type.methods().forEach(method -> check(simple, method));
+      for (PoolEntry entry : type.constantPool()) {
+        if (entry instanceof ClassEntry used
+            && used.asInternalName().startsWith(prefix)
+            && seen.add(used.asInternalName())) {
+          open.add(used.asInternalName());
+        }
+      }
+    }
+  }
+
+  private static void check(String type, MethodModel method) {
+    boolean initializer = method.methodName().equalsString("<clinit>");
+    int line = 0;
+    for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
+      if (element instanceof LineNumber number) {
+        line = number.line();
+      } else if (element instanceof InvokeInstruction call) {
+        String name = call.owner().asInternalName() + "." + call.name().stringValue();
+        boolean shuffles =
+            name.equals("java/util/Collections.shuffle")
+                && call.typeSymbol().parameterCount() == 1;
+        if (shuffles || FORBIDDEN.stream().anyMatch(name::startsWith)) {
+          refuse(type, line, "calls " + name.replace('/', '.').replace(".<init>", ""));
+        }
+      } else if (element instanceof FieldInstruction field
+          && field.opcode() == Opcode.PUTSTATIC
+          && !initializer) {
+        refuse(type, line, "changes the static field " + field.name().stringValue());
+      }
+    }
+  }
+
+  private static void refuse(String type, int line, String deed) {
+    throw new Violation(CodeRules.DETERMINISM, "line " + line + " of " + type + " " + deed);
+  }
+}

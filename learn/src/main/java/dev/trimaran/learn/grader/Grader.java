@@ -1,0 +1,92 @@
+package dev.trimaran.learn.grader;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.lang.management.ManagementFactory;
+import java.util.OptionalLong;
+import java.io.PrintStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.util.concurrent.FutureTask;
+
+/**
+ * Runs a step on a thread of its own, and watches it. A thread in an endless loop can't be stopped,
+ * so it is a daemon, and the process should end soon after such a verdict.
+ */
+public final class Grader {
+
+  /** Processor time for one seed or story, which take milliseconds. A busy machine adds none. */
+  private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+  /** So many looks in a row at a thread that waits mean that it waits for ever. */
+  private static final int MAX_WAITING = 20;
+
+  private static final long LOOK_MILLIS = 200;
+
+  private Grader() {}
+
+  /**
+   * Grades one step. Meanwhile, whatever this process prints goes into the story.
+   *
+   * @param onlySeed run this seed in place of the step's own
+   */
+  public static Verdict grade(Step step, Class<?> solution, OptionalLong onlySeed) {
+    var attempt = new Attempt(solution, onlySeed);
+    var task =
+        new FutureTask<Verdict>(() -> {
+          Determinism.check(solution);
+          step.check().run(attempt);
+          return new Verdict.Passed(attempt.note());
+        });
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    var prints = new PrintStream(new Prints(attempt), true, UTF_8);
+    System.setOut(prints);
+    System.setErr(prints);
+    Thread thread = Thread.ofPlatform().daemon().name("learner").start(task);
+    try {
+      return watch(task, thread, attempt);
+    } catch (ExecutionException e) {
+      return failed(attempt, attempt.violation(requireNonNull(e.getCause())), attempt.story());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while grading " + step.name(), e);
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+    }
+  }
+
+  private static Verdict watch(FutureTask<Verdict> task, Thread thread, Attempt attempt)
+      throws ExecutionException, InterruptedException {
+    long seen = -1;
+    long since = 0;
+    int waiting = 0;
+    while (true) {
+      try {
+        return task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException _) {
+        long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
+        if (attempt.progress() != seen) {
+          seen = attempt.progress();
+          since = used;
+        }
+        waiting = thread.getState() == Thread.State.RUNNABLE ? 0 : waiting + 1;
+        if (used - since > PATIENCE.toNanos() || waiting > MAX_WAITING) {
+          String detail = "a call does not return" + attempt.place(thread.getStackTrace());
+          return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
+        }
+      } catch (OutOfMemoryError _) {
+        thread.join(LOOK_MILLIS); // the learner's thread meets the full heap next, and frees it
+      }
+    }
+  }
+
+  private static Verdict failed(Attempt attempt, Violation violation, Story story) {
+    return new Verdict.Failed(
+        violation.rule(), String.valueOf(violation.getMessage()), story, attempt.seed());
+  }
+}

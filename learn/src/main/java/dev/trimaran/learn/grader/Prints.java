@@ -1,0 +1,41 @@
+package dev.trimaran.learn.grader;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Takes what the learner's code prints into the story, up to a limit. */
+final class Prints extends OutputStream {
+
+  private static final int MAX_LINES = 2000;
+  private static final int MAX_LINE_BYTES = 200;
+
+  private final Attempt attempt;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private int lines;
+
+  Prints(Attempt attempt) {
+    this.attempt = attempt;
+  }
+
+  @Override
+  public void write(int b) {
+    if (lines == MAX_LINES || !attempt.isTelling()) {
+      return;
+    }
+    if (b == '\n') {
+      lines++;
+      attempt.story().add("          you print: %s", line.toString(UTF_8).strip());
+      line.reset();
+    } else if (line.size() < MAX_LINE_BYTES) {
+      line.write(b);
+    }
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) {
+    for (int i = 0; i < length && lines < MAX_LINES && attempt.isTelling(); i++) {
+      write(bytes[offset + i]);
+    }
+  }
+}

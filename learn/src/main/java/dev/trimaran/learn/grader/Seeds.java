@@ -1,0 +1,77 @@
+package dev.trimaran.learn.grader;
+
+import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
+
+/**
+ * Runs many seeds. Each seed gives a plan of actions, such as faults and requests. When one fails,
+ * actions are dropped for as long as the same rule still breaks, and the rest is played again for
+ * the story.
+ */
+public final class Seeds {
+
+  /** Seeds 1 to this number make a gate. */
+  public static final int COUNT = 1000;
+
+  private static final int MAX_TRIALS = 400;
+
+  /** Plays a plan. Any part of a plan is a valid plan. */
+  @FunctionalInterface
+  public interface Play<A> {
+    void play(long seed, List<A> plan, Story story);
+  }
+
+  private Seeds() {}
+
+  public static <A> void run(
+      Attempt attempt, int count, Function<Randomness, List<A>> planner, Play<A> play) {
+    long first = attempt.onlySeed().orElse(1);
+    int seeds = attempt.onlySeed().isPresent() ? 1 : count;
+    for (int i = 0; i < seeds; i++) {
+      long seed = first + i;
+      List<A> plan = planner.apply(new SeededRandomness(seed));
+      Function<List<A>, Optional<Rule>> trial = part -> broken(attempt, seed, part, play);
+      Optional<Rule> rule = trial.apply(plan);
+      if (rule.isPresent()) {
+        List<A> shortest = shrink(plan, part -> trial.apply(part).equals(rule));
+        attempt.running(seed, true);
+        play.play(seed, shortest, attempt.story());
+        throw new Violation(
+            CodeRules.DETERMINISM, "this seed broke " + rule.get().name() + ", and then passed");
+      }
+    }
+    attempt.note("%d %s", seeds, seeds == 1 ? "seed" : "seeds");
+  }
+
+  private static <A> Optional<Rule> broken(Attempt attempt, long seed, List<A> plan, Play<A> play) {
+    attempt.running(seed, false);
+    try {
+      play.play(seed, plan, Story.silent());
+      return Optional.empty();
+    } catch (RuntimeException | AssertionError e) {
+      return Optional.of(attempt.violation(e).rule());
+    }
+  }
+
+  /** Drops ever smaller parts of a plan while it still fails. */
+  private static <A> List<A> shrink(List<A> plan, Predicate<List<A>> fails) {
+    List<A> best = plan;
+    int trials = 0;
+    for (int size = Math.max(1, plan.size() / 2); size > 0; size /= 2) {
+      for (int end = best.size(); end > 0 && trials < MAX_TRIALS; end -= size) {
+        List<A> rest = new ArrayList<>(best);
+        rest.subList(Math.max(0, end - size), end).clear();
+        trials++;
+        if (fails.test(rest)) {
+          best = rest;
+        }
+      }
+    }
+    return best;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.trimaran.learn.hunt;
+
+import dev.trimaran.learn.simulator.Cluster;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.Optional;
+import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.grader.Rule;
+import java.util.Set;
+import dev.trimaran.learn.simulator.Setup;
+import dev.trimaran.learn.grader.Story;
+
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.PlantedBug;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.Settings;
+
+/**
+ * One puzzle.
+ *
+ * @param title says what happens, and does not give the answer away
+ * @param explanation the bug and its harm, for whoever has found it
+ * @param source the section of the paper
+ */
+public record Hunt(
+    String title,
+    PlantedBug bug,
+    RaftLimits limits,
+    Consumer<Cluster> script,
+    List<String> explanation,
+    String source) {
+
+  /** The rules that an answer chooses from. */
+  public static final List<Rule> CHOICES =
+      List.of(
+          RaftRules.ONE_VOTE,
+          RaftRules.UP_TO_DATE,
+          RaftRules.DURABLE,
+          RaftRules.LOG_MATCHING,
+          RaftRules.OWN_TERM,
+          RaftRules.FRESH_READS,
+          RaftRules.TERMS,
+          RaftRules.MAJORITY);
+
+  /**
+   * A story with what the invariants found in it.
+   *
+   * @param finding empty when no rule is broken
+   */
+  public record Played(Story story, Optional<Cluster.Finding> finding) {}
+
+  /** Plays the story on three nodes; the seed decides how long each message takes. */
+  public Played play(long seed) {
+    return play(seed, Set.of(bug));
+  }
+
+  Played play(long seed, Set<PlantedBug> bugs) {
+    ConsensusFactory core =
+        (self, initial, raft, restored, random) ->
+            new RaftCore(self, initial, new Settings(raft, bugs), restored, random);
+    Story story = Story.recording();
+    var cluster = new Cluster(Setup.of(3, core, limits, Setup.Judging.NOTED), seed, story);
+    script.accept(cluster.startAll());
+    return new Played(story, cluster.finding());
+  }
+}

@@ -1,0 +1,179 @@
+package dev.trimaran.learn.hunt;
+
+import dev.trimaran.learn.simulator.Cluster;
+import java.util.List;
+import dev.trimaran.learn.simulator.Setup;
+
+import dev.trimaran.raft.core.model.PlantedBug;
+
+/** The puzzles, easiest first. The answers are not here: the invariants find them in each run. */
+public final class Hunts {
+
+  public static final List<Hunt> ALL =
+      List.of(
+          new Hunt(
+              "Three candidates",
+              PlantedBug.VOTE_CLEARED_ON_STEP_DOWN,
+              Setup.SCRIPTED,
+              Hunts::threeCandidates,
+              List.of(
+                  "A candidate that loses becomes a follower, and this core then forgets its vote.",
+                  "It had voted for itself, so a late request gets a second vote in that term.",
+                  "With two votes from one node, two candidates can both reach a majority."),
+              "Raft paper, section 5.2; figure 2, votedFor."),
+          new Hunt(
+              "The node that was away",
+              PlantedBug.VOTE_WITHOUT_LOG_CHECK,
+              Setup.SCRIPTED,
+              Hunts::nodeThatWasAway,
+              List.of(
+                  "This core votes without a look at the candidate's log.",
+                  "So a node that lacks committed entries leads, and will write over them."),
+              "Raft paper, section 5.4.1."),
+          new Hunt(
+              "A slow disk",
+              PlantedBug.REPLY_BEFORE_PERSIST,
+              Setup.SCRIPTED,
+              Hunts::slowDisk,
+              List.of(
+                  "This core answers before its disk has synced.",
+                  "The power fails, the vote is forgotten, and the node votes again in that term."),
+              "Raft paper, figure 2, persistent state."),
+          new Hunt(
+              "Two who think they lead",
+              PlantedBug.READ_WITHOUT_QUORUM,
+              Setup.SCRIPTED,
+              cluster -> oldLeaderReads(cluster, () -> cluster.links().separate(1)),
+              List.of(
+                  "Two leaders of different terms are no bug. But this core answers a read without",
+                  "hearing from a majority first, so the old leader returns an old value."),
+              "Raft paper, section 8."),
+          new Hunt(
+              "The old leader returns",
+              PlantedBug.APPEND_WITHOUT_LOG_CHECK,
+              Setup.SCRIPTED,
+              Hunts::oldLeaderReturns,
+              List.of(
+                  "This core does not compare prevLogTerm with its own entry at prevLogIndex.",
+                  "It keeps an entry that no other node has, and commits it."),
+              "Raft paper, section 5.3; figure 2, AppendEntries RPC, step 2."),
+          new Hunt(
+              "A long pause",
+              PlantedBug.LEASE_READ_BY_LOCAL_TICKS,
+              Setup.SCRIPTED,
+              cluster -> oldLeaderReads(cluster, () -> cluster.pause(1, 35)),
+              List.of(
+                  "This core trusts a lease: by its own ticks it has heard a majority just now.",
+                  "A frozen process counts no ticks. Its lease has long run out for all others."),
+              "Raft paper, section 8, its last sentences."),
+          new Hunt(
+              "A leader in a hurry",
+              PlantedBug.READ_BEFORE_OWN_TERM_COMMIT,
+              Setup.SCRIPTED,
+              Hunts::leaderInAHurry,
+              List.of(
+                  "A new leader has all committed entries, but does not know which they are.",
+                  "This core reads before an entry of its own term is committed, and misses one."),
+              "Raft paper, section 8."),
+          new Hunt(
+              "A second term",
+              PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING,
+              Setup.ONE_BY_ONE,
+              Hunts::secondTerm,
+              List.of(
+                  "This core commits an entry of an earlier term because a majority has it.",
+                  "But n3 has a later term at that index. It could still be elected, and replace it."),
+              "Raft paper, section 5.4.2 and figure 8."));
+
+  private Hunts() {}
+
+  private static void elect(Cluster cluster, int node) {
+    cluster.timeOut(node);
+    cluster.runUntil(100, () -> cluster.leads(node));
+  }
+
+  /** n1 leads, with one entry that is committed everywhere; n2 and n3 have voted for it. */
+  private static void establish(Cluster cluster) {
+    elect(cluster, 1);
+    cluster.runUntil(100, () -> cluster.all(view -> view.committed() == 1));
+  }
+
+  private static void threeCandidates(Cluster cluster) {
+    cluster.links().slow(3, 1, 20);
+    cluster.timeOut(3);
+    cluster.links().slow(3, 1, 0);
+    cluster.timeOut(1);
+    cluster.timeOut(2);
+    cluster.run(30);
+    elect(cluster, 2);
+  }
+
+  private static void nodeThatWasAway(Cluster cluster) {
+    cluster.links().separate(3);
+    elect(cluster, 1);
+    cluster.run(15);
+    cluster.crash(1);
+    cluster.links().heal();
+    elect(cluster, 3);
+    cluster.run(4);
+  }
+
+  private static void slowDisk(Cluster cluster) {
+    cluster.slowDisk(2, 50);
+    cluster.links().separate(3);
+    elect(cluster, 1);
+    cluster.crash(2);
+    cluster.links().separate(1);
+    cluster.start(2);
+    elect(cluster, 3);
+  }
+
+  private static void oldLeaderReads(Cluster cluster, Runnable fault) {
+    establish(cluster);
+    cluster.run(10);
+    fault.run();
+    cluster.links().cut(2, 1);
+    int start = cluster.now();
+    elect(cluster, 2);
+    cluster.run(start + 36 - cluster.now());
+    cluster.read(1);
+    cluster.propose(1);
+    cluster.propose(2);
+    cluster.run(4);
+  }
+
+  private static void oldLeaderReturns(Cluster cluster) {
+    elect(cluster, 1);
+    cluster.links().separate(1);
+    cluster.runUntil(10, () -> cluster.view(2).term() == 1 && cluster.view(3).term() == 1);
+    elect(cluster, 2);
+    cluster.runUntil(100, () -> cluster.view(3).lastIndex() == 1);
+    cluster.crash(2);
+    cluster.links().heal();
+    elect(cluster, 3);
+    cluster.run(15);
+  }
+
+  private static void leaderInAHurry(Cluster cluster) {
+    cluster.crash(3);
+    elect(cluster, 1);
+    cluster.runUntil(100, () -> cluster.view(1).committed() == 1);
+    cluster.links().separate(1);
+    cluster.start(3);
+    elect(cluster, 2);
+    cluster.read(2);
+    cluster.run(25);
+  }
+
+  private static void secondTerm(Cluster cluster) {
+    elect(cluster, 1);
+    cluster.links().separate(1);
+    cluster.crash(1);
+    elect(cluster, 3);
+    cluster.links().separate(3);
+    cluster.start(1);
+    elect(cluster, 1); // n2 has voted in term 2, so this takes two rounds
+    elect(cluster, 1);
+    cluster.run(30);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.trimaran.learn.project;
+
+import java.util.ArrayList;
+import java.io.ByteArrayOutputStream;
+import java.util.stream.Collectors;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import javax.tools.JavaCompiler;
+import javax.tools.ToolProvider;
+/** Compiles a learner's classes in this process, which is faster than a call of Maven. */
+public final class Compilation {
+
+  private Compilation() {}
+
+  /**
+   * Compiles these classes and what they use, so that an unfinished class of another week does no
+   * harm.
+   *
+   * @param classes names with their package
+   * @return the loader of the result
+   * @throws LearnException with the compiler's messages
+   */
+  public static URLClassLoader compile(Path sources, Path output, List<String> classes)
+      throws IOException {
+    JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+    if (javac == null) {
+      throw new LearnException("this Java has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK");
+    }
+    String libraries =
+        Libraries.paths().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    List<String> arguments =
+        new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "5", "-cp", libraries));
+    arguments.addAll(List.of("-sourcepath", sources.toString(), "-d", output.toString()));
+    for (String name : classes) {
+      Path file = sources.resolve(name.replace('.', '/') + ".java");
+      if (!Files.exists(file)) {
+        throw new LearnException(
+            file + " is missing\n  next: `trimaran learn init WEEK DIR` writes it");
+      }
+      arguments.add(file.toString());
+    }
+    empty(output);
+    var messages = new ByteArrayOutputStream();
+    if (javac.run(null, messages, messages, arguments.toArray(String[]::new)) != 0) {
+      throw new LearnException("your code does not compile\n" + messages.toString(UTF_8).strip());
+    }
+    return new URLClassLoader(new URL[] {output.toUri().toURL()}, Compilation.class.getClassLoader());
+  }
+
+  private static void empty(Path directory) throws IOException {
+    Files.createDirectories(directory);
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(file -> file.toString().endsWith(".class")).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.trimaran.learn.project;
+
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.io.IOException;
+import java.util.List;
+import dev.trimaran.base.NodeId;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.events.toolkit.decider.Decider;
+import java.net.URISyntaxException;
+
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+/** The parts of Trimaran that an exercise is compiled and graded with. */
+final class Libraries {
+
+  private static final List<Class<?>> ONE_OF_EACH =
+      List.of(Libraries.class, NodeId.class, Consensus.class, ConsensusFactory.class, Decider.class);
+
+  private Libraries() {}
+
+  /** Their jars or directories of classes. */
+  static List<Path> paths() {
+    return ONE_OF_EACH.stream().map(Libraries::location).distinct().toList();
+  }
+
+  private static Path location(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException("the class path has no place for " + type, e);
+    }
+  }
+
+  /** Packs them into one jar, so that Maven and an IDE need nothing of Trimaran's build. */
+  static void pack(Path jar) throws IOException {
+    Files.createDirectories(jar.getParent());
+    try (var out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
+      out.setLevel(1);
+      Set<String> packed = new HashSet<>();
+      for (Path library : paths()) {
+        if (Files.isDirectory(library)) {
+          copy(library, out, packed);
+        } else {
+          try (FileSystem zip = FileSystems.newFileSystem(library)) {
+            copy(zip.getPath("/"), out, packed);
+          }
+        }
+      }
+    }
+  }
+
+  private static void copy(Path root, JarOutputStream out, Set<String> packed) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.sorted().toList()) {
+        String name = root.relativize(file).toString().replace(File.separatorChar, '/');
+        if ((name.endsWith(".class") || name.equals("META-INF/LICENSE")) && packed.add(name)) {
+          out.putNextEntry(new JarEntry(name));
+          Files.copy(file, out);
+        }
+      }
+    }
+  }
+}

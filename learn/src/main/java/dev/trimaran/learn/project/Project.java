@@ -1,0 +1,155 @@
+package dev.trimaran.learn.project;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import dev.trimaran.learn.grader.Week;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.nio.charset.CharacterCodingException;
+import java.util.Properties;
+import java.io.Reader;
+import java.io.Writer;
+
+/** One directory for all weeks. Nothing that the learner may have edited is ever overwritten. */
+public final class Project {
+
+  private static final String PROGRESS = ".learn/progress.properties";
+
+  private final Path root;
+  private final Properties progress = new Properties();
+
+  private Project(Path root) throws IOException {
+    this.root = root;
+    if (Files.exists(root.resolve(PROGRESS))) {
+      try (Reader reader = Files.newBufferedReader(root.resolve(PROGRESS))) {
+        progress.load(reader);
+      } catch (IllegalArgumentException | CharacterCodingException _) {
+        throw damaged();
+      }
+    }
+  }
+
+  /** The project in this directory, or in one above it. */
+  public static Project find(Path directory) throws IOException {
+    for (Path at = directory.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
+      if (Files.isRegularFile(at.resolve(PROGRESS))) {
+        return new Project(at);
+      }
+    }
+    throw new LearnException(
+        "there is no exercise in "
+            + directory.toAbsolutePath().normalize()
+            + "\n  next: make one with `trimaran learn init 1 DIR`, then go there or give --dir");
+  }
+
+  /** Makes a project, or adds a week to one; that week becomes the current one. */
+  public static Project init(Path directory, Week week) throws IOException {
+    Path root = directory.toAbsolutePath().normalize();
+    if (Files.exists(root) && !Files.exists(root.resolve(PROGRESS)) && !isEmptyDirectory(root)) {
+      throw new LearnException(
+          root + " is neither empty nor an exercise\n  next: name a new directory");
+    }
+    var project = new Project(root);
+    project.set("week", week.number());
+    project.set("hint.for", "");
+    project.save();
+    Map<String, String> words =
+        Map.of(
+            "WEEK", String.valueOf(week.number()),
+            "CLASS", week.exercise(),
+            "PAGE", week.page());
+    project.add("README.md", "README.md.txt", words);
+    project.add("pom.xml", "pom.xml.txt", words);
+    project.add(".gitignore", "gitignore.txt", words);
+    project.add(source(week.exercise()), week.exercise() + ".java.txt", words);
+    project.add("src/test/java/lab/Week" + week.number() + "Test.java", "Test.java.txt", words);
+    if (week.number() == 4) {
+      project.add(source("Finale"), "Finale.java.txt", words);
+    }
+    Libraries.pack(root.resolve("lib/trimaran-learn.jar"));
+    return project;
+  }
+
+  private static boolean isEmptyDirectory(Path path) throws IOException {
+    if (!Files.isDirectory(path)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.list(path)) {
+      return files.allMatch(file -> file.endsWith(".git"));
+    }
+  }
+
+  /** The file of a class, as seen from the project's root. */
+  public static String source(String simpleName) {
+    return "src/main/java/lab/" + simpleName + ".java";
+  }
+
+  private void add(String path, String template, Map<String, String> words) throws IOException {
+    Path file = root.resolve(path);
+    if (Files.exists(file)) {
+      return;
+    }
+    String text;
+    try (InputStream in = Project.class.getResourceAsStream(template)) {
+      text = new String(requireNonNull(in, template).readAllBytes(), UTF_8);
+    }
+    for (Map.Entry<String, String> word : words.entrySet()) {
+      text = text.replace("{{" + word.getKey() + "}}", word.getValue());
+    }
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+  }
+
+  public Path root() {
+    return root;
+  }
+
+  public Path sources() {
+    return root.resolve("src/main/java");
+  }
+
+  /** Where classes and traces go. */
+  public Path output() {
+    return root.resolve("target/learn");
+  }
+
+  public String text(String key) {
+    return progress.getProperty(key, "");
+  }
+
+  /** A number of the progress; 0 when there is none. */
+  public int number(String key) {
+    try {
+      return Integer.parseInt(progress.getProperty(key, "0"));
+    } catch (NumberFormatException _) {
+      throw damaged();
+    }
+  }
+
+  private LearnException damaged() {
+    return new LearnException(
+        root.resolve(PROGRESS)
+            + " is damaged\n  next: empty it, and run `trimaran learn init` again. Your code stays");
+  }
+
+  public void set(String key, Object value) {
+    progress.setProperty(key, String.valueOf(value));
+  }
+
+  /** Writes the progress, all or nothing. */
+  public void save() throws IOException {
+    Path file = root.resolve(PROGRESS);
+    Files.createDirectories(file.getParent());
+    Path draft = file.resolveSibling("draft-" + ProcessHandle.current().pid());
+    try (Writer writer = Files.newBufferedWriter(draft)) {
+      progress.store(writer, "Written by trimaran learn");
+    }
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+}

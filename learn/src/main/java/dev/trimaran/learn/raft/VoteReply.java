@@ -1,0 +1,8 @@
+package dev.trimaran.learn.raft;
+
+/**
+ * The answer to {@link RequestVote}.
+ *
+ * @param term the voter's current term
+ */
+public record VoteReply(long term, boolean granted) {}

@@ -1,0 +1,398 @@
+package dev.trimaran.learn.simulator;
+
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.List;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.PriorityQueue;
+import java.util.Set;
+import dev.trimaran.learn.grader.Story;
+import java.util.TreeSet;
+import dev.trimaran.learn.grader.Violation;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Proposal;
+import dev.trimaran.raft.core.model.Restored;
+import dev.trimaran.raft.node.trace.Trace;
+import dev.trimaran.raft.core.model.View;
+
+/** Nodes n1, n2, ... with their disks and links. Time is in milliseconds; a tick takes ten. */
+public final class Cluster {
+
+  private static final int TICK_MILLIS = 10;
+
+  /** A healthy run has a few thousand messages in all. */
+  private static final int MAX_MESSAGES = 300_000;
+
+  private static final Input TICK = new Input.Tick();
+
+  /**
+   * The first violation of a run.
+   *
+   * @param line its line of the story, from 1
+   */
+  public record Finding(Violation violation, int line) {}
+
+  private record Event(int at, int order, Runnable action) implements Comparable<Event> {
+    @Override
+    public int compareTo(Event other) {
+      return at != other.at ? Integer.compare(at, other.at) : Integer.compare(order, other.order);
+    }
+  }
+
+  private final Setup setup;
+  private final long seed;
+  private final Story story;
+  private final List<Machine> machines = new ArrayList<>();
+  private final Configuration configuration;
+  private final Links links;
+  private final Invariants invariants;
+  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private final List<Effect.Send> sent = new ArrayList<>();
+  private @Nullable Finding finding;
+  private int now;
+  private int order;
+  private int messages;
+  private long requests;
+
+  /** A cluster whose nodes have not started. */
+  public Cluster(Setup setup, long seed, Story story) {
+    this.setup = setup;
+    this.seed = seed;
+    this.story = story;
+    Set<NodeId> voters = new TreeSet<>();
+    for (ConsensusFactory factory : setup.nodes()) {
+      machines.add(new Machine(machines.size() + 1, factory));
+      voters.add(machines.getLast().id);
+    }
+    configuration = Configuration.of(voters);
+    links = new Links(size(), this::dice, this::tell);
+    invariants = new Invariants(machines);
+    after(TICK_MILLIS, this::tick);
+  }
+
+  private Dice dice(int owner) {
+    return new Dice(seed, owner, () -> now);
+  }
+
+  public int size() {
+    return machines.size();
+  }
+
+  public int now() {
+    return now;
+  }
+
+  public Links links() {
+    return links;
+  }
+
+  /** How many messages the nodes have sent. */
+  public int messages() {
+    return messages;
+  }
+
+  public Optional<Finding> finding() {
+    return Optional.ofNullable(finding);
+  }
+
+  /** An entry whose command follows from its place. */
+  public static Entry entry(long index, long term) {
+    return new Entry(index, term, EntryKind.COMMAND, (index + "@" + term).getBytes(UTF_8));
+  }
+
+  /** Fills the disk of a node before its start; {@code terms} are those of its entries. */
+  public void preset(int node, HardState state, long... terms) {
+    Machine machine = machine(node);
+    machine.stored = state;
+    for (long term : terms) {
+      machine.disk.add(entry(machine.disk.size() + 1, term));
+    }
+    machine.log.addAll(machine.disk);
+  }
+
+  /** Leaves out {@link RaftRules#DURABLE}, for a run without crashes. */
+  public Cluster allowUnsaved() {
+    invariants.allow(RaftRules.DURABLE);
+    return this;
+  }
+
+  /** Starts every node that is down. */
+  public Cluster startAll() {
+    machines.forEach(machine -> start(machine.number));
+    return this;
+  }
+
+  /** Starts a node from its disk, unless it runs. */
+  public void start(int node) {
+    Machine machine = machine(node);
+    if (machine.isUp()) {
+      return;
+    }
+    var restored = new Restored(machine.stored, null, List.copyOf(machine.disk));
+    Consensus consensus =
+        machine.factory.create(machine.id, configuration, setup.limits(), restored, dice(node));
+    machine.consensus = story.isRecording() ? traced(consensus, restored) : consensus;
+    machine.view = consensus.view();
+    invariants.started(machine);
+    if (machine.life > 0 || machine.stored.term() > 0) {
+      tell("n" + node + " starts  => " + Narration.state(machine));
+    }
+    judge();
+  }
+
+  private Consensus traced(Consensus consensus, Restored restored) {
+    var source = new Trace.Source("lab", id -> "n" + id, () -> now * 1000L, Trace.EVERYTHING);
+    return new Trace(consensus, restored, source, line -> story.trace(line, now * 1000L));
+  }
+
+  /** The power fails: writes that are not synced are lost. */
+  public void crash(int node) {
+    if (machine(node).isUp()) {
+      machine(node).crash();
+      tell("n" + node + " loses power");
+    }
+  }
+
+  /** From now on a sync of this node takes so long. At first it takes no time. */
+  public void slowDisk(int node, int millis) {
+    machine(node).syncMillis = millis;
+    tell("the disk of n" + node + " takes " + millis + " ms for a sync");
+  }
+
+  /** The node stands still: it counts no ticks, and messages to it are lost. */
+  public void pause(int node, int millis) {
+    machine(node).pausedUntil = now + millis;
+    tell("n" + node + " is frozen for " + millis + " ms");
+  }
+
+  /** The node's election timer runs out now, unless it leads. */
+  public void timeOut(int node) {
+    Machine machine = machine(node);
+    if (machine.isUp() && !machine.leads()) {
+      turn(machine, new Input.Received(machine.id, new Message.TimeoutNow(view(node).term())));
+    }
+  }
+
+  public void propose(int node) {
+    byte[] command = ("command " + ++requests).getBytes(UTF_8);
+    turn(machine(node), new Input.Proposed(List.of(new Proposal(requests, command))));
+  }
+
+  public void read(int node) {
+    turn(machine(node), new Input.ReadRequested(++requests));
+  }
+
+  /** A message arrives now. */
+  public void deliver(int from, int to, Message message) {
+    turn(machine(to), new Input.Received(machine(from).id, message));
+  }
+
+  /** What was sent since the last call; only under {@link Setup.Judging#NONE}. */
+  public List<Effect.Send> takeSent() {
+    List<Effect.Send> taken = List.copyOf(sent);
+    sent.clear();
+    return taken;
+  }
+
+  public View view(int node) {
+    return machine(node).view();
+  }
+
+  public HardState stored(int node) {
+    return machine(node).stored;
+  }
+
+  /** The term of each entry in a node's log. */
+  public List<Long> terms(int node) {
+    return machine(node).log.stream().map(Entry::term).toList();
+  }
+
+  public boolean leads(int node) {
+    return machine(node).leads();
+  }
+
+  /** The running leader of the latest term; 0 when no node leads. */
+  public int leader() {
+    int leader = 0;
+    for (Machine machine : machines) {
+      if (machine.leads() && (leader == 0 || machine.view().term() > view(leader).term())) {
+        leader = machine.number;
+      }
+    }
+    return leader;
+  }
+
+  /** Whether this holds of every running node. */
+  public boolean all(Predicate<View> condition) {
+    for (Machine machine : machines) {
+      if (machine.isUp() && !condition.test(machine.view())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The state of every node, a line each. */
+  public String states() {
+    return machines.stream()
+        .map(machine -> "\n    n" + machine.number + ": " + Narration.state(machine))
+        .collect(Collectors.joining());
+  }
+
+  public void after(int millis, Runnable action) {
+    events.add(new Event(now + millis, order++, action));
+  }
+
+  public void run(int millis) {
+    runUntil(millis, () -> false);
+  }
+
+  /** Runs until the condition holds, for at most so long; returns whether it holds. */
+  public boolean runUntil(int millis, BooleanSupplier condition) {
+    int end = now + millis;
+    while (!condition.getAsBoolean()) {
+      if (events.element().at() > end) {
+        now = end;
+        return false;
+      }
+      Event event = events.remove();
+      now = event.at();
+      event.action().run();
+    }
+    return true;
+  }
+
+  private Machine machine(int node) {
+    return machines.get(node - 1);
+  }
+
+  private void tick() {
+    after(TICK_MILLIS, this::tick);
+    for (Machine machine : machines) {
+      turn(machine, TICK);
+    }
+  }
+
+  private void tell(String line) {
+    story.add("%5d ms  %s", now, line);
+  }
+
+  /** One input, and with a fast disk the syncs that follow from it: one line of the story. */
+  private void turn(Machine machine, Input input) {
+    if (!machine.isUp() || (now < machine.pausedUntil && !(input instanceof Input.Persisted))) {
+      return;
+    }
+    View before = machine.view();
+    List<Effect> told = story.isRecording() ? new ArrayList<>() : null;
+    try {
+      for (Input next = input; next != null; ) {
+        next = step(machine, next, told);
+      }
+    } catch (RuntimeException e) {
+      tell("n" + machine.number + " " + Narration.turn(input, List.of()) + "  => fails");
+      throw e;
+    }
+    boolean bad = finding == null && setup.judging() != Setup.Judging.NONE && isBroken();
+    boolean asked = setup.judging() == Setup.Judging.NONE && input instanceof Input.Received;
+    if (told != null && (bad || asked || Narration.matters(before, machine.view(), input, told))) {
+      String deed = Narration.turn(input, told);
+      tell("n" + machine.number + " " + deed + "  => " + Narration.state(machine));
+    }
+    judge();
+  }
+
+  private boolean isBroken() {
+    return invariants.first() != null;
+  }
+
+  private void judge() {
+    Violation violation = invariants.first();
+    if (violation == null || finding != null || setup.judging() == Setup.Judging.NONE) {
+      return;
+    }
+    finding = new Finding(violation, story.lines().size());
+    if (setup.judging() == Setup.Judging.STRICT) {
+      throw violation;
+    }
+  }
+
+  /** Takes one step; returns the input that follows at once, if any. */
+  private @Nullable Input step(Machine machine, Input input, @Nullable List<Effect> told) {
+    Consensus consensus = requireNonNull(machine.consensus);
+    View before = machine.view();
+    List<Effect> effects = consensus.step(input);
+    long written = 0;
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Persist write) {
+        machine.write(write);
+        written = write.sequence();
+      } else if (effect instanceof Effect.Send send) {
+        send(machine.number, send);
+      } else if (effect instanceof Effect.Apply apply && told != null) {
+        consensus.step(new Input.Applied(apply.entries().getLast().index())); // for the viewer
+      }
+    }
+    machine.view = consensus.view();
+    Machine.cut(machine.log, machine.view().lastIndex());
+    Input next = written == 0 ? null : sync(machine, written);
+    invariants.stepped(machine, before, input, effects);
+    if (told != null) {
+      told.addAll(effects);
+    }
+    return next;
+  }
+
+  private @Nullable Input sync(Machine machine, long sequence) {
+    if (machine.syncMillis == 0) {
+      machine.sync(sequence);
+      return new Input.Persisted(sequence);
+    }
+    int life = machine.life;
+    after(
+        machine.syncMillis,
+        () -> {
+          if (machine.life == life
+              && !machine.writes.isEmpty()
+              && machine.writes.getFirst().sequence() <= sequence) {
+            machine.sync(sequence);
+            turn(machine, new Input.Persisted(sequence));
+          }
+        });
+    return null;
+  }
+
+  private void send(int from, Effect.Send send) {
+    if (++messages > MAX_MESSAGES) {
+      throw new Violation(RaftRules.NO_STORM, messages + " messages in " + now + " ms");
+    }
+    if (setup.judging() == Setup.Judging.NONE) {
+      sent.add(send);
+      return;
+    }
+    int to = (int) send.to().value();
+    for (int copies = links.copies(from, to); copies > 0; copies--) {
+      after(
+          links.delay(from, to),
+          () -> {
+            if (!links.isCut(from, to)) {
+              deliver(from, to, send.message());
+            }
+          });
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.trimaran.learn.simulator;
+
+import dev.trimaran.base.Checks;
+import java.util.function.IntSupplier;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
+
+/** Random numbers that depend on a seed, an owner and the time, and on nothing drawn earlier. */
+final class Dice implements Randomness {
+
+  private final long key;
+  private final IntSupplier now;
+  private int time = -1;
+  private int drawn;
+
+  Dice(long seed, int owner, IntSupplier now) {
+    this.key = SeededRandomness.mix(SeededRandomness.mix(seed) + owner);
+    this.now = now;
+  }
+
+  @Override
+  public long nextLong() {
+    if (time != now.getAsInt()) {
+      time = now.getAsInt();
+      drawn = 0;
+    }
+    return SeededRandomness.mix(key + ((long) time << 32) + drawn++);
+  }
+
+  @Override
+  public int nextInt(int bound) {
+    Checks.argument(bound > 0, "bound must be positive");
+    return (int) Long.remainderUnsigned(nextLong(), bound);
+  }
+}

@@ -1,0 +1,336 @@
+package dev.trimaran.learn.simulator;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.trimaran.learn.grader.Rule;
+import java.util.Set;
+import dev.trimaran.learn.grader.Violation;
+
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.View;
+
+/** Sees every step of every node, and keeps the first violation. */
+final class Invariants {
+
+  private record Slot(long index, long term) {}
+
+  private record Voter(int node, long term) {}
+
+  private record Leadership(int node, List<Entry> log) {}
+
+  private final List<Machine> machines;
+  private final Map<Long, Leadership> leaders = new HashMap<>();
+  private final Map<Voter, NodeId> votes = new HashMap<>();
+  private final Map<Voter, Set<NodeId>> grants = new HashMap<>();
+  private final Map<Slot, Long> termsBefore = new HashMap<>();
+  private final Map<Long, Long> reads = new HashMap<>();
+  private final Slot[] acknowledged;
+  private final List<Entry> committed = new ArrayList<>();
+
+  /** For each committed entry, the term of the node that committed it first. */
+  private final List<Long> committedIn = new ArrayList<>();
+
+  private final List<Rule> allowed = new ArrayList<>();
+
+  /** The highest commit index that a leader has sent. */
+  private long announced;
+
+  private @Nullable Violation first;
+
+  Invariants(List<Machine> machines) {
+    this.machines = machines;
+    acknowledged = new Slot[machines.size() + 1];
+    Arrays.fill(acknowledged, new Slot(0, 0));
+  }
+
+  @Nullable Violation first() {
+    return first;
+  }
+
+  void allow(Rule rule) {
+    allowed.add(rule);
+  }
+
+  private void broken(Rule rule, String detail, Object... arguments) {
+    if (first == null && !allowed.contains(rule)) {
+      first = new Violation(rule, String.format(Locale.ROOT, detail, arguments));
+    }
+  }
+
+  void started(Machine node) {
+    if (node.view().term() < node.stored.term()) {
+      broken(
+          RaftRules.TERMS,
+          "n%d starts in term %d, but had saved term %d",
+          node.number,
+          node.view().term(),
+          node.stored.term());
+    }
+    written(node, node.log);
+  }
+
+  /** The node has taken a step; its log and its view are up to date. */
+  void stepped(Machine node, View before, Input input, List<Effect> effects) {
+    if (input instanceof Input.Received received) {
+      received(node, before, received.from(), received.message());
+    } else if (input instanceof Input.ReadRequested read) {
+      reads.put(read.id(), (long) committed.size());
+    }
+    View now = node.view();
+    if (now.term() < before.term()) {
+      broken(RaftRules.TERMS, "n%d went back from term %d", node.number, before.term());
+    }
+    if (now.role() == Role.LEADER) {
+      leading(node, before);
+    }
+    for (Effect effect : effects) {
+      switch (effect) {
+        case Effect.Persist write -> written(node, write.entries());
+        case Effect.Send send -> sent(node, send.to(), send.message());
+        case Effect.ReadReady ready -> read(node, ready);
+        default -> {}
+      }
+    }
+    Slot promise = acknowledged[node.number];
+    if (promise.term() == now.term() && now.lastIndex() < promise.index()) {
+      broken(
+          RaftRules.ACKNOWLEDGED,
+          "n%d has removed entry %d, which it acknowledged in this term",
+          node.number,
+          promise.index());
+    }
+    if (now.committed() > before.committed()) {
+      committed(node, before.committed());
+    }
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Send(_, Message.AppendRequest request)) {
+        announced = Math.max(announced, request.leaderCommit());
+      }
+    }
+  }
+
+  private void received(Machine node, View before, NodeId from, Message message) {
+    View now = node.view();
+    boolean binding =
+        message instanceof Message.AppendRequest || message instanceof Message.AppendResponse;
+    if (message instanceof Message.VoteResponse vote && !vote.pre()) {
+      binding = true;
+      if (vote.granted()) {
+        grants.computeIfAbsent(new Voter(node.number, vote.term()), _ -> new HashSet<>()).add(from);
+      }
+    }
+    if (binding && now.term() < message.term()) {
+      broken(RaftRules.TERMS, "n%d saw term %d and stayed behind", node.number, message.term());
+    }
+    boolean votesNow =
+        from.equals(now.vote()) && (before.term() != now.term() || !from.equals(before.vote()));
+    if (message instanceof Message.VoteRequest request && votesNow) {
+      int order = Long.compare(request.lastTerm(), before.lastTerm());
+      if (order < 0 || (order == 0 && request.lastIndex() < before.lastIndex())) {
+        broken(
+            RaftRules.UP_TO_DATE,
+            "n%d, whose log ends with %d@%d, voted for n%s, whose log ends with %d@%d",
+            node.number,
+            before.lastIndex(),
+            before.lastTerm(),
+            from,
+            request.lastIndex(),
+            request.lastTerm());
+      }
+    }
+  }
+
+  private void leading(Machine node, View before) {
+    long term = node.view().term();
+    Leadership leader = leaders.get(term);
+    if (leader == null || before.role() != Role.LEADER || before.term() != term) {
+      if (leader != null && leader.node() != node.number) {
+        broken(
+            RaftRules.ELECTION_SAFETY,
+            "n%d and n%d both lead term %d",
+            leader.node(),
+            node.number,
+            term);
+      }
+      elected(node, term);
+      leader = new Leadership(node.number, new ArrayList<>(node.log));
+      leaders.put(term, leader);
+    }
+    List<Entry> known = leader.log();
+    if (Machine.termAt(node.log, known.size()) != Machine.termAt(known, known.size())) {
+      broken(RaftRules.APPEND_ONLY, "the leader n%d removed entry %d", node.number, known.size());
+    } else if (node.log.size() > known.size()) {
+      known.addAll(node.log.subList(known.size(), node.log.size()));
+    }
+  }
+
+  private void elected(Machine node, long term) {
+    int count = 1 + grants.getOrDefault(new Voter(node.number, term), Set.of()).size();
+    if (count <= machines.size() / 2) {
+      broken(
+          RaftRules.MAJORITY,
+          "n%d leads term %d with %d of %d votes",
+          node.number,
+          term,
+          count,
+          machines.size());
+    }
+    for (int i = 0; i < committed.size(); i++) {
+      if (committedIn.get(i) < term && Machine.termAt(node.log, i + 1) != committed.get(i).term()) {
+        broken(RaftRules.COMPLETENESS, "n%d leads without committed entry %d", node.number, i + 1);
+      }
+    }
+  }
+
+  private void written(Machine node, List<Entry> entries) {
+    for (Entry entry : entries) {
+      if (Machine.termAt(node.log, entry.index()) != entry.term()) {
+        continue; // the same step has replaced it
+      }
+      long before = Machine.termAt(node.log, entry.index() - 1);
+      Long elsewhere = termsBefore.putIfAbsent(new Slot(entry.index(), entry.term()), before);
+      if (elsewhere != null && elsewhere != before) {
+        broken(
+            RaftRules.LOG_MATCHING,
+            "before entry %d@%d, n%d has an entry of term %d and another node one of term %d",
+            entry.index(),
+            entry.term(),
+            node.number,
+            before,
+            elsewhere);
+      }
+    }
+  }
+
+  private void sent(Machine node, NodeId to, Message message) {
+    switch (message) {
+      case Message.VoteRequest m when !m.pre() -> voted(node, m.term(), node.id);
+      case Message.VoteResponse m when !m.pre() && m.granted() -> voted(node, m.term(), to);
+      case Message.AppendResponse m when m.success() -> acknowledged(node, m);
+      default -> {}
+    }
+  }
+
+  private void voted(Machine node, long term, NodeId candidate) {
+    NodeId earlier = votes.putIfAbsent(new Voter(node.number, term), candidate);
+    if (earlier != null && !earlier.equals(candidate)) {
+      broken(
+          RaftRules.ONE_VOTE,
+          "n%d voted for n%s and for n%s in term %d",
+          node.number,
+          earlier,
+          candidate,
+          term);
+    }
+    HardState stored = node.stored;
+    if (stored.term() < term || (stored.term() == term && !candidate.equals(stored.vote()))) {
+      broken(
+          RaftRules.DURABLE,
+          "the vote of n%d for n%s in term %d is not on its disk",
+          node.number,
+          candidate,
+          term);
+    }
+  }
+
+  private void acknowledged(Machine node, Message.AppendResponse reply) {
+    long index = reply.matchIndex();
+    Leadership leader = leaders.get(reply.term());
+    long term = Machine.termAt(node.log, index);
+    if (term < 0 || (leader != null && Machine.termAt(leader.log(), index) != term)) {
+      broken(
+          RaftRules.ACKNOWLEDGED,
+          "n%d acknowledged index %d, where its log and the leader's don't match",
+          node.number,
+          index);
+    } else if (node.stored.term() < reply.term() || Machine.termAt(node.disk, index) != term) {
+      broken(
+          RaftRules.DURABLE,
+          "n%d acknowledged index %d in term %d, and its disk lacks the term or the entry",
+          node.number,
+          index,
+          reply.term());
+    }
+    Slot last = acknowledged[node.number];
+    if (reply.term() > last.term() || (reply.term() == last.term() && index > last.index())) {
+      acknowledged[node.number] = new Slot(index, reply.term());
+    }
+  }
+
+  private void read(Machine node, Effect.ReadReady ready) {
+    long least = reads.getOrDefault(ready.id(), 0L);
+    if (ready.index() < least) {
+      broken(
+          RaftRules.FRESH_READS,
+          "n%d answers a read from index %d, but %d was committed before the read began",
+          node.number,
+          ready.index(),
+          least);
+    }
+  }
+
+  private void committed(Machine node, long before) {
+    View now = node.view();
+    long known = Math.max(announced, committed.size());
+    for (int index = (int) before + 1; index <= now.committed(); index++) {
+      Entry entry = node.log.get(index - 1);
+      if (index > committed.size()) {
+        committed.add(entry);
+        committedIn.add(now.term());
+        if (copies(entry) <= machines.size() / 2) {
+          broken(
+              RaftRules.COMMIT,
+              "n%d committed entry %d@%d, which is on %d of %d disks",
+              node.number,
+              index,
+              entry.term(),
+              copies(entry),
+              machines.size());
+        }
+      } else if (committed.get(index - 1).term() != entry.term()
+          || !Arrays.equals(committed.get(index - 1).data(), entry.data())) {
+        broken(
+            RaftRules.STATE_MACHINE,
+            "n%d committed entry %d@%d, and another node a different one, of term %d",
+            node.number,
+            index,
+            entry.term(),
+            committed.get(index - 1).term());
+      }
+    }
+    Entry last = node.log.get((int) now.committed() - 1);
+    // An old entry that every node has is safe too (section 5.4.2).
+    if (now.role() == Role.LEADER
+        && last.index() > known
+        && last.term() != now.term()
+        && copies(last) < machines.size()) {
+      broken(
+          RaftRules.OWN_TERM,
+          "n%d leads term %d and committed entry %d@%d by counting its copies",
+          node.number,
+          now.term(),
+          last.index(),
+          last.term());
+    }
+  }
+
+  private int copies(Entry entry) {
+    int copies = 0;
+    for (Machine machine : machines) {
+      copies += Machine.termAt(machine.disk, entry.index()) == entry.term() ? 1 : 0;
+    }
+    return copies;
+  }
+}

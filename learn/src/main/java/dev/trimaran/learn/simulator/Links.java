@@ -1,0 +1,110 @@
+package dev.trimaran.learn.simulator;
+
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/** The links between the nodes: which are cut, and how they treat messages. */
+public final class Links {
+
+  private static final int CALM_DELAY_MILLIS = 3;
+
+  private final boolean[][] cut;
+  private final int[][] extraMillis;
+  private final Dice[][] dice;
+  private final Consumer<String> story;
+  private int lossPercent;
+  private int repeatPercent;
+  private int delayMillis = CALM_DELAY_MILLIS;
+
+  Links(int nodes, IntFunction<Dice> diceOf, Consumer<String> story) {
+    this.story = story;
+    cut = new boolean[nodes + 1][nodes + 1];
+    extraMillis = new int[nodes + 1][nodes + 1];
+    dice = new Dice[nodes + 1][nodes + 1];
+    for (int from = 1; from <= nodes; from++) {
+      for (int to = 1; to <= nodes; to++) {
+        dice[from][to] = diceOf.apply(100 * from + to);
+      }
+    }
+  }
+
+  /** Separates these nodes from all others, and mends every other link. */
+  public void separate(int... group) {
+    var inside = new boolean[cut.length];
+    var names = new StringBuilder();
+    for (int node : group) {
+      inside[node] = true;
+      names.append(" n").append(node);
+    }
+    for (int from = 1; from < cut.length; from++) {
+      for (int to = 1; to < cut.length; to++) {
+        cut[from][to] = inside[from] != inside[to];
+      }
+    }
+    story.accept("the network separates" + names + " from the rest");
+  }
+
+  /** Cuts one direction of one link. */
+  public void cut(int from, int to) {
+    cut[from][to] = true;
+    story.accept("messages from n" + from + " to n" + to + " are lost");
+  }
+
+  /** Mends every link that is cut. */
+  public void heal() {
+    boolean any = false;
+    for (boolean[] row : cut) {
+      for (int to = 0; to < row.length; to++) {
+        any |= row[to];
+        row[to] = false;
+      }
+    }
+    if (any) {
+      story.accept("the network heals");
+    }
+  }
+
+  /** From now on, messages in this direction take so much longer. */
+  public void slow(int from, int to, int millis) {
+    extraMillis[from][to] = millis;
+    story.accept(
+        "messages from n" + from + " to n" + to + (millis == 0 ? " are fast again" : " are slow"));
+  }
+
+  /** From now on all links lose, repeat and delay messages. Delays reorder them. */
+  public void worsen(int loss, int repeat, int maxDelayMillis) {
+    lossPercent = loss;
+    repeatPercent = repeat;
+    delayMillis = maxDelayMillis;
+    story.accept(
+        "links lose " + loss + "%, repeat " + repeat + "%, take up to " + maxDelayMillis + " ms");
+  }
+
+  /** Ends all faults of the network. */
+  public void calm() {
+    heal();
+    if (lossPercent + repeatPercent > 0 || delayMillis != CALM_DELAY_MILLIS) {
+      story.accept("links work well again");
+    }
+    lossPercent = 0;
+    repeatPercent = 0;
+    delayMillis = CALM_DELAY_MILLIS;
+  }
+
+  boolean isCut(int from, int to) {
+    return cut[from][to];
+  }
+
+  /** How often a message arrives: 0, 1 or 2 times. */
+  int copies(int from, int to) {
+    int roll = dice[from][to].nextInt(100);
+    if (cut[from][to] || roll < lossPercent) {
+      return 0;
+    }
+    return roll < lossPercent + repeatPercent ? 2 : 1;
+  }
+
+  int delay(int from, int to) {
+    return 1 + dice[from][to].nextInt(delayMillis) + extraMillis[from][to];
+  }
+}

@@ -1,0 +1,98 @@
+package dev.trimaran.learn.simulator;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import dev.trimaran.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.raft.core.model.Consensus;
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.View;
+
+/** One simulated node: its consensus while it runs, its disk, and the log in its memory. */
+final class Machine {
+
+  final int number;
+  final NodeId id;
+  final ConsensusFactory factory;
+  final List<Entry> log = new ArrayList<>();
+  final List<Entry> disk = new ArrayList<>();
+  final ArrayDeque<Effect.Persist> writes = new ArrayDeque<>();
+  HardState stored = HardState.INITIAL;
+  @Nullable Consensus consensus;
+  @Nullable View view;
+
+  /** Counts starts, so that the disk's answers to an earlier life are dropped. */
+  int life;
+
+  int syncMillis;
+  int pausedUntil;
+
+  Machine(int number, ConsensusFactory factory) {
+    this.number = number;
+    this.id = new NodeId(number);
+    this.factory = factory;
+  }
+
+  boolean isUp() {
+    return consensus != null;
+  }
+
+  View view() {
+    return requireNonNull(view, "the node has never started");
+  }
+
+  boolean leads() {
+    return isUp() && view().role() == Role.LEADER;
+  }
+
+  /** A write begins. */
+  void write(Effect.Persist write) {
+    overwrite(log, write.entries());
+    writes.add(write);
+  }
+
+  /** All writes up to this one are durable. */
+  void sync(long sequence) {
+    while (!writes.isEmpty() && writes.getFirst().sequence() <= sequence) {
+      Effect.Persist write = writes.removeFirst();
+      overwrite(disk, write.entries());
+      stored = write.hardState() == null ? stored : write.hardState();
+    }
+  }
+
+  void crash() {
+    consensus = null;
+    life++;
+    writes.clear();
+    log.clear();
+    log.addAll(disk);
+  }
+
+  private static void overwrite(List<Entry> log, List<Entry> entries) {
+    if (!entries.isEmpty()) {
+      cut(log, entries.getFirst().index() - 1);
+      log.addAll(entries);
+    }
+  }
+
+  static void cut(List<Entry> log, long lastIndex) {
+    while (log.size() > lastIndex) {
+      log.removeLast();
+    }
+  }
+
+  /** The term of an entry; 0 at index 0, and -1 beyond the end. */
+  static long termAt(List<Entry> log, long index) {
+    if (index < 0 || index > log.size()) {
+      return -1;
+    }
+    return index == 0 ? 0 : log.get((int) index - 1).term();
+  }
+}

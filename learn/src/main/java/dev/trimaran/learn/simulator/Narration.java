@@ -1,0 +1,136 @@
+package dev.trimaran.learn.simulator;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import dev.trimaran.base.NodeId;
+
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.View;
+
+/** Words for messages and states. {@code 3@2} is the entry at index 3, of term 2. */
+final class Narration {
+
+  private static final int SHOWN_ENTRIES = 12;
+
+  private Narration() {}
+
+  /** Whether a reader needs this turn: it changes the node, or has more than heartbeats. */
+  static boolean matters(View before, View after, Input input, List<Effect> effects) {
+    boolean routine =
+        switch (input) {
+          case Input.Tick _, Input.Persisted _ -> true;
+          case Input.Received(_, Message.AppendRequest request) -> request.entries().isEmpty();
+          case Input.Received(_, Message.VoteResponse _) -> after.role() != Role.CANDIDATE;
+          case Input.Received(_, Message.AppendResponse _) -> true;
+          default -> false;
+        };
+    return !routine
+        || !essence(before).equals(essence(after))
+        || effects.stream().anyMatch(Narration::matters);
+  }
+
+  private static boolean matters(Effect effect) {
+    return switch (effect) {
+      case Effect.Send(_, Message.AppendResponse reply) -> !reply.success();
+      case Effect.Send(_, Message message) -> !(message instanceof Message.AppendRequest);
+      case Effect.ReadReady _ -> true;
+      default -> false;
+    };
+  }
+
+  private static List<?> essence(View view) {
+    return Arrays.asList(
+        view.role(),
+        view.term(),
+        view.vote(),
+        view.leader(),
+        view.lastIndex(),
+        view.lastTerm(),
+        view.committed());
+  }
+
+  /** What a node got, and what it did. Its AppendEntries stand in the lines of their receivers. */
+  static String turn(Input input, List<Effect> effects) {
+    var text = new StringBuilder(input(input));
+    Map<String, String> receivers = new LinkedHashMap<>();
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Send(NodeId to, Message message)
+          && !(message instanceof Message.AppendRequest)) {
+        receivers.merge(message(message), " n" + to, String::concat);
+      } else if (effect instanceof Effect.ReadReady ready) {
+        text.append(", answers the read from index ").append(ready.index());
+      }
+    }
+    String sender = input instanceof Input.Received received ? " n" + received.from() : "";
+    receivers.entrySet().stream()
+        .limit(3)
+        .forEach(sent ->
+            text.append(
+                sent.getValue().equals(sender)
+                    ? ", replies " + sent.getKey()
+                    : ", sends " + sent.getKey() + " to" + sent.getValue()));
+    return text.toString();
+  }
+
+  private static String input(Input input) {
+    return switch (input) {
+      case Input.Received(_, Message.TimeoutNow _) -> "times out";
+      case Input.Received(NodeId from, Message m) -> "gets " + message(m) + " from n" + from;
+      case Input.Proposed _ -> "gets a command";
+      case Input.ReadRequested _ -> "gets a read";
+      case Input.Persisted _ -> "has synced its disk";
+      default -> "counts a tick";
+    };
+  }
+
+  static String message(Message message) {
+    String term = "(term " + message.term();
+    return switch (message) {
+      case Message.VoteRequest m ->
+          (m.pre() ? "PreVote" : "RequestVote")
+              + term
+              + (", last " + m.lastIndex() + "@" + m.lastTerm() + ")");
+      case Message.VoteResponse m ->
+          (m.pre() ? "PreVoteReply" : "VoteReply") + term + (m.granted() ? ", yes)" : ", no)");
+      case Message.AppendRequest m ->
+          "AppendEntries"
+              + term
+              + (", prev " + m.prevIndex() + "@" + m.prevTerm() + ", ")
+              + m.entries().stream()
+                  .map(entry -> entry.index() + "@" + entry.term())
+                  .collect(Collectors.joining(" ", "[", "]"))
+              + (", commit " + m.leaderCommit() + ")");
+      case Message.AppendResponse m ->
+          "AppendReply"
+              + term
+              + (m.success() ? ", yes, " + m.matchIndex() : ", no, " + m.hintIndex())
+              + ")";
+      default -> message.getClass().getSimpleName();
+    };
+  }
+
+  /** A node's state; of its log, the term of each entry. */
+  static String state(Machine node) {
+    if (!node.isUp()) {
+      return "down";
+    }
+    View view = node.view();
+    var text = new StringBuilder(view.role().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    text.append(", term ").append(view.term());
+    text.append(view.vote() == null ? "" : ", voted n" + view.vote());
+    if (!node.log.isEmpty()) {
+      int hidden = Math.max(0, node.log.size() - SHOWN_ENTRIES);
+      text.append(hidden == 0 ? ", log" : ", log (" + hidden + " more)");
+      node.log.stream().skip(hidden).forEach(entry -> text.append(' ').append(entry.term()));
+      text.append(", commit ").append(view.committed());
+    }
+    return text.append(node.writes.isEmpty() ? "" : ", not synced").toString();
+  }
+}

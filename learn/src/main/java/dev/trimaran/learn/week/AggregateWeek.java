@@ -1,0 +1,201 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import java.util.List;
+import java.util.Optional;
+import dev.trimaran.learn.show.Refused;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.show.ShowCommand;
+import dev.trimaran.learn.show.ShowEvent;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Story;
+import java.util.stream.Stream;
+import dev.trimaran.learn.grader.Violation;
+import dev.trimaran.learn.grader.Week;
+
+import dev.trimaran.events.toolkit.decider.Decider;
+
+import dev.trimaran.learn.show.ShowCommand.Cancel;
+import dev.trimaran.learn.show.ShowCommand.Open;
+import dev.trimaran.learn.show.ShowCommand.Reserve;
+import dev.trimaran.learn.show.ShowCommand.Resize;
+/** Week 10: an aggregate, as a decider of the toolkit. */
+final class AggregateWeek {
+
+  private static final String SOURCE = "J. Chassaing, \"Functional event sourcing decider\".";
+
+  private static final Rule DECISION =
+      new Rule(
+          "Rules of the Show",
+          "A command causes the events that the Javadoc of ShowCommand names, or is refused.",
+          "Which facts of the past does this decision need? Does your state have them?",
+          "decide reads the state, and evolve must have put it there, for every kind of event.",
+          "The Javadoc of this command in ShowCommand.");
+
+  private static final Rule PURE =
+      new Rule(
+          "States Don't Change",
+          "evolve returns a new state, and decide changes none. An old state stays as it was.",
+          "A snapshot, or a writer that lost a race, holds an old state. Who else holds its parts?",
+          "evolve: copy a collection before you change it. Keep no fields in the decider.",
+          SOURCE);
+
+  private static final Rule FACTS =
+      new Rule(
+          "Events Are Facts",
+          "evolve takes every event, even one that today's rules would not allow.",
+          "The event was stored years ago. What could a refusal change now?",
+          "Checks belong in decide, and none in evolve.",
+          SOURCE);
+
+  private record Action(ShowCommand command, int lookBack) {}
+
+  /** A stream with the learner's state after each of its events. */
+  private static final class Run {
+    private final Decider<ShowCommand, Object, ShowEvent> decider;
+    private final Story story;
+    private final List<ShowEvent> stream = new ArrayList<>();
+    private final List<Object> states = new ArrayList<>();
+
+    @SuppressWarnings("unchecked") // the state's type is the learner's, and only passed through
+    Run(Attempt attempt, Story story) {
+      this.decider = attempt.create(Decider.class);
+      this.story = story;
+      states.add(decider.initial());
+    }
+
+    void store(ShowEvent event) {
+      stream.add(event);
+      try {
+        states.add(decider.evolve(states.getLast(), event));
+      } catch (Refused e) {
+        throw new Violation(FACTS, "evolve refused " + event + ": " + e.getMessage());
+      }
+    }
+
+    /** Decides on the state after so many events. */
+    List<ShowEvent> decide(Rule rule, ShowCommand command, int events) {
+      Optional<List<ShowEvent>> actual;
+      try {
+        actual = Optional.of(decider.decide(command, states.get(events)));
+      } catch (Refused _) {
+        actual = Optional.empty();
+      }
+      if (story.isRecording()) {
+        String old = events < stream.size() ? " on the old state after " + events + " events" : "";
+        story.add("%s%s gives %s", command, old, words(actual));
+      }
+      Optional<List<ShowEvent>> right = new Hall(stream.subList(0, events)).outcome(command);
+      if (!right.equals(actual)) {
+        throw new Violation(rule, "expected " + words(right) + ", got " + words(actual));
+      }
+      return actual.orElse(List.of());
+    }
+
+    Run handle(ShowCommand... commands) {
+      for (ShowCommand command : commands) {
+        decide(DECISION, command, stream.size()).forEach(this::store);
+      }
+      return this;
+    }
+
+    private static String words(Optional<List<ShowEvent>> outcome) {
+      return outcome.map(String::valueOf).orElse("a refusal");
+    }
+  }
+
+  private AggregateWeek() {}
+
+  static Week week() {
+    return new Week(
+        10,
+        "An aggregate of your own",
+        "MyShow",
+        3,
+        List.of(
+            example("open", "opens once", new Open(0), new Open(5), new Open(5)),
+            example(
+                "reserve",
+                "never sells a seat twice",
+                new Reserve("ann", 1),
+                new Open(5),
+                new Reserve("ann", 3),
+                new Reserve("bob", 3),
+                new Reserve("bob", 0),
+                new Reserve("bob", Integer.MAX_VALUE),
+                new Reserve("bob", 2)),
+            example(
+                "cancel",
+                "frees seats, and resizes",
+                new Open(5),
+                new Reserve("ann", 4),
+                new Cancel("bob"),
+                new Resize(3),
+                new Resize(4),
+                new Resize(4),
+                new Cancel("ann"),
+                new Resize(0),
+                new Reserve("bob", 4)),
+            example(
+                "retries",
+                "takes a repeated command once",
+                new Open(2),
+                new Reserve("ann", 2),
+                new Reserve("ann", 2),
+                new Reserve("ann", 1),
+                new Cancel("ann"),
+                new Cancel("ann"),
+                new Reserve("ann", 2)),
+            Step.story("race", "lets one of two writers win", AggregateWeek::race),
+            Step.story("old-events", "reads what older rules wrote", AggregateWeek::oldEvents),
+            Step.seeds("box-office", "keeps its rules in any order", AggregateWeek::seeds)));
+  }
+
+  private static Step example(String name, String goal, ShowCommand... commands) {
+    return Step.example(name, goal, attempt -> new Run(attempt, attempt.story()).handle(commands));
+  }
+
+  /** Both decide on one state. Ann's append wins; Bob's conflicts, and he decides again. */
+  private static void race(Attempt attempt) {
+    Run run = new Run(attempt, attempt.story()).handle(new Open(3), new Reserve("cy", 2));
+    List<ShowEvent> ann = run.decide(DECISION, new Reserve("ann", 1), 2);
+    run.decide(PURE, new Reserve("bob", 1), 2);
+    ann.forEach(run::store);
+    run.decide(PURE, new Reserve("ann", 1), 2);
+    run.handle(new Reserve("bob", 1), new Cancel("cy"));
+    run.decide(PURE, new Cancel("cy"), 3);
+  }
+
+  private static void oldEvents(Attempt attempt) {
+    var run = new Run(attempt, attempt.story());
+    List<ShowEvent> overbooked =
+        List.of(
+            new ShowEvent.Opened(2),
+            new ShowEvent.Reserved("ann", 2),
+            new ShowEvent.Reserved("bob", 1));
+    attempt.story().add("an older release allowed overbooking, and stored %s", overbooked);
+    overbooked.forEach(run::store);
+    run.handle(new Reserve("cy", 1), new Cancel("ann"), new Reserve("cy", 2), new Reserve("cy", 1));
+  }
+
+  private static void seeds(Attempt attempt) {
+    Seeds.run(
+        attempt,
+        Seeds.COUNT,
+        random ->
+            Stream.generate(() -> new Action(Hall.draw(random), random.nextInt(4)))
+                .limit(50)
+                .toList(),
+        (_, plan, story) -> {
+          var run = new Run(attempt, story);
+          for (Action action : plan) {
+            run.handle(action.command());
+            if (action.lookBack() == 0 && !run.stream.isEmpty()) {
+              run.decide(PURE, action.command(), run.stream.size() - 1);
+            }
+          }
+        });
+  }
+}

@@ -1,0 +1,136 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.simulator.Cluster;
+import java.util.List;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.simulator.Setup;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import dev.trimaran.learn.grader.Violation;
+
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.HardState;
+import java.util.stream.LongStream;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.View;
+
+/** The learner's node n1 alone. An example plays the other four, and looks at the answers. */
+final class Bench {
+
+  final Cluster cluster;
+
+  private Bench(Attempt attempt, RaftLimits limits, HardState state, long... log) {
+    attempt.story().clear();
+    cluster =
+        new Cluster(
+            Setup.of(5, RaftRuns.bare(attempt), limits, Setup.Judging.NONE), 1, attempt.story());
+    cluster.preset(1, state, log);
+    cluster.start(1);
+  }
+
+  /** A follower that has not voted; {@code log} has the term of each entry. */
+  static Bench follower(Attempt attempt, long term, long... log) {
+    return new Bench(attempt, Setup.SCRIPTED, new HardState(term, null), log);
+  }
+
+  /** A follower whose election timer runs out after 100 to 200 ms. */
+  static Bench impatient(Attempt attempt, long term, long... log) {
+    return new Bench(attempt, Setup.LIVELY, new HardState(term, null), log);
+  }
+
+  /** A candidate of this term. */
+  static Bench candidate(Attempt attempt, long term, long... log) {
+    Bench bench = follower(attempt, term - 1, log);
+    bench.cluster.timeOut(1);
+    return bench;
+  }
+
+  /** A leader of this term. */
+  static Bench leader(Attempt attempt, long term, long... log) {
+    Bench bench = follower(attempt, term - 1, log);
+    bench.win();
+    return bench;
+  }
+
+  /** The node stands, and n2 and n3 vote for it. */
+  void win() {
+    cluster.timeOut(1);
+    long term = view().term();
+    voteReply(2, term, true);
+    voteReply(3, term, true);
+    RaftRules.MAJORITY.expect("the role after three votes of five", Role.LEADER, view().role());
+  }
+
+  View view() {
+    return cluster.view(1);
+  }
+
+  /** Lets two heartbeats pass. */
+  void waitABit() {
+    cluster.run(60);
+  }
+
+  Message.VoteResponse requestVote(int from, long term, long lastIndex, long lastTerm) {
+    var request = new Message.VoteRequest(term, false, false, lastIndex, lastTerm);
+    return ask(from, request, Message.VoteResponse.class);
+  }
+
+  void voteReply(int from, long term, boolean granted) {
+    cluster.deliver(from, 1, new Message.VoteResponse(term, false, granted));
+  }
+
+  Message.AppendResponse heartbeat(int from, long term) {
+    var request = new Message.AppendRequest(term, 0, 0, List.of(), 0, 0);
+    return ask(from, request, Message.AppendResponse.class);
+  }
+
+  /** AppendEntries from n2 in the node's term; {@code terms} are those of its entries. */
+  Message.AppendResponse append(long prevIndex, long prevTerm, long commit, long... terms) {
+    List<Entry> entries = new ArrayList<>();
+    for (long term : terms) {
+      entries.add(Cluster.entry(prevIndex + 1 + entries.size(), term));
+    }
+    var request = new Message.AppendRequest(view().term(), prevIndex, prevTerm, entries, commit, 0);
+    return ask(2, request, Message.AppendResponse.class);
+  }
+
+  void appendReply(int from, long term, boolean success, long index) {
+    cluster.deliver(from, 1, new Message.AppendResponse(term, success, index, index, 0, 0));
+  }
+
+  private <T extends Message> T ask(int from, Message request, Class<T> answer) {
+    cluster.takeSent();
+    cluster.deliver(from, 1, request);
+    T reply = sent(answer).get(from);
+    if (reply == null) {
+      throw new Violation(RaftRules.TERMS, "the reply has a term before the one that was saved");
+    }
+    return reply;
+  }
+
+  /** The last message of this kind to each node, since the last look. */
+  <T extends Message> SortedMap<Integer, T> sent(Class<T> kind) {
+    SortedMap<Integer, T> last = new TreeMap<>();
+    for (Effect.Send send : cluster.takeSent()) {
+      if (kind.isInstance(send.message())) {
+        last.put((int) send.to().value(), kind.cast(send.message()));
+      }
+    }
+    return last;
+  }
+
+  void expectState(Rule rule, Role role, long term) {
+    rule.expect("the role", role, view().role());
+    rule.expect("the term", term, view().term());
+  }
+
+  void expectLog(Rule rule, long... terms) {
+    rule.expect("the terms in the log", LongStream.of(terms).boxed().toList(), cluster.terms(1));
+  }
+}

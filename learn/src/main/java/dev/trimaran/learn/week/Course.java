@@ -1,0 +1,52 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Gate;
+import java.util.List;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Week;
+
+/** The weeks in their order. */
+public final class Course {
+
+  public static final int WEEKS = 12;
+
+  private Course() {}
+
+  /** A week with its own steps. */
+  public static Week week(int number) {
+    return switch (number) {
+      case 1 -> ElectionWeeks.first();
+      case 2 -> ElectionWeeks.second();
+      case 3 -> ReplicationWeeks.third();
+      case 4 -> ReplicationWeeks.fourth();
+      case 5 -> RingWeeks.fifth();
+      case 6 -> RingWeeks.sixth();
+      case 7 -> GossipWeek.week();
+      case 8 -> QuorumWeek.week();
+      case 9 -> StoreWeek.week();
+      case 10 -> AggregateWeek.week();
+      case 11 -> ProjectionWeek.week();
+      case 12 -> RebuildWeek.week();
+      default ->
+          throw new IllegalArgumentException(
+              "there is no week " + number + "; the weeks are 1 to " + WEEKS);
+    };
+  }
+
+  /**
+   * The steps that a check of this week runs: the examples and stories of earlier weeks with the
+   * same class, then its own.
+   */
+  public static List<Step> steps(Week week) {
+    List<Step> steps = new ArrayList<>();
+    for (int number = 1; number < week.number(); number++) {
+      Week earlier = week(number);
+      if (earlier.exercise().equals(week.exercise())) {
+        earlier.steps().stream().filter(step -> step.gate() != Gate.SEEDS).forEach(steps::add);
+      }
+    }
+    steps.addAll(week.steps());
+    return steps;
+  }
+}

@@ -1,0 +1,73 @@
+package dev.trimaran.learn.week;
+
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.views.Tables;
+import java.util.TreeMap;
+
+/** The tables of weeks 11 and 12, whose next commits can be made to fail. */
+final class Database implements Tables {
+
+  final Map<String, Map<String, Long>> tables = new TreeMap<>();
+
+  private final Story story;
+  private int commitsUntilOutage;
+  private boolean outageAfterCommit;
+
+  Database(Story story) {
+    this.story = story;
+  }
+
+  @Override
+  public long get(String table, String key, long absent) {
+    return tables.getOrDefault(table, Map.of()).getOrDefault(key, absent);
+  }
+
+  @Override
+  public void commit(List<Change> changes) {
+    boolean fails = commitsUntilOutage > 0 && --commitsUntilOutage == 0;
+    boolean applies = !fails || outageAfterCommit;
+    if (story.isRecording()) {
+      story.add("  commit %s%s", words(changes), applies ? "" : " fails");
+    }
+    for (Change change : applies ? changes : List.<Change>of()) {
+      switch (change) {
+        case Put put ->
+            tables.computeIfAbsent(put.table(), _ -> new TreeMap<>()).put(put.key(), put.value());
+        case Drop drop -> tables.remove(drop.table());
+      }
+    }
+    if (fails) {
+      throw new Outage();
+    }
+  }
+
+  private static List<String> words(List<Change> changes) {
+    return changes.stream()
+        .map(change ->
+            switch (change) {
+              case Put put -> put.table() + "[" + put.key() + "]=" + put.value();
+              case Drop drop -> "drop " + drop.table();
+            })
+        .toList();
+  }
+
+  /**
+   * Runs a call in which the n-th commit throws, before or after it takes effect.
+   *
+   * @return whether the call got that far
+   */
+  boolean failing(int commit, boolean afterwards, Runnable call) {
+    commitsUntilOutage = commit;
+    outageAfterCommit = afterwards;
+    try {
+      call.run();
+      return false;
+    } catch (Outage _) {
+      return true;
+    } finally {
+      commitsUntilOutage = 0;
+    }
+  }
+}

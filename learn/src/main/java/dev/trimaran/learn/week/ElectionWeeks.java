@@ -1,0 +1,322 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.simulator.Cluster;
+import java.util.function.Consumer;
+import java.util.List;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.simulator.Setup;
+import java.util.SortedMap;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Week;
+
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Role;
+
+import static dev.trimaran.learn.simulator.RaftRules.DURABLE;
+import static dev.trimaran.learn.simulator.RaftRules.LEADER_ELECTED;
+import static dev.trimaran.learn.simulator.RaftRules.MAJORITY;
+import static dev.trimaran.learn.simulator.RaftRules.ONE_VOTE;
+import static dev.trimaran.learn.simulator.RaftRules.TERMS;
+import static dev.trimaran.learn.simulator.RaftRules.UP_TO_DATE;
+import dev.trimaran.learn.week.RaftRuns.Kind;
+/** Weeks 1 and 2: elections. */
+final class ElectionWeeks {
+
+  private static final Rule STAND =
+      new Rule(
+          "Stand for Election",
+          "After a timeout a node enters the next term as a candidate, and asks all others.",
+          "What are the four things that a node does when it becomes a candidate?",
+          "onElectionTimeout: node.peers() has the others, and node.send takes a RequestVote.",
+          "Raft paper, figure 2, rules for candidates.");
+
+  private static final Rule HEARTBEATS =
+      new Rule(
+          "Heartbeats",
+          "A leader keeps sending AppendEntries, and whoever gets one follows it and waits.",
+          "How does a follower know that there is a leader, and that it is still alive?",
+          "onHeartbeatTimer sends. onAppendEntries changes the role, the leader and the timer.",
+          "Raft paper, section 5.2, its first paragraph and the one on a candidate that waits.");
+
+  private static final Rule TIMER =
+      new Rule(
+          "Election Timer",
+          "The timer starts anew when a node stands, grants a vote or hears its leader.",
+          "A candidate that can't win keeps asking. When does the node that could win stand?",
+          "Look at each call of resetElectionTimer: does a refused request reach one?",
+          "Raft paper, figure 2, rules for followers.");
+
+  private static final List<Kind> NETWORK =
+      List.of(Kind.SEPARATE, Kind.CUT, Kind.HEAL, Kind.WORSEN, Kind.TIME_OUT, Kind.TIME_OUT);
+
+  private ElectionWeeks() {}
+
+  static Week first() {
+    return new Week(
+        1,
+        "Electing a leader",
+        "MyRaft",
+        4,
+        List.of(
+            Step.example("stand", "stands for election after a timeout", ElectionWeeks::stand),
+            Step.example("vote", "gives one vote in a term", ElectionWeeks::vote),
+            Step.example("count", "leads with a majority", ElectionWeeks::count),
+            Step.example("heartbeat", "sends and follows heartbeats", ElectionWeeks::heartbeat),
+            Step.example("terms", "steps down for a later term", ElectionWeeks::terms),
+            Step.story("split-vote", "elects one leader, and keeps it", ElectionWeeks::splitVote),
+            Step.story("failover", "replaces a leader that is cut off", ElectionWeeks::failover),
+            Step.seeds("bad-network", "stays safe on a bad network", ElectionWeeks::badNetwork)));
+  }
+
+  static Week second() {
+    return new Week(
+        2,
+        "Elections with crashes and stale logs",
+        "MyRaft",
+        4,
+        List.of(
+            Step.example("remember", "keeps term and vote in a crash", ElectionWeeks::remember),
+            Step.example("up-to-date", "votes for no stale log", ElectionWeeks::upToDate),
+            Step.example("timer", "resets its timer only for a reason", ElectionWeeks::timer),
+            Step.story("slow-disk", "saves before it sends", ElectionWeeks::slowDisk),
+            Step.seeds("crashes", "stays safe when nodes crash", ElectionWeeks::crashes)));
+  }
+
+  private static void stand(Attempt attempt) {
+    Bench bench = Bench.follower(attempt, 0);
+    for (long term = 1; term <= 2; term++) {
+      bench.cluster.timeOut(1);
+      bench.expectState(STAND, Role.CANDIDATE, term);
+      var requests = bench.sent(Message.VoteRequest.class);
+      STAND.expect("nodes that got a RequestVote", List.of(2, 3, 4, 5), keys(requests));
+      for (Message.VoteRequest request : requests.values()) {
+        STAND.expect("the term of the request", term, request.term());
+      }
+    }
+  }
+
+  private static List<Integer> keys(SortedMap<Integer, ?> messages) {
+    return List.copyOf(messages.keySet());
+  }
+
+  private static void vote(Attempt attempt) {
+    Bench bench = Bench.follower(attempt, 0);
+    Message.VoteResponse first = bench.requestVote(2, 1, 0, 0);
+    ONE_VOTE.expect("a vote for the first candidate", true, first.granted());
+    TERMS.expect("the term of the reply", 1L, first.term());
+    ONE_VOTE.expect("a vote for a second one", false, bench.requestVote(3, 1, 0, 0).granted());
+    ONE_VOTE.expect("a vote for the first again", true, bench.requestVote(2, 1, 0, 0).granted());
+    ONE_VOTE.expect("a vote in a new term", true, bench.requestVote(3, 2, 0, 0).granted());
+    Message.VoteResponse late = bench.requestVote(3, 1, 0, 0);
+    TERMS.expect("a vote in an earlier term", false, late.granted());
+    TERMS.expect("the term of the reply", 2L, late.term());
+
+    bench = Bench.candidate(attempt, 1);
+    ONE_VOTE.expect("a candidate's vote for a rival", false, bench.requestVote(2, 1, 0, 0).granted());
+  }
+
+  private static void count(Attempt attempt) {
+    Bench bench = Bench.candidate(attempt, 1);
+    bench.voteReply(2, 1, true);
+    bench.voteReply(3, 1, false);
+    bench.expectState(MAJORITY, Role.CANDIDATE, 1);
+    bench.voteReply(2, 1, true);
+    bench.expectState(MAJORITY, Role.CANDIDATE, 1);
+    bench.voteReply(4, 1, true);
+    bench.expectState(MAJORITY, Role.LEADER, 1);
+    MAJORITY.expect("the leader in its status", new NodeId(1), bench.view().leader());
+
+    bench = Bench.candidate(attempt, 1);
+    bench.voteReply(2, 1, true);
+    bench.cluster.timeOut(1);
+    bench.voteReply(3, 2, true);
+    bench.expectState(MAJORITY, Role.CANDIDATE, 2);
+    bench.voteReply(4, 1, true);
+    bench.expectState(MAJORITY, Role.CANDIDATE, 2);
+  }
+
+  private static void heartbeat(Attempt attempt) {
+    Bench bench = Bench.leader(attempt, 1);
+    for (int round = 0; round < 2; round++) {
+      bench.waitABit();
+      var beats = bench.sent(Message.AppendRequest.class);
+      HEARTBEATS.expect("nodes that got a heartbeat", List.of(2, 3, 4, 5), keys(beats));
+    }
+
+    bench = Bench.candidate(attempt, 2);
+    Message.AppendResponse stale = bench.heartbeat(3, 1);
+    TERMS.expect("success for a leader of an earlier term", false, stale.success());
+    TERMS.expect("the term of the reply", 2L, stale.term());
+    bench.expectState(TERMS, Role.CANDIDATE, 2);
+    HEARTBEATS.expect("success for the leader of this term", true, bench.heartbeat(2, 2).success());
+    bench.expectState(HEARTBEATS, Role.FOLLOWER, 2);
+    HEARTBEATS.expect("the leader in its status", new NodeId(2), bench.view().leader());
+    ONE_VOTE.expect("a second vote in term 2", false, bench.requestVote(3, 2, 0, 0).granted());
+    bench.voteReply(4, 2, true);
+    bench.voteReply(5, 2, true);
+    bench.waitABit();
+    bench.expectState(MAJORITY, Role.FOLLOWER, 2);
+    HEARTBEATS.expect(
+        "nodes that got a heartbeat from a follower",
+        List.of(),
+        keys(bench.sent(Message.AppendRequest.class)));
+  }
+
+  private static void terms(Attempt attempt) {
+    List<Consumer<Bench>> messages =
+        List.of(
+            bench -> bench.requestVote(2, 5, 9, 4),
+            bench -> bench.voteReply(4, 5, false),
+            bench -> bench.heartbeat(2, 5),
+            bench -> bench.appendReply(2, 5, false, 0));
+    for (Consumer<Bench> message : messages) {
+      Bench bench = Bench.leader(attempt, 2);
+      message.accept(bench);
+      bench.expectState(TERMS, Role.FOLLOWER, 5);
+      TERMS.require(
+          !new NodeId(1).equals(bench.view().leader()), "its status still names itself as leader");
+      bench = Bench.candidate(attempt, 2);
+      message.accept(bench);
+      bench.expectState(TERMS, Role.FOLLOWER, 5);
+    }
+  }
+
+  /** All clocks tick together here, so equal timeouts split the vote for ever. */
+  private static void splitVote(Attempt attempt) {
+    Cluster cluster = RaftRuns.forgetful(attempt).startAll();
+    for (int node = 1; node <= 3; node++) {
+      cluster.timeOut(node);
+    }
+    int leader = RaftRuns.awaitLeader(cluster);
+    long term = cluster.view(leader).term();
+    int elected = cluster.now();
+    boolean changed = cluster.runUntil(2000, () -> !cluster.all(view -> view.term() == term));
+    HEARTBEATS.require(!changed, "nothing has failed, and yet there is a new election");
+    attempt.note("a leader after %d ms", elected);
+  }
+
+  private static void failover(Attempt attempt) {
+    Cluster cluster = RaftRuns.forgetful(attempt).startAll();
+    for (int round = 0; round < 4; round++) {
+      int old = RaftRuns.awaitLeader(cluster);
+      cluster.run(500);
+      cluster.links().separate(old);
+      boolean replaced =
+          cluster.runUntil(5000, () -> cluster.leader() != old && cluster.leader() != 0);
+      LEADER_ELECTED.require(replaced, "no new leader after 5 s%s", cluster.states());
+      cluster.links().heal();
+    }
+    int last = RaftRuns.awaitLeader(cluster);
+    cluster.run(500);
+    // The leader learns of a later term from a reply. Then it needs a timer again.
+    cluster.deliver(
+        1 + last % 3,
+        last,
+        new Message.AppendResponse(cluster.view(last).term() + 1, false, 0, 0, 0, 0));
+    cluster.links().separate(last);
+    LEADER_ELECTED.require(
+        cluster.runUntil(5000, () -> cluster.view(last).role() == Role.CANDIDATE),
+        "n%d has stepped down, hears no leader for 5 s, and never stands again",
+        last);
+  }
+
+  private static void badNetwork(Attempt attempt) {
+    ConsensusFactory kind = RaftRuns.bare(attempt);
+    RaftRuns.seeds(
+        attempt,
+        Seeds.COUNT,
+        NETWORK,
+        (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).allowUnsaved().startAll());
+  }
+
+  private static void remember(Attempt attempt) {
+    Bench bench = Bench.follower(attempt, 3);
+    TERMS.expect("the term after a start", 3L, bench.view().term());
+    bench.requestVote(2, 3, 0, 0);
+    DURABLE.expect("the disk", new HardState(3, new NodeId(2)), bench.cluster.stored(1));
+    bench.cluster.crash(1);
+    bench.cluster.start(1);
+    bench.expectState(TERMS, Role.FOLLOWER, 3);
+    ONE_VOTE.expect("a second vote in term 3", false, bench.requestVote(3, 3, 0, 0).granted());
+    bench.heartbeat(4, 7);
+    DURABLE.expect("the term on the disk", 7L, bench.cluster.stored(1).term());
+    bench.cluster.timeOut(1);
+    DURABLE.expect("the disk", new HardState(8, new NodeId(1)), bench.cluster.stored(1));
+  }
+
+  /** The candidate has the leader's log of figure 7; the voters have the logs (a) to (f). */
+  private static void upToDate(Attempt attempt) {
+    List<Boolean> grants = List.of(true, true, false, false, true, true);
+    for (int i = 0; i < grants.size(); i++) {
+      Bench bench = Bench.follower(attempt, 7, Figure7.follower(i));
+      UP_TO_DATE.expect("the vote", grants.get(i), bench.requestVote(2, 8, 10, 6).granted());
+      TERMS.expect("the term, whether it votes or not", 8L, bench.view().term());
+    }
+    Bench bench = Bench.follower(attempt, 7, Figure7.leader());
+    UP_TO_DATE.expect("a vote for a longer, older log", false, bench.requestVote(3, 8, 11, 3).granted());
+    UP_TO_DATE.expect("a vote for an equal log", true, bench.requestVote(2, 8, 10, 6).granted());
+
+    bench = Bench.candidate(attempt, 8, Figure7.leader());
+    for (Message.VoteRequest request : bench.sent(Message.VoteRequest.class).values()) {
+      UP_TO_DATE.expect("lastLogIndex in its request", 10L, request.lastIndex());
+      UP_TO_DATE.expect("lastLogTerm in its request", 6L, request.lastTerm());
+    }
+  }
+
+  private static void timer(Attempt attempt) {
+    Bench pestered = Bench.impatient(attempt, 2, 1, 2);
+    boolean stood = false;
+    for (int round = 0; round < 40 && !stood; round++) {
+      pestered.requestVote(2, pestered.view().term() + 1, 1, 1);
+      pestered.heartbeat(3, 1);
+      stood = pestered.cluster.runUntil(50, () -> pestered.view().role() == Role.CANDIDATE);
+    }
+    TIMER.require(stood, "for 2 s it hears only requests that it refuses, and never stands");
+
+    Bench voter = Bench.impatient(attempt, 2);
+    for (long term = 3; term < 23; term++) {
+      voter.requestVote(2, term, 0, 0);
+      boolean early = voter.cluster.runUntil(50, () -> voter.view().role() == Role.CANDIDATE);
+      TIMER.require(!early, "it stands within 50 ms of giving its vote");
+    }
+  }
+
+  private static void slowDisk(Attempt attempt) {
+    Cluster cluster = RaftRuns.cluster(attempt, 3, Setup.SCRIPTED).startAll();
+    for (int node = 1; node <= 3; node++) {
+      cluster.slowDisk(node, 10);
+    }
+    cluster.timeOut(1);
+    cluster.run(5);
+    cluster.crash(1);
+    cluster.start(1);
+    RaftRuns.elect(cluster, 2);
+    RaftRuns.awaitLeader(cluster);
+  }
+
+  private static void crashes(Attempt attempt) {
+    ConsensusFactory kind = RaftRuns.bare(attempt);
+    List<Kind> kinds = new ArrayList<>(NETWORK);
+    kinds.addAll(List.of(Kind.CRASH, Kind.CRASH, Kind.SLOW_DISK));
+    RaftRuns.seeds(
+        attempt,
+        Seeds.COUNT,
+        kinds,
+        (seed, story) -> {
+          Cluster cluster = RaftRuns.drawn(kind, Setup.LIVELY, seed, story);
+          var random = new SeededRandomness(~seed);
+          for (int node = 1; node <= cluster.size(); node++) {
+            int which = random.nextInt(Figure7.FOLLOWERS);
+            cluster.preset(node, new HardState(7, null), Figure7.follower(which));
+          }
+          return cluster.startAll();
+        });
+  }
+}

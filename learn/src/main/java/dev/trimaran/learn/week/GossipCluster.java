@@ -1,0 +1,271 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import dev.trimaran.base.Checks;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import dev.trimaran.learn.gossip.Gossip;
+import dev.trimaran.learn.gossip.GossipNode;
+import java.util.List;
+import java.util.Optional;
+import dev.trimaran.learn.gossip.Probe;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.gossip.Rumour;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.learn.gossip.Rumour.Health;
+/** Members m1, m2, ... that gossip, period by period. Invariants are checked after every call. */
+final class GossipCluster {
+
+  static final int SUSPICION_PERIODS = 12;
+
+  static final Rule NEWER_WINS =
+      new Rule(
+          "Newer Rumour Wins",
+          "A later incarnation wins; within one, DEAD beats SUSPECT, and SUSPECT beats ALIVE.",
+          "An ALIVE that was sent before the suspicion arrives after it. How can you tell?",
+          "Let one method decide between two rumours, and let every change go through it.",
+          "SWIM paper, section 4.2, the order of preference.");
+
+  static final Rule REFUTE =
+      new Rule(
+          "Refutation",
+          "A member denies a rumour of its death by a later incarnation. Nobody else raises it.",
+          "Which rumour would beat the one that this member has heard about itself?",
+          "onMessage: a rumour about node.self() is a case of its own.",
+          "SWIM paper, section 4.2, incarnation numbers.");
+
+  static final Rule NO_FALSE_DEATH =
+      new Rule(
+          "No False Death",
+          "A lost message or a short pause kills nobody.",
+          "How long was the member a suspect? Could it have heard of it, and answered?",
+          "onPeriod: count suspicionPeriods() from the moment that this suspicion began.",
+          "SWIM paper, section 4.2.");
+
+  static final Rule LOAD =
+      new Rule(
+          "Constant Load",
+          "A member sends a few messages in a period, however large the group is.",
+          "How many members must one member ping in a period? When does it need relays?",
+          "onPeriod pings one. onAckTimeout asks up to three, and only if no ack has come.",
+          "SWIM paper, section 3.1.");
+
+  private static final int MAX_MESSAGES_A_MEMBER = 200;
+
+  record Sent(int from, int to, Probe probe) {}
+
+  private final List<String> names = new ArrayList<>();
+  private final List<Gossip> members = new ArrayList<>();
+  private final Rumour[][] beliefs;
+  private final ArrayDeque<Sent> network = new ArrayDeque<>();
+  private final List<Sent> late = new ArrayList<>();
+  private final Randomness random;
+  private final Story story;
+  final boolean[][] cut;
+
+  /** The period until which a member does nothing. */
+  final int[] silentUntil;
+
+  int lossPercent;
+  boolean mayDeclareLivingDead;
+  int period;
+  int messages;
+
+  GossipCluster(Function<GossipNode, Gossip> factory, int size, long seed, Story story) {
+    this.story = story;
+    random = new SeededRandomness(seed);
+    beliefs = new Rumour[size][size];
+    cut = new boolean[size][size];
+    silentUntil = new int[size];
+    for (int i = 0; i < size; i++) {
+      names.add("m" + (i + 1));
+    }
+    for (int i = 0; i < size; i++) {
+      members.add(factory.apply(new Context(i, new SeededRandomness(seed * 1000 + i))));
+      for (int j = 0; j < size; j++) {
+        beliefs[i][j] = new Rumour(names.get(j), 0, Health.ALIVE);
+      }
+    }
+  }
+
+  private final class Context implements GossipNode {
+    private final int self;
+    private final Randomness dice;
+    private final List<String> peers;
+
+    Context(int self, Randomness dice) {
+      this.self = self;
+      this.dice = dice;
+      peers = names.stream().filter(name -> !name.equals(names.get(self))).toList();
+    }
+
+    @Override
+    public String self() {
+      return names.get(self);
+    }
+
+    @Override
+    public List<String> peers() {
+      return peers;
+    }
+
+    @Override
+    public int random(int bound) {
+      return dice.nextInt(bound);
+    }
+
+    @Override
+    public void send(String to, Probe probe) {
+      Checks.argument(peers.contains(to), "send to a member that is not among peers()");
+      if (++messages > MAX_MESSAGES_A_MEMBER * names.size() * (period + 1)) {
+        throw new Violation(LOAD, messages + " messages in " + (period + 1) + " periods");
+      }
+      network.add(new Sent(self, names.indexOf(to), probe));
+    }
+
+    @Override
+    public int suspicionPeriods() {
+      return SUSPICION_PERIODS;
+    }
+  }
+
+  int size() {
+    return names.size();
+  }
+
+  Gossip member(int member) {
+    return members.get(member);
+  }
+
+  /** What members have sent and the network has not delivered; an example plays the network. */
+  List<Sent> takeSent() {
+    List<Sent> sent = List.copyOf(network);
+    network.clear();
+    return sent;
+  }
+
+  void tell(String line) {
+    story.add("period %3d  %s", period, line);
+  }
+
+  void crash(int member) {
+    silentUntil[member] = Integer.MAX_VALUE;
+    tell(names.get(member) + " crashes");
+  }
+
+  boolean isCrashed(int member) {
+    return silentUntil[member] == Integer.MAX_VALUE;
+  }
+
+  void pause(int member, int periods) {
+    silentUntil[member] = Math.max(silentUntil[member], period + 1 + periods);
+    tell(names.get(member) + " is frozen for " + periods + " periods");
+  }
+
+  /** Separates the first members from the others; 0 heals the network. */
+  void separate(int first) {
+    for (int i = 0; i < size(); i++) {
+      for (int j = 0; j < size(); j++) {
+        cut[i][j] = (i < first) != (j < first);
+      }
+    }
+    mayDeclareLivingDead |= first > 0;
+    tell(first == 0 ? "the network is whole" : names.subList(0, first) + " are cut off");
+  }
+
+  void runPeriod() {
+    period++;
+    everybody(Gossip::onPeriod);
+    network.addAll(late);
+    late.clear();
+    deliver();
+    everybody(Gossip::onAckTimeout);
+    deliver();
+  }
+
+  /** Runs until the condition holds, for at most so many periods; returns whether it holds. */
+  boolean runUntil(int periods, BooleanSupplier condition) {
+    for (int i = 0; i < periods && !condition.getAsBoolean(); i++) {
+      runPeriod();
+    }
+    return condition.getAsBoolean();
+  }
+
+  /** The first belief of a living member that is not the truth. */
+  Optional<String> error() {
+    for (int i = 0; i < size(); i++) {
+      for (int j = 0; j < size() && !isCrashed(i); j++) {
+        if (beliefs[i][j].health() != (isCrashed(j) ? Health.DEAD : Health.ALIVE)) {
+          return Optional.of(names.get(i) + " believes " + beliefs[i][j]);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void everybody(Consumer<Gossip> call) {
+    for (int i = 0; i < size(); i++) {
+      if (period >= silentUntil[i]) {
+        call.accept(members.get(i));
+        look(i, -1);
+      }
+    }
+  }
+
+  private void deliver() {
+    for (Sent sent = network.poll(); sent != null; sent = network.poll()) {
+      int roll = random.nextInt(200);
+      if (cut[sent.from()][sent.to()] || period < silentUntil[sent.to()] || roll < lossPercent) {
+        continue;
+      }
+      if (roll < 2 * lossPercent) {
+        late.add(sent);
+      } else {
+        members.get(sent.to()).onMessage(names.get(sent.from()), sent.probe());
+        look(sent.to(), sent.from());
+      }
+    }
+  }
+
+  private void look(int member, int source) {
+    for (int other = 0; other < size(); other++) {
+      Rumour before = beliefs[member][other];
+      Rumour now = members.get(member).about(names.get(other));
+      if (before.equals(now)) {
+        continue;
+      }
+      String name = names.get(member);
+      if (story.isRecording()) {
+        tell(name + " believes " + now + (source < 0 ? "" : ", after a message of m" + (source + 1)));
+      }
+      beliefs[member][other] = requireNonNull(now, "about returned null");
+      NEWER_WINS.require(
+          now.incarnation() > before.incarnation()
+              || (now.incarnation() == before.incarnation()
+                  && now.health().compareTo(before.health()) > 0),
+          "%s went from %s to %s",
+          name,
+          before,
+          now);
+      REFUTE.require(
+          other == member
+              ? now.health() == Health.ALIVE
+              : now.incarnation() <= beliefs[other][other].incarnation(),
+          "%s believes %s",
+          name,
+          now);
+      NO_FALSE_DEATH.require(
+          now.health() != Health.DEAD || isCrashed(other) || mayDeclareLivingDead,
+          "%s believes %s, who lives",
+          name,
+          now);
+    }
+  }
+}

@@ -1,0 +1,264 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import java.util.function.Function;
+import dev.trimaran.learn.gossip.Gossip;
+import dev.trimaran.learn.gossip.GossipNode;
+import java.util.List;
+import java.util.Locale;
+import dev.trimaran.learn.gossip.Probe;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.gossip.Rumour;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import java.util.stream.Stream;
+import dev.trimaran.learn.grader.Week;
+
+import static dev.trimaran.learn.week.GossipCluster.LOAD;
+import static dev.trimaran.learn.week.GossipCluster.NEWER_WINS;
+import static dev.trimaran.learn.week.GossipCluster.NO_FALSE_DEATH;
+import static dev.trimaran.learn.week.GossipCluster.REFUTE;
+import dev.trimaran.learn.gossip.Probe.Kind;
+import dev.trimaran.learn.gossip.Rumour.Health;
+/** Week 7: gossip. */
+final class GossipWeek {
+
+  private static final Rule PROBES =
+      new Rule(
+          "Probe Path",
+          "A ping gets an ack. A relay passes a request on as a ping, and the ack back.",
+          "Is this member the prober, the target, or a relay between them?",
+          "onMessage: the picture in the Javadoc of Probe has all four arrows.",
+          "SWIM paper, section 3.1 and figure 1.");
+
+  private static final Rule INDIRECT =
+      new Rule(
+          "Second Opinion",
+          "A member that others can reach is no suspect.",
+          "Your ping got no ack. Whose fault can that be, and who could tell?",
+          "onAckTimeout sends PING_REQUEST. Suspect only when the period has ended without an ack.",
+          "SWIM paper, section 3.1.");
+
+  private static final Rule TRUTH =
+      new Rule(
+          "All Learn the Truth",
+          "Once the faults end, every member soon knows who lives and who is dead.",
+          "Who still believes something wrong? Which message could correct it, and who sends that?",
+          "onPeriod: who gets suspected, who is declared dead, and is a dead one ever pinged?",
+          "SWIM paper, sections 4.1 and 4.3. For the dead that live, see the lesson.");
+
+  private static final int FAULT_PERIODS = 20;
+  private static final int PATIENCE_PERIODS = 300;
+
+  private enum Fault {
+    CRASH,
+    PAUSE,
+    SEPARATE,
+    HEAL
+  }
+
+  private record Action(int period, Fault fault, int dice) {}
+
+  private GossipWeek() {}
+
+  static Week week() {
+    return new Week(
+        7,
+        "Gossip",
+        "MyGossip",
+        5,
+        List.of(
+            Step.example("ack", "answers a ping", GossipWeek::ack),
+            Step.example("relay", "relays for others", GossipWeek::relay),
+            Step.example("merge", "keeps the newer rumour", GossipWeek::merge),
+            Step.example("refute", "denies its own death", GossipWeek::refute),
+            Step.story("crash", "finds a dead member", GossipWeek::crash),
+            Step.story("bad-link", "asks for a second opinion", GossipWeek::badLink),
+            Step.story("pause", "lets a suspect answer", GossipWeek::pause),
+            Step.story("partition", "reunites two halves", GossipWeek::partition),
+            Step.seeds("rumours", "finds the truth under faults", GossipWeek::seeds)));
+  }
+
+  private static GossipCluster cluster(Attempt attempt, int size) {
+    attempt.story().clear();
+    return new GossipCluster(
+        attempt.factory(Gossip.class, GossipNode.class), size, 1, attempt.story());
+  }
+
+  /** Gives m1 a message, and returns what it sends, in words. */
+  private static List<String> tell(GossipCluster cluster, String from, Probe probe) {
+    cluster.tell("m1 gets " + probe + " from " + from);
+    cluster.member(0).onMessage(from, probe);
+    return cluster.takeSent().stream()
+        .map(sent ->
+            String.format(
+                Locale.ROOT,
+                "%s(%s, %s, %d) to m%d",
+                sent.probe().kind(),
+                sent.probe().prober(),
+                sent.probe().target(),
+                sent.probe().sequence(),
+                sent.to() + 1))
+        .toList();
+  }
+
+  private static void ack(Attempt attempt) {
+    GossipCluster cluster = cluster(attempt, 3);
+    PROBES.expect(
+        "what m1 sends",
+        List.of("ACK(m2, m1, 7) to m2"),
+        tell(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 7, List.of())));
+    PROBES.expect(
+        "what m1 sends",
+        List.of("ACK(m2, m1, 8) to m3"),
+        tell(cluster, "m3", new Probe(Kind.PING, "m2", "m1", 8, List.of())));
+  }
+
+  private static void relay(Attempt attempt) {
+    GossipCluster cluster = cluster(attempt, 3);
+    PROBES.expect(
+        "what m1 sends",
+        List.of("PING(m2, m3, 7) to m3"),
+        tell(cluster, "m2", new Probe(Kind.PING_REQUEST, "m2", "m3", 7, List.of())));
+    PROBES.expect(
+        "what m1 sends",
+        List.of("ACK(m2, m3, 7) to m2"),
+        tell(cluster, "m3", new Probe(Kind.ACK, "m2", "m3", 7, List.of())));
+  }
+
+  private static void whisper(GossipCluster cluster, Rumour rumour) {
+    tell(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
+  }
+
+  private static void merge(Attempt attempt) {
+    List<Rumour> rising = new ArrayList<>();
+    for (int incarnation = 1; incarnation <= 2; incarnation++) {
+      for (Health health : Health.values()) {
+        rising.add(new Rumour("m3", incarnation, health));
+      }
+    }
+    for (int first = 0; first < rising.size(); first++) {
+      for (int second = 0; second < rising.size(); second++) {
+        GossipCluster cluster = cluster(attempt, 3);
+        whisper(cluster, rising.get(first));
+        whisper(cluster, rising.get(second));
+        Rumour newer = rising.get(Math.max(first, second));
+        NEWER_WINS.expect("what m1 believes", newer, cluster.member(0).about("m3"));
+      }
+    }
+  }
+
+  private static void refute(Attempt attempt) {
+    GossipCluster cluster = cluster(attempt, 3);
+    for (Health health : List.of(Health.SUSPECT, Health.DEAD)) {
+      var rumour = new Rumour("m1", cluster.member(0).about("m1").incarnation(), health);
+      cluster.tell("m1 gets a ping with " + rumour);
+      cluster.member(0).onMessage("m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
+      Rumour own = cluster.member(0).about("m1");
+      REFUTE.require(
+          own.health() == Health.ALIVE && own.incarnation() > rumour.incarnation(),
+          "m1 believes %s",
+          own);
+      REFUTE.require(
+          cluster.takeSent().stream().anyMatch(sent -> sent.probe().rumours().contains(own)),
+          "the ack of m1 does not carry %s",
+          own);
+      whisper(cluster, rumour);
+      REFUTE.expect("m1 after the same old rumour", own, cluster.member(0).about("m1"));
+    }
+  }
+
+  private static int awaitTruth(GossipCluster cluster) {
+    int start = cluster.period;
+    cluster.runUntil(PATIENCE_PERIODS, () -> cluster.error().isEmpty());
+    TRUTH.require(
+        cluster.error().isEmpty(),
+        "after %d calm periods %s",
+        PATIENCE_PERIODS,
+        cluster.error().orElse(""));
+    return cluster.period - start;
+  }
+
+  private static void crash(Attempt attempt) {
+    List<String> times = new ArrayList<>();
+    for (int size : List.of(4, 16, 64)) {
+      GossipCluster cluster = cluster(attempt, size);
+      cluster.runUntil(5, () -> false);
+      double load = cluster.messages / (5.0 * size);
+      LOAD.require(load <= 4, "%.1f messages a member and period, though nothing fails", load);
+      cluster.crash(2);
+      times.add(awaitTruth(cluster) + " periods with " + size);
+    }
+    attempt.note("all know after %s members", String.join(", ", times));
+  }
+
+  private static void badLink(Attempt attempt) {
+    GossipCluster cluster = cluster(attempt, 5);
+    cluster.tell("the link between m1 and m2 is cut");
+    cluster.cut[0][1] = true;
+    cluster.cut[1][0] = true;
+    cluster.runUntil(60, () -> cluster.error().isPresent());
+    INDIRECT.require(cluster.error().isEmpty(), "%s", cluster.error().orElse(""));
+  }
+
+  /** Several pauses, so that a suspicion which counts on from an earlier one shows. */
+  private static void pause(Attempt attempt) {
+    GossipCluster cluster = cluster(attempt, 4);
+    for (int round = 0; round < 12; round++) {
+      cluster.pause(3, 4);
+      cluster.runUntil(5, () -> false);
+      awaitTruth(cluster);
+    }
+    long denials = cluster.member(3).about("m4").incarnation();
+    NO_FALSE_DEATH.require(denials > 0, "m4 was frozen twelve times, and never had to deny anything");
+    attempt.note("m4 denied %d suspicions", denials);
+  }
+
+  private static void partition(Attempt attempt) {
+    GossipCluster cluster = cluster(attempt, 5);
+    cluster.separate(2);
+    cluster.runUntil(60, () -> false);
+    TRUTH.expect("m5, as m1 sees it", Health.DEAD, cluster.member(0).about("m5").health());
+    cluster.separate(0);
+    attempt.note("one group again after %d periods", awaitTruth(cluster));
+  }
+
+  private static void seeds(Attempt attempt) {
+    Function<GossipNode, Gossip> factory = attempt.factory(Gossip.class, GossipNode.class);
+    Seeds.run(
+        attempt,
+        Seeds.COUNT,
+        random ->
+            Stream.generate(() ->
+                    new Action(
+                        random.nextInt(FAULT_PERIODS),
+                        Fault.values()[random.nextInt(Fault.values().length)],
+                        random.nextInt(4)))
+                .limit(random.nextInt(5))
+                .toList(),
+        (seed, plan, story) -> {
+          var cluster = new GossipCluster(factory, 5, seed, story);
+          cluster.lossPercent = 5;
+          while (cluster.period < FAULT_PERIODS) {
+            plan.stream().filter(a -> a.period() == cluster.period).forEach(a -> act(cluster, a));
+            cluster.runPeriod();
+          }
+          cluster.lossPercent = 0;
+          cluster.separate(0);
+          awaitTruth(cluster);
+        });
+  }
+
+  private static void act(GossipCluster cluster, Action action) {
+    switch (action.fault()) {
+      case CRASH -> cluster.crash(action.dice() % 2);
+      case PAUSE -> {
+        cluster.mayDeclareLivingDead = true;
+        cluster.pause(action.dice(), 2 + 5 * action.dice());
+      }
+      case SEPARATE -> cluster.separate(1 + action.dice());
+      case HEAL -> cluster.separate(0);
+    }
+  }
+}

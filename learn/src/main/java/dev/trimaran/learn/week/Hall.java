@@ -1,0 +1,83 @@
+package dev.trimaran.learn.week;
+
+import java.util.List;
+import java.util.Optional;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.learn.show.ShowCommand;
+import dev.trimaran.learn.show.ShowEvent;
+
+import dev.trimaran.learn.show.ShowCommand.Cancel;
+import dev.trimaran.learn.show.ShowCommand.Open;
+import dev.trimaran.learn.show.ShowCommand.Reserve;
+import dev.trimaran.learn.show.ShowCommand.Resize;
+/** The grader's view of one show. It keeps no state: each answer comes from the whole history. */
+record Hall(List<ShowEvent> history) {
+
+  long seats() {
+    long seats = 0;
+    for (ShowEvent event : history) {
+      if (event instanceof ShowEvent.Opened(int size)) {
+        seats = size;
+      } else if (event instanceof ShowEvent.Resized(int size)) {
+        seats = size;
+      }
+    }
+    return seats;
+  }
+
+  long sold() {
+    long sold = 0;
+    for (ShowEvent event : history) {
+      if (event instanceof ShowEvent.Reserved(_, int seats)) {
+        sold += seats;
+      } else if (event instanceof ShowEvent.Cancelled(_, int seats)) {
+        sold -= seats;
+      }
+    }
+    return sold;
+  }
+
+  /** The seats that were ever reserved under an id; 0 for an unknown one. */
+  private int seatsOf(String id) {
+    for (ShowEvent event : history) {
+      if (event instanceof ShowEvent.Reserved reserved && reserved.id().equals(id)) {
+        return reserved.seats();
+      }
+    }
+    return 0;
+  }
+
+  /** The events that a command causes; empty when it is refused. */
+  Optional<List<ShowEvent>> outcome(ShowCommand command) {
+    if (history.isEmpty() != (command instanceof Open)) {
+      return Optional.empty();
+    }
+    return switch (command) {
+      case Open(int seats) -> when(seats > 0, new ShowEvent.Opened(seats));
+      case Reserve(String id, int seats) when seatsOf(id) > 0 -> when(seatsOf(id) == seats);
+      case Reserve(String id, int seats) ->
+          when(seats > 0 && sold() + seats <= seats(), new ShowEvent.Reserved(id, seats));
+      case Cancel(String id) -> {
+        var cancelled = new ShowEvent.Cancelled(id, seatsOf(id));
+        yield history.contains(cancelled) ? when(true) : when(seatsOf(id) > 0, cancelled);
+      }
+      case Resize(int seats) when seats == seats() -> when(true);
+      case Resize(int seats) -> when(seats > 0 && seats >= sold(), new ShowEvent.Resized(seats));
+    };
+  }
+
+  private static Optional<List<ShowEvent>> when(boolean allowed, ShowEvent... events) {
+    return allowed ? Optional.of(List.of(events)) : Optional.empty();
+  }
+
+  /** A command with small numbers, so that limits and known ids are met often. */
+  static ShowCommand draw(Randomness random) {
+    String id = "r" + random.nextInt(8);
+    return switch (random.nextInt(8)) {
+      case 0 -> new Open(random.nextInt(12));
+      case 1 -> new Resize(random.nextInt(12));
+      case 2, 3 -> new Cancel(id);
+      default -> new Reserve(id, random.nextInt(6) - 1);
+    };
+  }
+}

@@ -1,0 +1,200 @@
+package dev.trimaran.learn.week;
+
+import dev.trimaran.learn.grader.Attempt;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.learn.views.Recorded;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.views.SeatProjection;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.show.ShowEvent;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Story;
+import java.util.stream.Stream;
+import dev.trimaran.learn.views.Tables;
+import java.util.TreeMap;
+import dev.trimaran.learn.grader.Week;
+
+/** Week 11: a projection. */
+final class ProjectionWeek {
+
+  private static final String SOURCE = "docs/internals/toolkit.md, \"Projections\".";
+
+  private static final Rule FOLD =
+      new Rule(
+          "Table Equals Fold",
+          "The table shows exactly the events up to the checkpoint.",
+          "Which number does this event change, and by how much? Does the event alone say?",
+          "handle: Resized has the new size, not the difference. You may keep more tables.",
+          "docs/read-models.md, \"In SQL alone\".");
+
+  private static final Rule ONCE =
+      new Rule(
+          "Each Event Once",
+          "Only the event after the checkpoint changes the tables, and it moves the checkpoint.",
+          "Delivery is at least once. How do you tell an event that is due from any other?",
+          "handle: compare the position with the checkpoint, for too early and too late.",
+          SOURCE);
+
+  private static final Rule TOGETHER =
+      new Rule(
+          "Checkpoint With the Data",
+          "Rows and checkpoint agree after an outage at any moment.",
+          "The process dies between two commits, or a commit fails. What is true then?",
+          "handle: count your commits. Is there a field that runs ahead of the database?",
+          SOURCE);
+
+  private enum Kind {
+    NEXT,
+    REPEAT,
+    EARLY,
+    AWAY,
+    CRASH_BEFORE,
+    CRASH_AFTER
+  }
+
+  private record Action(Kind kind, int dice) {}
+
+  private static final class Run {
+    private final Function<Tables, SeatProjection> factory;
+    private final Season season;
+    private final Story story;
+    private final Database database;
+    private SeatProjection projection;
+
+    Run(Attempt attempt, Season season, Story story) {
+      this.factory = attempt.factory(SeatProjection.class, Tables.class);
+      this.season = season;
+      this.story = story;
+      database = new Database(story);
+      projection = factory.apply(database);
+      ONCE.expect("the first checkpoint", -1L, projection.checkpoint());
+    }
+
+    private void handle(long position) {
+      Recorded recorded = season.get(position);
+      story.add("handle %d: %s %s", position, recorded.show(), recorded.event());
+      projection.handle(recorded);
+    }
+
+    void deliver(long position) {
+      long before = projection.checkpoint();
+      if (position >= 0 && position < season.size()) {
+        handle(position);
+        boolean due = position == before + 1;
+        ONCE.expect("the checkpoint", due ? position : before, projection.checkpoint());
+        compare(due ? FOLD : ONCE);
+      }
+    }
+
+    void finish() {
+      while (projection.checkpoint() + 1 < season.size()) {
+        deliver(projection.checkpoint() + 1);
+      }
+    }
+
+    void outage(Kind kind, int commit) {
+      long before = projection.checkpoint();
+      if (before + 1 == season.size()) {
+        return;
+      }
+      database.failing(commit, kind == Kind.CRASH_AFTER, () -> handle(before + 1));
+      if (kind != Kind.AWAY) {
+        story.add("the process crashes, and starts again");
+        projection = factory.apply(database);
+      }
+      long now = projection.checkpoint();
+      TOGETHER.require(
+          now == before || now == before + 1, "the checkpoint went from %d to %d", before, now);
+      compare(TOGETHER);
+    }
+
+    private void compare(Rule rule) {
+      long checkpoint = projection.checkpoint();
+      Map<String, Long> right = new TreeMap<>();
+      for (String show : Season.SHOWS) {
+        Hall hall = season.hall(show, checkpoint);
+        if (!hall.history().isEmpty()) {
+          right.put(show, hall.seats() - hall.sold());
+        }
+      }
+      rule.expect(
+          "the table free at checkpoint " + checkpoint,
+          right,
+          database.tables.getOrDefault("free", Map.of()));
+    }
+  }
+
+  private ProjectionWeek() {}
+
+  static Week week() {
+    return new Week(
+        11,
+        "A projection",
+        "MyProjection",
+        3,
+        List.of(
+            Step.example("opened", "writes its first row", attempt -> run(attempt).deliver(0)),
+            Step.example("fold", "follows all kinds of events", attempt -> run(attempt).finish()),
+            Step.example("repeats", "takes each event once", ProjectionWeek::repeats),
+            Step.story("outages", "survives an outage in every commit", ProjectionWeek::outages),
+            Step.seeds("at-least-once", "always equals the fold", ProjectionWeek::seeds)));
+  }
+
+  private static Run run(Attempt attempt) {
+    attempt.story().clear();
+    Season season =
+        new Season(1)
+            .add("aida", new ShowEvent.Opened(10))
+            .add("aida", new ShowEvent.Reserved("ann", 3))
+            .add("tosca", new ShowEvent.Opened(5))
+            .add("aida", new ShowEvent.Resized(8))
+            .add("aida", new ShowEvent.Cancelled("ann", 3))
+            .add("aida", new ShowEvent.Resized(20));
+    return new Run(attempt, season, attempt.story());
+  }
+
+  private static void repeats(Attempt attempt) {
+    Run run = run(attempt);
+    for (long position : List.of(0, 1, 1, 0, 3, 2, 3)) {
+      run.deliver(position);
+    }
+  }
+
+  private static void outages(Attempt attempt) {
+    for (Kind kind : List.of(Kind.CRASH_BEFORE, Kind.CRASH_AFTER, Kind.AWAY)) {
+      for (int commit = 1; commit <= 3; commit++) {
+        Run run = run(attempt);
+        for (int position = 0; position < 6; position++) {
+          run.outage(kind, commit);
+          run.deliver(position);
+        }
+      }
+    }
+  }
+
+  private static void seeds(Attempt attempt) {
+    Seeds.run(
+        attempt,
+        Seeds.COUNT,
+        random ->
+            Stream.generate(() ->
+                    new Action(Kind.values()[random.nextInt(Kind.values().length)], random.nextInt(3)))
+                .limit(30)
+                .toList(),
+        (seed, plan, story) -> {
+          var run = new Run(attempt, new Season(seed).grow(20), story);
+          for (Action action : plan) {
+            long checkpoint = run.projection.checkpoint();
+            switch (action.kind()) {
+              case NEXT -> run.deliver(checkpoint + 1);
+              case REPEAT -> run.deliver(checkpoint - action.dice());
+              case EARLY -> run.deliver(checkpoint + 2 + action.dice());
+              case AWAY, CRASH_BEFORE, CRASH_AFTER -> run.outage(action.kind(), 1 + action.dice());
+            }
+          }
+          run.finish();
+        });
+  }
+}

@@ -1,0 +1,305 @@
+package dev.trimaran.learn.week;
+
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.base.Checks;
+import dev.trimaran.learn.quorum.Coordinator;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import dev.trimaran.learn.quorum.Replicas;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import java.util.Set;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Story;
+import java.util.TreeMap;
+import dev.trimaran.learn.quorum.Versioned;
+import dev.trimaran.learn.grader.Week;
+
+/** Week 8: a store without a leader. */
+final class QuorumWeek {
+
+  private static final Rule WRITE_QUORUM =
+      new Rule(
+          "Write Quorum",
+          "A put goes to all three replicas, and succeeds exactly when two confirm it.",
+          "How many replicas have confirmed? Was each of them asked?",
+          "put: count what write returns, and don't stop at the first failure or at two.",
+          "Dynamo paper, section 4.5.");
+
+  private static final Rule READ_QUORUM =
+      new Rule(
+          "Read Quorum",
+          "A get succeeds exactly when two replicas answer, and returns their newest value.",
+          "Two have the write, and two answer the read. Why is one of them in both groups?",
+          "get: a replica without a value has answered too. The first answer need not be the newest.",
+          "Dynamo paper, section 4.5: R + W > N.");
+
+  private static final Rule READ_REPAIR =
+      new Rule(
+          "Read Repair",
+          "A get writes its result to each replica that answered with an older value, and no other.",
+          "The read has seen that a replica is behind. Who else will ever notice?",
+          "get: keep each replica's answer until you know the newest.",
+          "Dynamo paper, section 5, on read repair.");
+
+  private static final Rule HINTS =
+      new Rule(
+          "Hinted Handoff",
+          "A write that a replica has missed is delivered later, and then forgotten.",
+          "What must you remember to deliver it? What if the replica is still away then?",
+          "put and handOff: two hints for one replica and key can come in any order.",
+          "Dynamo paper, section 4.6.");
+
+  private static final List<String> NODES = List.of("a", "b", "c", "d");
+  private static final List<String> KEYS = List.of("x", "y");
+
+  private enum Kind {
+    PUT,
+    GET,
+    HAND_OFF,
+    CUT,
+    LOSE_CONFIRMATIONS,
+    MEND
+  }
+
+  private record Action(Kind kind, int side, String key, String node, int timestamp) {}
+
+  /** One coordinator with its links to the nodes. Each call is checked against what they did. */
+  private static final class Side implements Replicas {
+    final Set<String> away = new HashSet<>();
+    final Set<String> unconfirming = new HashSet<>();
+    final Coordinator coordinator;
+    private final String name;
+    private final Map<String, Versioned> data;
+    private final Story story;
+    private int writes;
+
+    Side(String name, Function<Replicas, Coordinator> factory, Map<String, Versioned> data, Story story) {
+      this.name = name;
+      this.data = data;
+      this.story = story;
+      coordinator = factory.apply(this);
+    }
+
+    @Override
+    public List<String> of(String key) {
+      return key.equals("x") ? NODES.subList(0, 3) : NODES.subList(1, 4);
+    }
+
+    @Override
+    public boolean write(String node, String key, Versioned value) {
+      Checks.argument(of(key).contains(node), "write to a node that is no replica of the key");
+      writes++;
+      if (!away.contains(node) && value.isNewerThan(held(node, key))) {
+        data.put(node + key, value);
+      }
+      return !away.contains(node) && !unconfirming.contains(node);
+    }
+
+    @Override
+    public Optional<Versioned> read(String node, String key) {
+      Checks.argument(of(key).contains(node), "read from a node that is no replica of the key");
+      return away.contains(node) ? Optional.empty() : Optional.of(held(node, key));
+    }
+
+    Versioned held(String node, String key) {
+      return data.getOrDefault(node + key, Versioned.NONE);
+    }
+
+    void reach(String... missing) {
+      away.clear();
+      unconfirming.clear();
+      away.addAll(List.of(missing));
+      story.add("%s reaches all nodes%s", name, away.isEmpty() ? "" : " but " + List.of(missing));
+    }
+
+    private List<String> reachable(String key) {
+      return of(key).stream().filter(node -> !away.contains(node)).toList();
+    }
+
+    private void tell(String deed, Object result, String key) {
+      if (story.isRecording()) {
+        story.add(
+            "%s: %s gives %s  => %s",
+            name, deed, result, of(key).stream().map(n -> n + " has " + held(n, key)).toList());
+      }
+    }
+
+    boolean put(String key, String text, long timestamp) {
+      var value = new Versioned(text, timestamp, name);
+      boolean done = coordinator.put(key, value);
+      tell("put " + key + " " + value, done, key);
+      long confirmed = reachable(key).stream().filter(n -> !unconfirming.contains(n)).count();
+      WRITE_QUORUM.expect("the result of put", confirmed >= 2, done);
+      for (String node : reachable(key)) {
+        WRITE_QUORUM.require(!value.isNewerThan(held(node, key)), "%s did not get the write", node);
+      }
+      return done;
+    }
+
+    /** Reads; {@code repairs} also demands read repair. */
+    Optional<Versioned> get(String key, boolean repairs) {
+      List<Versioned> answers = reachable(key).stream().map(node -> held(node, key)).toList();
+      Optional<Versioned> newest =
+          answers.stream().reduce((x, y) -> x.isNewerThan(y) ? x : y).filter(_ -> answers.size() > 1);
+      writes = 0;
+      Optional<Versioned> result = coordinator.get(key);
+      tell("get " + key, result, key);
+      READ_QUORUM.expect("the result of get", newest, result);
+      if (repairs && newest.isPresent()) {
+        for (String node : reachable(key)) {
+          READ_REPAIR.expect("the value of " + node, newest.get(), held(node, key));
+        }
+        long behind = answers.stream().filter(newest.get()::isNewerThan).count();
+        READ_REPAIR.expect("the number of writes", behind, (long) writes);
+      }
+      return result;
+    }
+
+    /** Returns how many writes it took. */
+    int handOff() {
+      writes = 0;
+      story.add("%s: handOff", name);
+      coordinator.handOff();
+      return writes;
+    }
+  }
+
+  private QuorumWeek() {}
+
+  static Week week() {
+    return new Week(
+        8,
+        "Quorums, read repair and partitions",
+        "MyCoordinator",
+        3,
+        List.of(
+            Step.example("put", "writes to a quorum", QuorumWeek::put),
+            Step.example("get", "reads the newest of a quorum", attempt -> get(attempt, false)),
+            Step.example("repair", "repairs what it reads", attempt -> get(attempt, true)),
+            Step.story("hints", "delivers missed writes", QuorumWeek::hints),
+            Step.story("lost-update", "shows what quorums don't give", QuorumWeek::lostUpdate),
+            Step.seeds("partitions", "converges after partitions", QuorumWeek::seeds)));
+  }
+
+  private static List<Side> sides(Attempt attempt, Story story) {
+    Function<Replicas, Coordinator> factory = attempt.factory(Coordinator.class, Replicas.class);
+    Map<String, Versioned> data = new HashMap<>();
+    return List.of(new Side("P", factory, data, story), new Side("Q", factory, data, story));
+  }
+
+  private static void put(Attempt attempt) {
+    Side side = sides(attempt, attempt.story()).getFirst();
+    side.put("x", "red", 1);
+    side.reach("a");
+    side.put("x", "green", 2);
+    side.reach("a", "b");
+    side.put("x", "blue", 3);
+  }
+
+  private static void get(Attempt attempt, boolean repairs) {
+    for (String behind : NODES.subList(0, 3)) {
+      attempt.story().clear();
+      List<Side> sides = sides(attempt, attempt.story());
+      Side reader = sides.getLast();
+      reader.get("x", repairs);
+      sides.getFirst().put("x", "red", 1);
+      sides.getFirst().reach(behind);
+      sides.getFirst().put("x", "green", 2);
+      reader.get("x", repairs);
+      reader.reach(behind);
+      reader.get("x", repairs);
+      reader.reach("a", "b");
+      reader.get("x", repairs);
+    }
+  }
+
+  private static void hints(Attempt attempt) {
+    Side side = sides(attempt, attempt.story()).getFirst();
+    side.reach("c");
+    side.put("x", "green", 2);
+    side.put("x", "red", 1);
+    side.put("y", "blue", 3);
+    side.handOff();
+    side.reach();
+    side.handOff();
+    HINTS.expect("x on c", "green", side.held("c", "x").value());
+    HINTS.expect("y on c", "blue", side.held("c", "y").value());
+    HINTS.expect("writes of a second handOff", 0, side.handOff());
+  }
+
+  /** A right coordinator loses an increment here. That is the lesson. */
+  private static void lostUpdate(Attempt attempt) {
+    List<Side> sides = sides(attempt, attempt.story());
+    Side p = sides.getFirst();
+    Side q = sides.getLast();
+    p.put("x", "0", 1);
+    p.reach("c");
+    q.reach("a");
+    int first = Integer.parseInt(p.get("x", true).orElseThrow().value());
+    int second = Integer.parseInt(q.get("x", true).orElseThrow().value());
+    int confirmed = p.put("x", String.valueOf(first + 1), 2) ? 1 : 0;
+    confirmed += q.put("x", String.valueOf(second + 1), 3) ? 1 : 0;
+    p.reach();
+    String counter = p.get("x", true).orElseThrow().value();
+    attempt.note("%d increments were confirmed, and the counter is %s", confirmed, counter);
+  }
+
+  private static void seeds(Attempt attempt) {
+    Seeds.run(
+        attempt,
+        Seeds.COUNT,
+        random ->
+            IntStream.range(0, 40)
+                .mapToObj(time ->
+                    new Action(
+                        Kind.values()[random.nextInt(Kind.values().length + 2) % Kind.values().length],
+                        random.nextInt(2),
+                        KEYS.get(random.nextInt(KEYS.size())),
+                        NODES.get(random.nextInt(NODES.size())),
+                        100 * (time + random.nextInt(8)) + time)) // clocks jump back and forth
+                .toList(),
+        (_, plan, story) -> play(sides(attempt, story), plan, story));
+  }
+
+  private static void play(List<Side> sides, List<Action> plan, Story story) {
+    Map<String, Versioned> confirmed = new TreeMap<>();
+    for (Action action : plan) {
+      Side side = sides.get(action.side());
+      switch (action.kind()) {
+        case PUT -> {
+          if (side.put(action.key(), "v", action.timestamp())) {
+            var value = new Versioned("v", action.timestamp(), side.name);
+            confirmed.merge(action.key(), value, (x, y) -> x.isNewerThan(y) ? x : y);
+          }
+        }
+        case GET -> side.get(action.key(), true);
+        case HAND_OFF -> side.handOff();
+        case CUT -> {
+          side.away.add(action.node());
+          story.add("%s can't reach %s", side.name, action.node());
+        }
+        case LOSE_CONFIRMATIONS -> {
+          side.unconfirming.add(action.node());
+          story.add("confirmations from %s to %s are lost", action.node(), side.name);
+        }
+        case MEND -> side.reach();
+      }
+    }
+    for (Side side : sides) {
+      side.reach();
+      side.handOff();
+    }
+    confirmed.forEach((key, value) -> {
+      for (String node : sides.getFirst().of(key)) {
+        Versioned held = sides.getFirst().held(node, key);
+        HINTS.require(!value.isNewerThan(held), "%s of %s is %s, not %s", key, node, held, value);
+      }
+    });
+  }
+}

@@ -1,0 +1,195 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.adapter.LabConsensus;
+import java.util.List;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.simulator.Setup;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
+
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.View;
+
+/** Whole clusters: what the stories of weeks 1 to 4 share, and their runs under random faults. */
+final class RaftRuns {
+
+  /** How long faults last in a seed. */
+  private static final int FAULT_MILLIS = 1200;
+
+  /** How long a calm cluster may take for anything: fifty election timeouts. */
+  private static final int PATIENCE_MILLIS = 10_000;
+
+  enum Kind {
+    SEPARATE,
+    CUT,
+    HEAL,
+    WORSEN,
+    TIME_OUT,
+    CRASH,
+    SLOW_DISK,
+    PROPOSE,
+    READ
+  }
+
+  /** Something that happens at a time; {@code dice} chooses the nodes and the sizes. */
+  private record Action(int at, Kind kind, long dice) {}
+
+  private RaftRuns() {}
+
+  static ConsensusFactory bare(Attempt attempt) {
+    return LabConsensus.bare(attempt.factory(Raft.class, Node.class));
+  }
+
+  /** A cluster of the learner's nodes, which have not started. */
+  static Cluster cluster(Attempt attempt, int nodes, RaftLimits limits) {
+    attempt.story().clear();
+    return new Cluster(
+        Setup.of(nodes, bare(attempt), limits, Setup.Judging.STRICT), 1, attempt.story());
+  }
+
+  /** Three lively nodes for week 1, where nothing crashes and nothing needs to be saved. */
+  static Cluster forgetful(Attempt attempt) {
+    return cluster(attempt, 3, Setup.LIVELY).allowUnsaved();
+  }
+
+  /** Waits until all running nodes follow one leader, and returns it. */
+  static int awaitLeader(Cluster cluster) {
+    if (!cluster.runUntil(PATIENCE_MILLIS, () -> isLed(cluster))) {
+      throw new Violation(
+          RaftRules.LEADER_ELECTED,
+          "after 10 s without faults, the nodes don't follow one leader" + cluster.states());
+    }
+    return cluster.leader();
+  }
+
+  private static boolean isLed(Cluster cluster) {
+    int leader = cluster.leader();
+    if (leader == 0) {
+      return false;
+    }
+    View own = cluster.view(leader);
+    return cluster.all(view -> view.term() == own.term() && own.self().equals(view.leader()));
+  }
+
+  /** Lets a node stand until it leads. */
+  static void elect(Cluster cluster, int node) {
+    for (int tries = 0; tries < 4 && !cluster.leads(node); tries++) {
+      cluster.timeOut(node);
+      cluster.runUntil(100, () -> cluster.leads(node));
+    }
+    RaftRules.LEADER_ELECTED.require(
+        cluster.leads(node), "n%d should have won an election%s", node, cluster.states());
+  }
+
+  /** Proposes a command, again if the leader changes, until all running nodes have committed it. */
+  static void commitEverywhere(Cluster cluster) {
+    int end = cluster.now() + PATIENCE_MILLIS;
+    while (cluster.now() < end) {
+      int leader = awaitLeader(cluster);
+      cluster.propose(leader);
+      View own = cluster.view(leader);
+      BooleanSupplier done = () -> cluster.all(view -> view.committed() >= own.lastIndex());
+      cluster.runUntil(
+          Math.max(0, end - cluster.now()),
+          () -> done.getAsBoolean() || cluster.view(leader).term() != own.term());
+      if (done.getAsBoolean()) {
+        return;
+      }
+    }
+    throw new Violation(
+        RaftRules.PROGRESS,
+        "after 10 s without faults, a command is not committed everywhere" + cluster.states());
+  }
+
+  /**
+   * Runs seeds: random actions of these kinds, then calm, and the cluster must work.
+   *
+   * @param start makes the running cluster of a seed
+   */
+  static void seeds(
+      Attempt attempt, int count, List<Kind> kinds, BiFunction<Long, Story, Cluster> start) {
+    Seeds.run(
+        attempt,
+        count,
+        random -> plan(random, kinds),
+        (seed, plan, story) -> {
+          Cluster cluster = start.apply(seed, story);
+          boolean oneLeader = !kinds.contains(Kind.TIME_OUT);
+          plan.forEach(action -> cluster.after(action.at(), () -> act(cluster, action, oneLeader)));
+          cluster.run(FAULT_MILLIS);
+          cluster.links().calm();
+          awaitLeader(cluster.startAll());
+          if (kinds.contains(Kind.PROPOSE)) {
+            commitEverywhere(cluster);
+          }
+        });
+  }
+
+  /** Three nodes for two seeds of three, else five. */
+  static Cluster drawn(ConsensusFactory kind, RaftLimits limits, long seed, Story story) {
+    int nodes = seed % 3 == 0 ? 5 : 3;
+    return new Cluster(Setup.of(nodes, kind, limits, Setup.Judging.STRICT), seed, story);
+  }
+
+  /** Actions come in bursts, since most bugs need two things to happen at nearly one moment. */
+  private static List<Action> plan(Randomness random, List<Kind> kinds) {
+    List<Action> plan = new ArrayList<>();
+    int pause = 40 + random.nextInt(160);
+    for (int at = random.nextInt(pause); at < FAULT_MILLIS; ) {
+      plan.add(new Action(at, kinds.get(random.nextInt(kinds.size())), random.nextLong()));
+      at += random.nextInt(random.nextInt(3) == 0 ? pause : 6);
+    }
+    return plan;
+  }
+
+  private static void act(Cluster cluster, Action action, boolean keepLeader) {
+    var dice = new SeededRandomness(action.dice());
+    int any = 1 + dice.nextInt(cluster.size());
+    int other = 1 + (any + dice.nextInt(cluster.size() - 1)) % cluster.size();
+    int leader = cluster.leader();
+    int victim = dice.nextInt(2) == 0 && leader != 0 ? leader : any;
+    switch (action.kind()) {
+      case SEPARATE -> {
+        boolean pair = cluster.size() > 3 && victim != other && dice.nextInt(2) == 0;
+        cluster.links().separate(pair ? new int[] {victim, other} : new int[] {victim});
+      }
+      case CUT -> cluster.links().cut(any, other);
+      case HEAL -> cluster.links().heal();
+      case WORSEN ->
+          cluster.links().worsen(dice.nextInt(25), dice.nextInt(25), 2 << dice.nextInt(7));
+      case TIME_OUT -> cluster.timeOut(any);
+      case CRASH -> {
+        if (!keepLeader || victim != leader) {
+          cluster.crash(victim);
+          cluster.after(1 + dice.nextInt(2 << dice.nextInt(8)), () -> cluster.start(victim));
+        }
+      }
+      case SLOW_DISK -> cluster.slowDisk(any, 1 + dice.nextInt(12));
+      case PROPOSE -> toLeaders(cluster, cluster::propose);
+      case READ -> {
+        cluster.read(any);
+        toLeaders(cluster, cluster::read);
+      }
+    }
+  }
+
+  /** Clients reach every node that believes it leads. */
+  private static void toLeaders(Cluster cluster, IntConsumer request) {
+    for (int node = 1; node <= cluster.size(); node++) {
+      if (cluster.leads(node)) {
+        request.accept(node);
+      }
+    }
+  }
+}

@@ -1,0 +1,324 @@
+package dev.trimaran.learn.week;
+
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.adapter.LabConsensus;
+import java.util.List;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import java.util.Set;
+import dev.trimaran.learn.simulator.Setup;
+import dev.trimaran.learn.grader.Step;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import dev.trimaran.learn.grader.Week;
+
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Message;
+
+import static dev.trimaran.learn.simulator.RaftRules.ACKNOWLEDGED;
+import static dev.trimaran.learn.simulator.RaftRules.COMMIT;
+import static dev.trimaran.learn.simulator.RaftRules.LOG_MATCHING;
+import static dev.trimaran.learn.simulator.RaftRules.OWN_TERM;
+import static dev.trimaran.learn.simulator.RaftRules.PROGRESS;
+import static dev.trimaran.learn.simulator.RaftRules.STATE_MACHINE;
+import dev.trimaran.learn.week.RaftRuns.Kind;
+/** Weeks 3 and 4: the replicated log. */
+final class ReplicationWeeks {
+
+  private static final Rule APPEND =
+      new Rule(
+          "Append",
+          "A follower appends the entries that it lacks, and says how far the logs now match.",
+          "The request has prevLogIndex and some entries. Which index has the last of them?",
+          "onAppendEntries: node.log() has append. The Javadoc of AppendReply explains its index.",
+          "Raft paper, figure 2, AppendEntries RPC, step 4.");
+
+  private static final Rule SEND =
+      new Rule(
+          "Send Entries",
+          "A leader sends each follower its entries from nextIndex on, and names the one before.",
+          "Where does nextIndex start for a new leader? Which entry is \"prev\" then?",
+          "onNewEntries and onHeartbeatTimer can share one method. Log has entriesFrom and termAt.",
+          "Raft paper, figure 2, volatile state on leaders and rules for leaders.");
+
+  private static final int MIXED_SEEDS = 200;
+
+  private static final List<Kind> ONE_LEADER =
+      List.of(Kind.SEPARATE, Kind.HEAL, Kind.WORSEN, Kind.CRASH, Kind.PROPOSE, Kind.PROPOSE);
+
+  private static final List<Kind> EVERYTHING =
+      Stream.concat(
+              ONE_LEADER.stream(),
+              Stream.of(Kind.CUT, Kind.HEAL, Kind.TIME_OUT, Kind.SLOW_DISK, Kind.PROPOSE))
+          .toList();
+
+  private ReplicationWeeks() {}
+
+  static Week third() {
+    return new Week(
+        3,
+        "Replicating the log",
+        "MyRaft",
+        6,
+        List.of(
+            Step.example("append", "appends a leader's entries", ReplicationWeeks::append),
+            Step.example("check", "refuses entries that don't fit", ReplicationWeeks::check),
+            Step.example("conflict", "removes only conflicts", ReplicationWeeks::conflict),
+            Step.example("follow-commit", "commits as a follower", ReplicationWeeks::follow),
+            Step.example("send", "sends new entries", ReplicationWeeks::send),
+            Step.example("commit", "commits as a leader", ReplicationWeeks::commit),
+            Step.story("figure-7", "repairs six logs", ReplicationWeeks::figure7),
+            Step.seeds("one-leader", "replicates on a bad network", ReplicationWeeks::oneLeader)));
+  }
+
+  static Week fourth() {
+    return new Week(
+        4,
+        "Changing leaders, and the finale",
+        "MyRaft",
+        5,
+        List.of(
+            Step.example("own-term", "counts only its own entries", ReplicationWeeks::ownTerm),
+            Step.example("late-replies", "forgets earlier terms", ReplicationWeeks::lateReplies),
+            Step.story("old-leader", "undoes a cut-off leader", ReplicationWeeks::oldLeader),
+            Step.story("figure-8", "survives figure 8", ReplicationWeeks::figure8),
+            Step.seeds("all-faults", "stays safe under all faults", ReplicationWeeks::allFaults),
+            Step.seeds("mixed", "works beside the production core", ReplicationWeeks::mixed)));
+  }
+
+  private static void expectAccepted(Rule rule, long index, Message.AppendResponse reply) {
+    rule.expect("success", true, reply.success());
+    rule.expect("the index in the reply", index, reply.matchIndex());
+  }
+
+  private static void append(Attempt attempt) {
+    Bench bench = Bench.follower(attempt, 1);
+    expectAccepted(APPEND, 2, bench.append(0, 0, 0, 1, 1));
+    bench.expectLog(APPEND, 1, 1);
+    expectAccepted(APPEND, 3, bench.append(2, 1, 0, 1));
+    bench.expectLog(APPEND, 1, 1, 1);
+  }
+
+  /** The leader of figure 7 sends its first heartbeat to each follower. */
+  private static void check(Attempt attempt) {
+    List<Boolean> fits = List.of(false, false, true, true, false, false);
+    for (int i = 0; i < fits.size(); i++) {
+      Bench bench = Bench.follower(attempt, 8, Figure7.follower(i));
+      Message.AppendResponse reply = bench.append(10, 6, 0);
+      LOG_MATCHING.expect("success", fits.get(i), reply.success());
+      if (reply.success()) {
+        expectAccepted(ACKNOWLEDGED, 10, reply);
+        bench.expectLog(ACKNOWLEDGED, Figure7.follower(i));
+      }
+      RaftRules.TERMS.expect("the leader, success or not", new NodeId(2), bench.view().leader());
+    }
+  }
+
+  private static void conflict(Attempt attempt) {
+    Bench bench = Bench.follower(attempt, 8, Figure7.follower(5));
+    expectAccepted(LOG_MATCHING, 5, bench.append(2, 1, 0, 1, 4, 4));
+    bench.expectLog(LOG_MATCHING, 1, 1, 1, 4, 4);
+
+    bench = Bench.follower(attempt, 1);
+    bench.append(0, 0, 0, 1, 1, 1);
+    Message.AppendResponse late = bench.append(0, 0, 0, 1);
+    bench.expectLog(ACKNOWLEDGED, 1, 1, 1);
+    ACKNOWLEDGED.expect("success for a request that comes late", true, late.success());
+    expectAccepted(APPEND, 4, bench.append(1, 1, 0, 1, 1, 1));
+    bench.expectLog(APPEND, 1, 1, 1, 1);
+  }
+
+  private static void follow(Attempt attempt) {
+    Bench bench = Bench.follower(attempt, 1);
+    bench.append(0, 0, 0, 1, 1, 1);
+    COMMIT.expect("the commit index", 0L, bench.view().committed());
+    bench.append(3, 1, 2);
+    PROGRESS.expect("the commit index", 2L, bench.view().committed());
+
+    bench = Bench.follower(attempt, 3, 1, 2, 2);
+    bench.append(3, 3, 3);
+    STATE_MACHINE.expect("the commit index after a refusal", 0L, bench.view().committed());
+    bench = Bench.follower(attempt, 3, 1, 2, 2);
+    bench.append(1, 1, 3);
+    STATE_MACHINE.expect("the commit index", 1L, bench.view().committed());
+  }
+
+  private static void send(Attempt attempt) {
+    Bench bench = Bench.leader(attempt, 3, 1, 2);
+    bench.waitABit();
+    for (int peer = 2; peer <= 5; peer++) {
+      bench.appendReply(peer, 3, true, 2);
+    }
+    bench.cluster.takeSent();
+    bench.cluster.propose(1);
+    bench.waitABit();
+    List<Long> log = bench.cluster.terms(1);
+    Set<Long> reached = new TreeSet<>();
+    for (Effect.Send send : bench.cluster.takeSent()) {
+      if (send.message() instanceof Message.AppendRequest request && !request.entries().isEmpty()) {
+        long prev = request.entries().getFirst().index() - 1;
+        SEND.expect("prevLogIndex before entry " + (prev + 1), prev, request.prevIndex());
+        SEND.expect("prevLogTerm", prev == 0 ? 0 : log.get((int) prev - 1), request.prevTerm());
+        if (request.entries().getLast().index() == log.size()) {
+          reached.add(send.to().value());
+        }
+      }
+    }
+    SEND.expect("nodes that got the new entry", List.of(2L, 3L, 4L, 5L), List.copyOf(reached));
+  }
+
+  /** Proposes a command, lets the leader send it, and returns its index. */
+  private static long propose(Bench bench) {
+    bench.cluster.propose(1);
+    bench.waitABit();
+    return bench.view().lastIndex();
+  }
+
+  private static void acknowledge(Bench bench, long term, long index, int... peers) {
+    for (int peer : peers) {
+      bench.appendReply(peer, term, true, index);
+    }
+    bench.waitABit();
+  }
+
+  private static void commit(Attempt attempt) {
+    Bench bench = Bench.leader(attempt, 1);
+    long first = propose(bench);
+    long second = propose(bench);
+    acknowledge(bench, 1, second, 2, 2);
+    COMMIT.expect("the commit index with two copies of five", 0L, bench.view().committed());
+    bench.appendReply(4, 1, false, first);
+    acknowledge(bench, 1, first, 3);
+    COMMIT.expect("the commit index", first, bench.view().committed());
+    bench.appendReply(2, 1, true, first);
+    acknowledge(bench, 1, second, 3);
+    PROGRESS.expect(
+        "the commit index, though an old reply of n2 came late", second, bench.view().committed());
+    bench.cluster.takeSent();
+    bench.waitABit();
+    Message.AppendRequest next = bench.sent(Message.AppendRequest.class).get(3);
+    PROGRESS.expect("leaderCommit sent to n3", second, next == null ? null : next.leaderCommit());
+  }
+
+  private static void figure7(Attempt attempt) {
+    Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED);
+    cluster.preset(1, new HardState(7, null), Figure7.leader());
+    for (int i = 0; i < Figure7.FOLLOWERS; i++) {
+      cluster.preset(2 + i, new HardState(7, null), Figure7.follower(i));
+    }
+    RaftRuns.elect(cluster.startAll(), 1);
+    RaftRuns.commitEverywhere(cluster);
+    attempt.note("%d ms, %d messages", cluster.now(), cluster.messages());
+  }
+
+  private static void oneLeader(Attempt attempt) {
+    ConsensusFactory kind = RaftRuns.bare(attempt);
+    RaftRuns.seeds(
+        attempt,
+        Seeds.COUNT,
+        ONE_LEADER,
+        (seed, story) -> {
+          Cluster cluster = RaftRuns.drawn(kind, Setup.SCRIPTED, seed, story).startAll();
+          RaftRuns.elect(cluster, 1);
+          return cluster;
+        });
+  }
+
+  /** Figure 8 (c) and (e), as S1 sees them. */
+  private static void ownTerm(Attempt attempt) {
+    Bench bench = Bench.leader(attempt, 4, 1, 2);
+    bench.waitABit();
+    acknowledge(bench, 4, 2, 2, 3);
+    OWN_TERM.expect("the commit index", 0L, bench.view().committed());
+    long own = propose(bench);
+    acknowledge(bench, 4, own, 2, 3);
+    PROGRESS.expect("the commit index", own, bench.view().committed());
+  }
+
+  /** The node leads term 1, loses its entries to the leader of term 2, and leads term 3. */
+  private static void lateReplies(Attempt attempt) {
+    Bench bench = Bench.leader(attempt, 1);
+    for (int i = 0; i < 3; i++) {
+      propose(bench);
+    }
+    long old = bench.view().lastIndex();
+    acknowledge(bench, 1, old, 4);
+    bench.heartbeat(2, 2);
+    bench.append(0, 0, 0, 2);
+    bench.win();
+    long own = propose(bench);
+    acknowledge(bench, 3, own, 2);
+    COMMIT.expect("the commit index; n4 acknowledged other entries", 0L, bench.view().committed());
+    acknowledge(bench, 1, own, 5);
+    COMMIT.expect("the commit index after a reply of term 1", 0L, bench.view().committed());
+  }
+
+  private static void oldLeader(Attempt attempt) {
+    Cluster cluster = RaftRuns.cluster(attempt, 3, Setup.SCRIPTED).startAll();
+    RaftRuns.elect(cluster, 1);
+    RaftRuns.commitEverywhere(cluster);
+    cluster.links().separate(1);
+    for (int i = 0; i < 4; i++) {
+      cluster.propose(1);
+    }
+    RaftRuns.elect(cluster, 2);
+    cluster.propose(2);
+    cluster.run(300);
+    RaftRuns.elect(cluster, 3);
+    cluster.links().heal();
+    RaftRuns.commitEverywhere(cluster);
+  }
+
+  /** From figure 8 (c) on: n1 spreads entry 2, dies, and n5 overwrites it if it can. */
+  private static void figure8(Attempt attempt) {
+    Cluster cluster = RaftRuns.cluster(attempt, 5, Setup.ONE_BY_ONE);
+    var state = new HardState(3, null);
+    cluster.preset(1, state, 1, 2);
+    cluster.preset(2, state, 1, 2);
+    cluster.preset(3, state, 1);
+    cluster.preset(4, state, 1);
+    cluster.preset(5, state, 1, 3);
+    cluster.startAll().links().separate(1, 2, 3);
+    RaftRuns.elect(cluster, 1);
+    cluster.runUntil(1000, () -> cluster.view(3).lastIndex() >= 2);
+    cluster.links().cut(1, 3);
+    cluster.run(100);
+    cluster.crash(1);
+    cluster.links().heal();
+    RaftRuns.elect(cluster, 5);
+    RaftRuns.commitEverywhere(cluster.startAll());
+  }
+
+  private static void allFaults(Attempt attempt) {
+    ConsensusFactory kind = RaftRuns.bare(attempt);
+    RaftRuns.seeds(
+        attempt,
+        Seeds.COUNT,
+        EVERYTHING,
+        (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).startAll());
+  }
+
+  /** The finale in virtual time: n1 is the learner's, with all that the adapter adds. */
+  private static void mixed(Attempt attempt) {
+    var learner = new LabConsensus(attempt.factory(Raft.class, Node.class));
+    var setup =
+        new Setup(List.of(learner, RaftCore::new, RaftCore::new), Setup.LIVELY, Setup.Judging.STRICT);
+    RaftRuns.seeds(
+        attempt,
+        MIXED_SEEDS,
+        Stream.concat(EVERYTHING.stream(), Stream.of(Kind.READ, Kind.READ)).toList(),
+        (seed, story) -> {
+          Cluster cluster = new Cluster(setup, seed, story).startAll();
+          cluster.timeOut(1);
+          return cluster;
+        });
+  }
+}

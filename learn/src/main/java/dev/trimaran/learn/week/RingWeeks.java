@@ -1,0 +1,365 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import dev.trimaran.learn.ring.Member;
+import dev.trimaran.learn.ring.Positions;
+import dev.trimaran.learn.ring.Ring;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.grader.Seeds;
+import java.util.Set;
+import dev.trimaran.learn.grader.Step;
+import java.util.stream.Stream;
+import dev.trimaran.learn.ring.Transfer;
+import java.util.TreeMap;
+import dev.trimaran.learn.grader.Week;
+
+import java.util.stream.LongStream;
+
+/** Weeks 5 and 6: consistent hashing. */
+final class RingWeeks {
+
+  private static final String PARTITIONING = "Dynamo paper, section 4.2 and figure 2.";
+
+  private static final Rule CLOCKWISE =
+      new Rule(
+          "Clockwise",
+          "A key belongs to the first virtual node at or after it, round the ring.",
+          "Draw the positions on a circle. Where does a walk from the key arrive first?",
+          "owner: a TreeMap finds the next key. What if there is none, or the two are equal?",
+          PARTITIONING);
+
+  private static final Rule SAME_VIEW =
+      new Rule(
+          "Same Members, Same Ring",
+          "Rings with the same members agree, whatever order they joined and left in.",
+          "Two virtual nodes can have one position. What happens to the one that came first?",
+          "add and remove: can one member overwrite or delete what belongs to another?",
+          "The Javadoc of Ring has the rule for equal positions.");
+
+  private static final Rule MINIMAL_MOVES =
+      new Rule(
+          "Minimal Moves",
+          "Keys move only to a member that joins, or from one that leaves.",
+          "Does the owner of a key depend on how many members there are?",
+          "remove must take out all virtual nodes of one member, and no others.",
+          PARTITIONING);
+
+  private static final Rule BALANCE =
+      new Rule(
+          "Balance",
+          "With 256 virtual nodes for each share, no member is 25% above or below its share.",
+          "How many positions has each member on your ring?",
+          "add: each virtual node has a number, and a position of its own.",
+          PARTITIONING);
+
+  private static final Rule REPLICAS =
+      new Rule(
+          "Preference List",
+          "A key's replicas are different members, clockwise, in different zones where possible.",
+          "The next virtual node may belong to a member or a zone that you have. What then?",
+          "replicas: the Javadoc describes two rounds. When does each end?",
+          "Dynamo paper, sections 4.3 and 4.6.");
+
+  private static final Rule COPIES =
+      new Rule(
+          "Copies Follow the Ring",
+          "Each new replica gets the key once, from a member that has it and is still there.",
+          "Which replicas lack the key? Which of the holders can still send?",
+          "transfers: compare two lists. The first holder may be the member that has left.",
+          "Dynamo paper, section 4.9.");
+
+  private static final int KEYS = 40;
+  private static final int COUNT = 3;
+
+  /** A key is its number; a member is named by its positions, such as {@code a=10,70}. */
+  private static final Positions BY_HAND =
+      new Positions() {
+        @Override
+        public long ofKey(String key) {
+          return Long.parseLong(key);
+        }
+
+        @Override
+        public long ofVirtualNode(String member, int number) {
+          return Long.parseLong(member.substring(2).split(",", -1)[number]);
+        }
+      };
+
+  /** Hashes, cut to so many bits: with few, positions collide. */
+  private record Hashed(long seed, int bits) implements Positions {
+    @Override
+    public long ofKey(String key) {
+      return SeededRandomness.mix(SeededRandomness.mix(seed) + key.hashCode()) >> (64 - bits);
+    }
+
+    @Override
+    public long ofVirtualNode(String member, int number) {
+      long name = SeededRandomness.mix(~seed + member.hashCode());
+      return SeededRandomness.mix(name + number) >> (64 - bits);
+    }
+  }
+
+  private RingWeeks() {}
+
+  static Week fifth() {
+    return new Week(
+        5,
+        "Consistent hashing",
+        "MyRing",
+        3,
+        List.of(
+            Step.example("clockwise", "finds the next node", RingWeeks::clockwise),
+            Step.example("wrap", "closes the ring", RingWeeks::wrap),
+            Step.example("virtual", "has virtual nodes, and removes them", RingWeeks::virtual),
+            Step.example("collision", "survives equal positions", RingWeeks::collision),
+            Step.story("balance", "spreads keys by weight", RingWeeks::balance),
+            Step.seeds("churn", "moves few keys", attempt -> churn(attempt, false))));
+  }
+
+  static Week sixth() {
+    return new Week(
+        6,
+        "Replicas, and adding nodes",
+        "MyRing",
+        3,
+        List.of(
+            Step.example("replicas", "takes different members", RingWeeks::replicas),
+            Step.example("zones", "takes different zones", RingWeeks::zones),
+            Step.example("transfers", "plans the copies", RingWeeks::transfers),
+            Step.story("add-node", "copies only a new node's share", RingWeeks::addNode),
+            Step.seeds("keep-copies", "keeps three copies", attempt -> churn(attempt, true))));
+  }
+
+  private static Ring ring(Attempt attempt, Positions positions) {
+    return attempt.factory(Ring.class, Positions.class).apply(positions);
+  }
+
+  /** A ring of members such as {@code a=10,70}; a zone may follow after a space. */
+  private static Ring drawn(Attempt attempt, String... members) {
+    attempt.story().clear();
+    Ring ring = ring(attempt, BY_HAND);
+    for (String member : members) {
+      String[] words = member.split(" ", -1);
+      var added = new Member(words[0], words[words.length - 1], words[0].split(",", -1).length);
+      attempt.story().add("add %s; the name has its positions", member.replace(" ", " in zone "));
+      ring.add(added);
+    }
+    return ring;
+  }
+
+  private static void owns(Rule rule, Ring ring, long key, String member) {
+    rule.expect("the owner of position " + key, member, ring.owner(String.valueOf(key)));
+  }
+
+  private static void clockwise(Attempt attempt) {
+    Ring ring = drawn(attempt, "b=50", "a=10", "c=90");
+    owns(CLOCKWISE, ring, 5, "a=10");
+    owns(CLOCKWISE, ring, 11, "b=50");
+    owns(CLOCKWISE, ring, 50, "b=50");
+    owns(CLOCKWISE, ring, 89, "c=90");
+  }
+
+  private static void wrap(Attempt attempt) {
+    Ring ring = drawn(attempt, "b=50", "a=-10");
+    owns(CLOCKWISE, ring, 51, "a=-10");
+    owns(CLOCKWISE, ring, Long.MAX_VALUE, "a=-10");
+    owns(CLOCKWISE, ring, Long.MIN_VALUE, "a=-10");
+    owns(CLOCKWISE, ring, -9, "b=50");
+  }
+
+  private static void virtual(Attempt attempt) {
+    Ring ring = drawn(attempt, "a=10,60", "b=30", "c=80");
+    owns(CLOCKWISE, ring, 40, "a=10,60");
+    attempt.story().add("remove a=10,60");
+    ring.remove("a=10,60");
+    owns(MINIMAL_MOVES, ring, 5, "b=30");
+    owns(MINIMAL_MOVES, ring, 40, "c=80");
+  }
+
+  private static void collision(Attempt attempt) {
+    owns(SAME_VIEW, drawn(attempt, "a=10", "b=10", "c=50"), 5, "a=10");
+    Ring ring = drawn(attempt, "b=10", "a=10", "c=50");
+    owns(SAME_VIEW, ring, 5, "a=10");
+    attempt.story().add("remove a=10");
+    ring.remove("a=10");
+    owns(SAME_VIEW, ring, 5, "b=10");
+  }
+
+  private static void balance(Attempt attempt) {
+    Ring ring = ring(attempt, new Hashed(1, 64));
+    int members = 9;
+    for (int i = 0; i < members; i++) {
+      ring.add(new Member("n" + i, "z", i == 0 ? 512 : 256));
+    }
+    Map<String, Integer> keys = new HashMap<>();
+    int share = 2000;
+    for (int key = 0; key < (members + 1) * share; key++) {
+      keys.merge(ring.owner("key" + key), 1, Integer::sum);
+    }
+    double fullest = 0;
+    for (int i = 0; i < members; i++) {
+      double load = keys.getOrDefault("n" + i, 0) / (i == 0 ? 2.0 * share : share);
+      BALANCE.require(Math.abs(load - 1) <= 0.25, "n%d has %.2f of its share", i, load);
+      fullest = Math.max(fullest, load);
+    }
+    attempt.note("the fullest node has %.2f of its share", fullest);
+  }
+
+  private static void holds(Ring ring, long key, int count, String... members) {
+    REPLICAS.expect(
+        count + " replicas of position " + key,
+        List.of(members),
+        ring.replicas(String.valueOf(key), count));
+  }
+
+  private static void replicas(Attempt attempt) {
+    Ring ring = drawn(attempt, "a=10,20", "b=30", "c=40", "d=50");
+    holds(ring, 25, 3, "b=30", "c=40", "d=50");
+    holds(ring, 45, 3, "d=50", "a=10,20", "b=30");
+    holds(drawn(attempt, "a=10,20", "b=30"), 25, 3, "b=30", "a=10,20");
+  }
+
+  private static void zones(Attempt attempt) {
+    Ring ring = drawn(attempt, "a=10 east", "b=20 east", "c=30 west", "d=40 west");
+    holds(ring, 5, 2, "a=10", "c=30");
+    holds(ring, 5, 3, "a=10", "c=30", "b=20");
+    holds(ring, 15, 3, "b=20", "c=30", "d=40");
+  }
+
+  private static void transfers(Attempt attempt) {
+    Ring ring = drawn(attempt, "a=10", "b=20", "d=40");
+    List<String> holders = List.of("a=10", "b=20");
+    COPIES.expect("transfers when nothing has changed", List.of(), ring.transfers("5", 2, holders));
+    attempt.story().add("a=10 and b=20 hold position 5; remove a=10");
+    ring.remove("a=10");
+    COPIES.expect("transfers", List.of(new Transfer("b=20", "d=40")), ring.transfers("5", 2, holders));
+  }
+
+  private static void addNode(Attempt attempt) {
+    Ring ring = ring(attempt, new Hashed(1, 64));
+    Set<String> members = new HashSet<>();
+    for (int i = 0; i < 9; i++) {
+      ring.add(new Member("n" + i, "z" + i, 64));
+      members.add("n" + i);
+    }
+    int keys = 2000;
+    List<List<String>> before =
+        IntStream.range(0, keys).mapToObj(key -> List.copyOf(ring.replicas("key" + key, COUNT))).toList();
+    ring.add(new Member("n9", "z9", 64));
+    attempt.story().add("n9 joins nine members");
+    int copied = 0;
+    for (int key = 0; key < keys; key++) {
+      copied += copies(ring, "key" + key, before.get(key), members);
+    }
+    double part = 100.0 * copied / (keys * COUNT);
+    MINIMAL_MOVES.require(part > 5 && part < 15, "a tenth node takes %.0f%% of all copies", part);
+    attempt.note("a tenth node takes %.1f%% of all copies", part);
+  }
+
+  /** Checks the transfers of a key, and returns their number. */
+  private static int copies(Ring ring, String key, List<String> holders, Set<String> members) {
+    List<String> lacking = new ArrayList<>(ring.replicas(key, COUNT));
+    lacking.removeAll(holders);
+    List<Transfer> transfers = ring.transfers(key, COUNT, holders);
+    for (Transfer transfer : transfers) {
+      COPIES.require(
+          holders.contains(transfer.from()) && members.contains(transfer.from()),
+          "%s can't send %s, which %s held",
+          transfer.from(),
+          key,
+          holders);
+      COPIES.require(lacking.remove(transfer.to()), "%s needs no copy of %s", transfer.to(), key);
+    }
+    COPIES.require(lacking.isEmpty(), "%s never get %s", lacking, key);
+    return transfers.size();
+  }
+
+  /** Each action is a member: it joins, or leaves if its name is there. */
+  private static void churn(Attempt attempt, boolean replicated) {
+    Function<Positions, Ring> factory = attempt.factory(Ring.class, Positions.class);
+    Seeds.run(
+        attempt,
+        Seeds.COUNT,
+        random ->
+            Stream.generate(() ->
+                    new Member("n" + random.nextInt(6), "z" + random.nextInt(3), 1 + random.nextInt(4)))
+                .limit(10)
+                .toList(),
+        (seed, plan, story) -> {
+          var positions = new Hashed(seed, seed % 2 == 0 ? 64 : 5);
+          Ring ring = factory.apply(positions);
+          Map<String, Member> members = new TreeMap<>();
+          Map<String, List<String>> holders = new HashMap<>();
+          for (Member member : plan) {
+            if (!members.containsKey(member.name())) {
+              story.add("add %s at %s", member, places(positions, member).boxed().toList());
+              members.put(member.name(), member);
+              ring.add(member);
+            } else if (members.size() > 1) {
+              story.add("remove %s", member.name());
+              members.remove(member.name());
+              ring.remove(member.name());
+            }
+            for (int i = 0; i < KEYS / (replicated ? 4 : 2); i++) {
+              String key = "key" + i;
+              List<String> right = nearest(positions, members.values(), key);
+              if (!replicated) {
+                owned(ring, positions, key, right.getFirst());
+                continue;
+              }
+              REPLICAS.expect("the replicas of " + key, right, ring.replicas(key, COUNT));
+              copies(ring, key, holders.getOrDefault(key, right), members.keySet());
+              holders.put(key, right);
+            }
+          }
+        });
+  }
+
+  private static void owned(Ring ring, Positions positions, String key, String right) {
+    String owner = ring.owner(key);
+    SAME_VIEW.require(
+        right.equals(owner),
+        "%s at %d belongs to %s, and your ring says %s",
+        key,
+        positions.ofKey(key),
+        right,
+        owner);
+  }
+
+  private static LongStream places(Positions positions, Member member) {
+    return IntStream.range(0, member.virtualNodes())
+        .mapToLong(number -> positions.ofVirtualNode(member.name(), number));
+  }
+
+  /** The replicas by brute force, without a ring: sorts the members by their distance. */
+  private static List<String> nearest(Positions positions, Collection<Member> members, String key) {
+    record Near(Member member, long distance) {}
+    long from = positions.ofKey(key) + Long.MIN_VALUE; // so that signed order is distance
+    List<Near> sorted = new ArrayList<>();
+    for (Member member : members) {
+      long distance = Long.MAX_VALUE;
+      for (int number = 0; number < member.virtualNodes(); number++) {
+        distance = Math.min(distance, positions.ofVirtualNode(member.name(), number) - from);
+      }
+      sorted.add(new Near(member, distance));
+    }
+    sorted.sort(Comparator.comparingLong(Near::distance));
+    Set<String> zones = new HashSet<>();
+    List<String> names = new ArrayList<>();
+    for (Near near : sorted) {
+      boolean first = zones.add(near.member().zone());
+      names.add(first ? zones.size() - 1 : names.size(), near.member().name());
+    }
+    return List.copyOf(names.subList(0, Math.min(COUNT, names.size())));
+  }
+}

@@ -1,0 +1,65 @@
+package dev.trimaran.learn.week;
+
+import java.util.ArrayList;
+import dev.trimaran.base.Checks;
+import java.util.List;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.learn.views.Recorded;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.show.ShowCommand;
+import dev.trimaran.learn.show.ShowEvent;
+
+/** The events of three shows, in the order of one event store. */
+final class Season {
+
+  static final List<String> SHOWS = List.of("aida", "carmen", "tosca");
+
+  private final List<Recorded> events = new ArrayList<>();
+  private final Randomness random;
+
+  Season(long seed) {
+    random = new SeededRandomness(seed);
+  }
+
+  int size() {
+    return events.size();
+  }
+
+  Recorded get(long position) {
+    return events.get((int) position);
+  }
+
+  List<Recorded> page(long from, int most) {
+    Checks.argument(from >= 0, "a position is not negative");
+    int first = (int) Math.min(from, size());
+    return List.copyOf(events.subList(first, Math.min(size(), first + most)));
+  }
+
+  Season add(String show, ShowEvent event) {
+    events.add(new Recorded(size(), show, event));
+    return this;
+  }
+
+  /** Appends so many events that the rules of a show allow. */
+  Season grow(int count) {
+    for (int end = size() + count; size() < end; ) {
+      String show = SHOWS.get(random.nextInt(SHOWS.size()));
+      Hall hall = hall(show, size() - 1L);
+      ShowCommand command =
+          hall.history().isEmpty() ? new ShowCommand.Open(9) : Hall.draw(random);
+      hall.outcome(command).orElse(List.of()).forEach(event -> add(show, event));
+    }
+    return this;
+  }
+
+  /** A show after the events up to a position. */
+  Hall hall(String show, long position) {
+    List<ShowEvent> history = new ArrayList<>();
+    for (int i = 0; i <= position; i++) {
+      if (events.get(i).show().equals(show)) {
+        history.add(events.get(i).event());
+      }
+    }
+    return new Hall(history);
+  }
+}

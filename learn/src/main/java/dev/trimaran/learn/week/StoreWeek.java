@@ -1,0 +1,313 @@
+package dev.trimaran.learn.week;
+
+import dev.trimaran.learn.store.AppendOutcome;
+import java.util.ArrayList;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.store.EventStorage;
+import java.util.function.Function;
+import dev.trimaran.learn.store.Journal;
+import java.util.List;
+import java.util.Optional;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.store.StoredEvent;
+import dev.trimaran.learn.grader.Story;
+import java.util.stream.Stream;
+import dev.trimaran.learn.grader.Week;
+
+/** Week 9: an event store's append. */
+final class StoreWeek {
+
+  private static final String SOURCE = "docs/internals/events.md, \"Deciding on an append\".";
+
+  private static final Rule NO_GAPS =
+      new Rule(
+          "No Gaps",
+          "Positions count all events from 0, revisions those of one stream. Reads return them so.",
+          "Which two numbers does the next event get? What is after the end of a stream?",
+          "append gives the numbers. The constructor must arrive at the same ones from the journal.",
+          "docs/events.md, \"By hand\".");
+
+  private static final Rule EXPECTED =
+      new Rule(
+          "Expected Revision",
+          "An append takes effect exactly when the stream is where the writer expects it.",
+          "Two writers have read the same revision. What does the second one not know?",
+          "append: compare before you write. An empty stream is at revision -1.",
+          SOURCE);
+
+  private static final Rule IDEMPOTENT =
+      new Rule(
+          "Idempotent Append",
+          "A retry writes nothing, and gets the answer of the first time.",
+          "The client never heard the answer. What does its retry expect, and where is the stream?",
+          "append: which check comes first? Does a restarted store still know the ids?",
+          SOURCE);
+
+  private static final Rule DURABLE =
+      new Rule(
+          "Acknowledged Is Durable",
+          "When append returns, a crash can't take its events.",
+          "Where is a frame after write, and where after sync?",
+          "append: look at the last thing it does with the journal.",
+          "ARCHITECTURE.md, rule 2 of the house.");
+
+  private static final Rule ATOMIC =
+      new Rule(
+          "All or Nothing",
+          "After a crash, the store has all events of an append or none.",
+          "What is the largest thing that the journal never keeps a part of?",
+          "append: count your calls of write.",
+          "The Javadoc of Journal.");
+
+  private enum Kind {
+    APPEND,
+    STALE_APPEND,
+    ANY_APPEND,
+    RETRY,
+    CRASHING_APPEND,
+    RESTART
+  }
+
+  private record Action(Kind kind, String stream, int dice) {}
+
+  private record Request(String stream, long expected, List<String> ids) {}
+
+  /** The learner's store on a journal, beside a list of what it should hold. */
+  private static final class Run implements Journal {
+    private final Function<Journal, EventStorage> factory;
+    private final Story story;
+    private final List<List<StoredEvent>> frames = new ArrayList<>();
+    private final List<StoredEvent> truth = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
+    private EventStorage store;
+    private int synced;
+    private int callsUntilCrash;
+    private int ids;
+
+    Run(Attempt attempt, Story story) {
+      this.factory = attempt.factory(EventStorage.class, Journal.class);
+      this.story = story;
+      store = factory.apply(this);
+    }
+
+    @Override
+    public List<List<StoredEvent>> frames() {
+      return List.copyOf(frames);
+    }
+
+    @Override
+    public void write(List<StoredEvent> frame) {
+      frames.add(List.copyOf(frame));
+      maybeCrash();
+    }
+
+    @Override
+    public void sync() {
+      synced = frames.size();
+      maybeCrash();
+    }
+
+    private void maybeCrash() {
+      if (callsUntilCrash > 0 && --callsUntilCrash == 0) {
+        throw new Outage();
+      }
+    }
+
+    List<StoredEvent> stream(String stream) {
+      return truth.stream().filter(event -> event.stream().equals(stream)).toList();
+    }
+
+    long revision(String stream) {
+      return stream(stream).size() - 1L;
+    }
+
+    Request request(String stream, long expected, int events) {
+      List<String> fresh = Stream.generate(() -> "e" + ++ids).limit(events).toList();
+      requests.add(new Request(stream, expected, fresh));
+      return requests.getLast();
+    }
+
+    private boolean fits(Request request) {
+      return request.expected() == EventStorage.ANY
+          || request.expected() == revision(request.stream());
+    }
+
+    private void take(Request request) {
+      for (String id : request.ids()) {
+        truth.add(new StoredEvent(truth.size(), request.stream(), revision(request.stream()) + 1, id));
+      }
+    }
+
+    void append(Request request) {
+      story.add("append %s to %s, expecting %d", request.ids(), request.stream(), request.expected());
+      AppendOutcome outcome = store.append(request.stream(), request.expected(), request.ids());
+      String lastId = request.ids().getLast();
+      Optional<StoredEvent> known = truth.stream().filter(e -> e.id().equals(lastId)).findAny();
+      if (known.isPresent()) {
+        IDEMPOTENT.expect("the answer", new AppendOutcome.Appended(known.get().revision()), outcome);
+        IDEMPOTENT.expect("all events", truth, store.readAll(0));
+      } else if (fits(request)) {
+        take(request);
+        Rule rule = outcome instanceof AppendOutcome.Conflict ? EXPECTED : NO_GAPS;
+        rule.expect("the answer", new AppendOutcome.Appended(revision(request.stream())), outcome);
+      } else {
+        EXPECTED.expect("the answer", new AppendOutcome.Conflict(revision(request.stream())), outcome);
+        EXPECTED.expect("all events", truth, store.readAll(0));
+      }
+    }
+
+    void read(String stream, int from) {
+      NO_GAPS.expect("readAll(" + from + ")", truth.stream().skip(from).toList(), store.readAll(from));
+      NO_GAPS.expect(
+          "read(" + stream + ", " + from + ")",
+          stream(stream).stream().skip(from).toList(),
+          store.read(stream, from));
+    }
+
+    /** The power fails, and so many frames that were not synced survive. */
+    void restart(int survivors) {
+      frames.subList(Math.min(frames.size(), synced + survivors), frames.size()).clear();
+      synced = frames.size();
+      callsUntilCrash = 0;
+      story.add("the power fails; the journal then has %s", frames());
+      int kept = frames.stream().mapToInt(List::size).sum();
+      DURABLE.require(kept >= truth.size(), "the journal has %d of %d events", kept, truth.size());
+      store = factory.apply(this);
+    }
+
+    /** An append that fits, with a crash in one of its calls of the journal. Then a retry. */
+    void crashDuring(Request request, int call, int survivors) {
+      story.add("append %s to %s, and no answer comes", request.ids(), request.stream());
+      callsUntilCrash = call;
+      try {
+        store.append(request.stream(), request.expected(), request.ids());
+      } catch (Outage _) {
+        // The client hears nothing, as when the crash comes just after the call.
+      }
+      restart(survivors);
+      int more = frames.stream().mapToInt(List::size).sum() - truth.size();
+      ATOMIC.require(
+          more == 0 || more == request.ids().size(),
+          "the journal has %d of the %d events",
+          more,
+          request.ids().size());
+      if (more > 0) {
+        take(request);
+      }
+      read(request.stream(), 0);
+      append(request);
+    }
+  }
+
+  private StoreWeek() {}
+
+  static Week week() {
+    return new Week(
+        9,
+        "An event store's append",
+        "MyStore",
+        3,
+        List.of(
+            Step.example("append", "numbers its events", attempt -> filled(attempt)),
+            Step.example("read", "reads streams and all", StoreWeek::read),
+            Step.example("expect", "refuses a stale writer", StoreWeek::expect),
+            Step.example("retry", "recognizes a retry", StoreWeek::retry),
+            Step.story("restart", "starts from its journal", StoreWeek::restart),
+            Step.story("torn", "survives a crash in every call", StoreWeek::torn),
+            Step.seeds("power-failures", "loses and repeats nothing", StoreWeek::seeds)));
+  }
+
+  private static Run filled(Attempt attempt) {
+    attempt.story().clear();
+    var run = new Run(attempt, attempt.story());
+    run.append(run.request("order-1", EventStorage.NO_STREAM, 1));
+    run.append(run.request("order-2", EventStorage.ANY, 2));
+    run.append(run.request("order-1", 0, 2));
+    return run;
+  }
+
+  private static void read(Attempt attempt) {
+    Run run = filled(attempt);
+    for (int from : List.of(0, 2, 5, 9)) {
+      run.read("order-1", from);
+      run.read("order-9", from);
+    }
+    List<StoredEvent> earlier = run.store.readAll(0);
+    run.append(run.request("order-2", 1, 1));
+    NO_GAPS.expect("the size of a list that was read before this append", 5, earlier.size());
+  }
+
+  private static void expect(Attempt attempt) {
+    Run run = filled(attempt);
+    for (long expected : List.of(EventStorage.NO_STREAM, 1L, 3L, 2L)) {
+      run.append(run.request("order-1", expected, 1));
+    }
+    run.append(run.request("order-3", 0, 1));
+  }
+
+  private static void retry(Attempt attempt) {
+    Run run = filled(attempt);
+    List.copyOf(run.requests).forEach(run::append);
+  }
+
+  private static void restart(Attempt attempt) {
+    Run run = filled(attempt);
+    run.restart(0);
+    run.read("order-1", 0);
+    List.copyOf(run.requests).forEach(run::append);
+    run.append(run.request("order-2", 1, 1));
+    run.read("order-2", 0);
+  }
+
+  private static void torn(Attempt attempt) {
+    for (int call = 1; call <= 4; call++) {
+      for (int survivors = 0; survivors <= 2; survivors++) {
+        Run run = filled(attempt);
+        run.crashDuring(run.request("order-1", 2, 3), call, survivors);
+      }
+    }
+  }
+
+  private static void seeds(Attempt attempt) {
+    Seeds.run(
+        attempt,
+        Seeds.COUNT,
+        random ->
+            Stream.generate(() ->
+                    new Action(
+                        Kind.values()[random.nextInt(Kind.values().length)],
+                        "order-" + random.nextInt(3),
+                        random.nextInt(1000)))
+                .limit(20)
+                .toList(),
+        (_, plan, story) -> {
+          var run = new Run(attempt, story);
+          for (Action action : plan) {
+            act(run, action);
+            run.read(action.stream(), action.dice() % 4);
+          }
+        });
+  }
+
+  private static void act(Run run, Action action) {
+    String stream = action.stream();
+    int events = 1 + action.dice() % 3;
+    long revision = run.revision(stream);
+    switch (action.kind()) {
+      case APPEND -> run.append(run.request(stream, revision, events));
+      case STALE_APPEND -> run.append(run.request(stream, action.dice() % 5 - 1, events));
+      case ANY_APPEND -> run.append(run.request(stream, EventStorage.ANY, events));
+      case RETRY -> {
+        if (!run.requests.isEmpty()) {
+          run.append(run.requests.get(action.dice() % run.requests.size()));
+        }
+      }
+      case CRASHING_APPEND ->
+          run.crashDuring(
+              run.request(stream, revision, events), 1 + action.dice() % 4, action.dice() % 5 / 2);
+      case RESTART -> run.restart(0);
+    }
+  }
+}
