@@ -25,7 +25,7 @@ import java.nio.file.Path;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
-import dev.trimaran.benchmarks.process.ServerProcess;
+import dev.trimaran.chaos.process.cluster.ServerProcess;
 import java.util.Set;
 import dev.trimaran.raft.client.etcd.StatusResponse;
 import io.grpc.StatusRuntimeException;

@@ -1,5 +1,9 @@
 package dev.trimaran.learn.grader;
 
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** What happened in one run, in lines for people, and for the viewer if it can show the run. */
 public final class Story {
 
+  private static final int ALWAYS_KEPT = 3;
+
   private final boolean recording;
+  private final BitSet minor = new BitSet();
   private final List<String> lines = new ArrayList<>();
   private final List<String> trace = new ArrayList<>();
   private long micros;
@@ -37,6 +44,22 @@ public final class Story {
     }
   }
 
+  /** The last line changed nothing, so a short trace leaves it out first. */
+  public void markMinor() {
+    minor.set(lines.size() - 1);
+  }
+
+  /** At most so many lines: the last few, and before them the latest that changed something. */
+  public List<String> shortened(int most) {
+    Deque<String> kept = new ArrayDeque<>();
+    for (int i = lines.size() - 1; i >= 0 && kept.size() < most; i--) {
+      if (!minor.get(i) || kept.size() < ALWAYS_KEPT || kept.size() + i < most) {
+        kept.addFirst(lines.get(i));
+      }
+    }
+    return List.copyOf(kept);
+  }
+
   /** Adds a line of the viewer's format, which happened at this virtual time. */
   public void trace(String line, long atMicros) {
     trace.add(line);
@@ -46,6 +69,7 @@ public final class Story {
   /** Forgets everything: the next case of a table begins. */
   public void clear() {
     lines.clear();
+    minor.clear();
     trace.clear();
   }
 

@@ -30,13 +30,13 @@ public sealed interface Verdict {
       text.add(rule.name() + ": " + rule.statement());
       seed.ifPresentOrElse(
           number -> text.add("Seed " + number + ": " + detail), () -> text.add("Here: " + detail));
-      List<String> lines = story.lines();
-      int first = wholeTrace ? 0 : Math.max(0, lines.size() - SHORT_TRACE);
+      int all = story.lines().size();
+      List<String> lines = story.shortened(wholeTrace ? all : SHORT_TRACE);
       if (!lines.isEmpty()) {
         text.add("");
-        text.add(first == 0 ? "Trace:" : "Trace, without its first " + first + " lines:");
+        text.add(lines.size() == all ? "Trace:" : "Trace, " + lines.size() + " of " + all + " lines:");
       }
-      for (int i = first; i < lines.size(); i++) {
+      for (int i = 0; i < lines.size(); i++) {
         text.add((i == lines.size() - 1 ? "> " : "  ") + lines.get(i));
       }
       return text;

@@ -61,7 +61,7 @@ public record Hunt(
             new RaftCore(self, initial, new Settings(raft, bugs), restored, random);
     Story story = Story.recording();
     var cluster = new Cluster(Setup.of(3, core, limits, Setup.Judging.NOTED), seed, story);
-    script.accept(cluster.startAll());
+    script.accept(cluster);
     return new Played(story, cluster.finding());
   }
 }

@@ -1,5 +1,9 @@
 package dev.trimaran.learn.hunt;
 
+import dev.trimaran.base.NodeId;
+
+import dev.trimaran.raft.core.model.HardState;
+
 import dev.trimaran.learn.simulator.Cluster;
 import java.util.List;
 import dev.trimaran.learn.simulator.Setup;
@@ -92,14 +96,14 @@ public final class Hunts {
     cluster.runUntil(100, () -> cluster.leads(node));
   }
 
-  /** n1 leads, with one entry that is committed everywhere; n2 and n3 have voted for it. */
+  /** n1 leads, with one entry that is committed everywhere. */
   private static void establish(Cluster cluster) {
-    elect(cluster, 1);
+    elect(cluster.startAll(), 1);
     cluster.runUntil(100, () -> cluster.all(view -> view.committed() == 1));
   }
 
   private static void threeCandidates(Cluster cluster) {
-    cluster.links().slow(3, 1, 20);
+    cluster.startAll().links().slow(3, 1, 20);
     cluster.timeOut(3);
     cluster.links().slow(3, 1, 0);
     cluster.timeOut(1);
@@ -109,9 +113,10 @@ public final class Hunts {
   }
 
   private static void nodeThatWasAway(Cluster cluster) {
+    establish(cluster);
     cluster.links().separate(3);
-    elect(cluster, 1);
-    cluster.run(15);
+    cluster.propose(1);
+    cluster.run(12);
     cluster.crash(1);
     cluster.links().heal();
     elect(cluster, 3);
@@ -119,7 +124,7 @@ public final class Hunts {
   }
 
   private static void slowDisk(Cluster cluster) {
-    cluster.slowDisk(2, 50);
+    cluster.startAll().slowDisk(2, 50);
     cluster.links().separate(3);
     elect(cluster, 1);
     cluster.crash(2);
@@ -143,19 +148,15 @@ public final class Hunts {
   }
 
   private static void oldLeaderReturns(Cluster cluster) {
-    elect(cluster, 1);
-    cluster.links().separate(1);
-    cluster.runUntil(10, () -> cluster.view(2).term() == 1 && cluster.view(3).term() == 1);
-    elect(cluster, 2);
-    cluster.runUntil(100, () -> cluster.view(3).lastIndex() == 1);
-    cluster.crash(2);
-    cluster.links().heal();
-    elect(cluster, 3);
+    cluster.preset(1, new HardState(1, new NodeId(1)), 1, 1);
+    cluster.preset(2, new HardState(2, new NodeId(2)), 1, 2);
+    cluster.preset(3, new HardState(2, new NodeId(2)), 1, 2);
+    elect(cluster.startAll(), 3);
     cluster.run(15);
   }
 
   private static void leaderInAHurry(Cluster cluster) {
-    cluster.crash(3);
+    cluster.startAll().crash(3);
     elect(cluster, 1);
     cluster.runUntil(100, () -> cluster.view(1).committed() == 1);
     cluster.links().separate(1);
@@ -166,13 +167,10 @@ public final class Hunts {
   }
 
   private static void secondTerm(Cluster cluster) {
-    elect(cluster, 1);
-    cluster.links().separate(1);
-    cluster.crash(1);
-    elect(cluster, 3);
-    cluster.links().separate(3);
-    cluster.start(1);
-    elect(cluster, 1); // n2 has voted in term 2, so this takes two rounds
+    cluster.preset(1, new HardState(2, null), 1);
+    cluster.preset(2, new HardState(2, new NodeId(3)));
+    cluster.preset(3, new HardState(2, new NodeId(3)), 2);
+    cluster.startAll().links().separate(3);
     elect(cluster, 1);
     cluster.run(30);
   }

@@ -1,5 +1,7 @@
 package dev.trimaran.learn.simulator;
 
+import dev.trimaran.learn.grader.Rule;
+
 import java.util.ArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -35,8 +37,8 @@ public final class Cluster {
 
   private static final int TICK_MILLIS = 10;
 
-  /** A healthy run has a few thousand messages in all. */
-  private static final int MAX_MESSAGES = 300_000;
+  /** In one tick, for each node. A healthy node sends one or two. */
+  private static final int MAX_MESSAGES = 100;
 
   private static final Input TICK = new Input.Tick();
 
@@ -67,6 +69,7 @@ public final class Cluster {
   private int now;
   private int order;
   private int messages;
+  private int messagesAtTick;
   private long requests;
 
   /** A cluster whose nodes have not started. */
@@ -125,9 +128,9 @@ public final class Cluster {
     machine.log.addAll(machine.disk);
   }
 
-  /** Leaves out {@link RaftRules#DURABLE}, for a run without crashes. */
-  public Cluster allowUnsaved() {
-    invariants.allow(RaftRules.DURABLE);
+  /** Leaves out a rule that a later week teaches, in a run where breaking it does no harm. */
+  public Cluster allow(Rule rule) {
+    invariants.allow(rule);
     return this;
   }
 
@@ -282,6 +285,7 @@ public final class Cluster {
   }
 
   private void tick() {
+    messagesAtTick = messages;
     after(TICK_MILLIS, this::tick);
     for (Machine machine : machines) {
       turn(machine, TICK);
@@ -312,6 +316,9 @@ public final class Cluster {
     if (told != null && (bad || asked || Narration.matters(before, machine.view(), input, told))) {
       String deed = Narration.turn(input, told);
       tell("n" + machine.number + " " + deed + "  => " + Narration.state(machine));
+      if (!asked && !Narration.changes(before, machine.view())) {
+        story.markMinor();
+      }
     }
     judge();
   }
@@ -377,8 +384,9 @@ public final class Cluster {
   }
 
   private void send(int from, Effect.Send send) {
-    if (++messages > MAX_MESSAGES) {
-      throw new Violation(RaftRules.NO_STORM, messages + " messages in " + now + " ms");
+    int recent = ++messages - messagesAtTick;
+    if (recent > MAX_MESSAGES * size()) {
+      throw new Violation(RaftRules.NO_STORM, recent + " messages within 10 ms");
     }
     if (setup.judging() == Setup.Judging.NONE) {
       sent.add(send);

@@ -32,7 +32,7 @@ final class Narration {
           default -> false;
         };
     return !routine
-        || !essence(before).equals(essence(after))
+        || changes(before, after)
         || effects.stream().anyMatch(Narration::matters);
   }
 
@@ -43,6 +43,10 @@ final class Narration {
       case Effect.ReadReady _ -> true;
       default -> false;
     };
+  }
+
+  static boolean changes(View before, View after) {
+    return !essence(before).equals(essence(after));
   }
 
   private static List<?> essence(View view) {
@@ -58,7 +62,10 @@ final class Narration {
 
   /** What a node got, and what it did. Its AppendEntries stand in the lines of their receivers. */
   static String turn(Input input, List<Effect> effects) {
-    var text = new StringBuilder(input(input));
+    boolean stands =
+        input instanceof Input.Tick
+            && effects.stream().anyMatch(e -> e instanceof Effect.Send(_, Message.VoteRequest _));
+    var text = new StringBuilder(stands ? "times out" : input(input));
     Map<String, String> receivers = new LinkedHashMap<>();
     for (Effect effect : effects) {
       if (effect instanceof Effect.Send(NodeId to, Message message)
@@ -86,7 +93,7 @@ final class Narration {
       case Input.Proposed _ -> "gets a command";
       case Input.ReadRequested _ -> "gets a read";
       case Input.Persisted _ -> "has synced its disk";
-      default -> "counts a tick";
+      default -> "gets a timer's tick";
     };
   }
 

@@ -46,21 +46,24 @@ final class Bench {
 
   /** A candidate of this term. */
   static Bench candidate(Attempt attempt, long term, long... log) {
-    Bench bench = follower(attempt, term - 1, log);
-    bench.cluster.timeOut(1);
+    // Week 1 reads no disk: without a log, the node gets to its term by timeouts.
+    long first = log.length == 0 ? 0 : term - 1;
+    Bench bench = follower(attempt, first, log);
+    for (long i = first; i < term; i++) {
+      bench.cluster.timeOut(1);
+    }
     return bench;
   }
 
   /** A leader of this term. */
   static Bench leader(Attempt attempt, long term, long... log) {
-    Bench bench = follower(attempt, term - 1, log);
+    Bench bench = candidate(attempt, term, log);
     bench.win();
     return bench;
   }
 
-  /** The node stands, and n2 and n3 vote for it. */
+  /** n2 and n3 vote for the candidate. */
   void win() {
-    cluster.timeOut(1);
     long term = view().term();
     voteReply(2, term, true);
     voteReply(3, term, true);

@@ -233,7 +233,7 @@ final class ElectionWeeks {
         attempt,
         Seeds.COUNT,
         NETWORK,
-        (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).allowUnsaved().startAll());
+        (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).allow(DURABLE).startAll());
   }
 
   private static void remember(Attempt attempt) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import dev.trimaran.learn.grader.Attempt;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import dev.trimaran.learn.simulator.Cluster;
 import dev.trimaran.learn.adapter.LabConsensus;
 import java.util.List;
@@ -60,7 +61,7 @@ final class RaftRuns {
 
   /** Three lively nodes for week 1, where nothing crashes and nothing needs to be saved. */
   static Cluster forgetful(Attempt attempt) {
-    return cluster(attempt, 3, Setup.LIVELY).allowUnsaved();
+    return cluster(attempt, 3, Setup.LIVELY).allow(RaftRules.DURABLE);
   }
 
   /** Waits until all running nodes follow one leader, and returns it. */

@@ -209,7 +209,7 @@ final class ReplicationWeeks {
   }
 
   private static void figure7(Attempt attempt) {
-    Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED);
+    Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED).allow(OWN_TERM); // week 4
     cluster.preset(1, new HardState(7, null), Figure7.leader());
     for (int i = 0; i < Figure7.FOLLOWERS; i++) {
       cluster.preset(2 + i, new HardState(7, null), Figure7.follower(i));
@@ -253,6 +253,7 @@ final class ReplicationWeeks {
     acknowledge(bench, 1, old, 4);
     bench.heartbeat(2, 2);
     bench.append(0, 0, 0, 2);
+    bench.cluster.timeOut(1);
     bench.win();
     long own = propose(bench);
     acknowledge(bench, 3, own, 2);

@@ -1,8 +1,6 @@
 package dev.trimaran.learn.solutions;
 
-import dev.trimaran.chaos.history.Answer;
 import java.util.ArrayList;
-import io.grpc.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +13,10 @@ import java.util.TreeMap;
 /** Numbered tables; one row says which is in use, and one which is being built. */
 public final class MyReadSide implements ReadSide {
 
-  private final Context context;
+  private final ReadSide.Context context;
   private final Tables tables;
 
-  public MyReadSide(Context context) {
+  public MyReadSide(ReadSide.Context context) {
     this.context = context;
     tables = context.tables();
   }
@@ -79,10 +77,10 @@ public final class MyReadSide implements ReadSide {
   }
 
   @Override
-  public Optional<Answer> query(String show, long atLeast) {
+  public Optional<ReadSide.Answer> query(String show, long atLeast) {
     long position = checkpoint(live());
     return position < atLeast
         ? Optional.empty()
-        : Optional.of(new Answer(tables.get("sold" + live(), show, 0), position));
+        : Optional.of(new ReadSide.Answer(tables.get("sold" + live(), show, 0), position));
   }
 }

@@ -1,0 +1,140 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.grader.Gate;
+
+import org.junit.jupiter.api.AfterAll;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import dev.trimaran.learn.project.Compilation;
+import dev.trimaran.learn.week.Course;
+import java.nio.file.Files;
+import dev.trimaran.learn.grader.Grader;
+import java.util.HashSet;
+import java.io.IOException;
+import java.util.List;
+import dev.trimaran.learn.solutions.MyRaft;
+import java.util.OptionalLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import java.util.Set;
+import dev.trimaran.learn.grader.Step;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import dev.trimaran.learn.grader.Verdict;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLClassLoader;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+/** Right solutions pass, and each wrong one fails at the step that is meant to find it. */
+class GraderTest {
+
+  private static final List<Variant> VARIANTS = new ArrayList<>();
+
+  @SuppressWarnings("NullAway.Init")
+  private static URLClassLoader loader;
+
+  @BeforeAll
+  static void compile(@TempDir Path directory) throws IOException {
+    VARIANTS.addAll(Variant.all());
+    for (Variant variant : VARIANTS) {
+      Path file = directory.resolve(variant.className().replace('.', '/') + ".java");
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, variant.source());
+    }
+    List<String> names = VARIANTS.stream().map(Variant::className).toList();
+    loader = Compilation.compile(directory, directory.resolve("classes"), names);
+  }
+
+  @AfterAll
+  static void close() throws IOException {
+    loader.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  void theRightSolutionPasses(int week) throws ClassNotFoundException {
+    Class<?> solution = Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
+    assertThat(Lab.steps(week)).doesNotHaveDuplicates();
+    Lab.steps(week).forEach(step -> Lab.check(week, step, solution));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> eachVariantGetsItsVerdict() {
+    return VARIANTS.stream()
+        .map(variant -> DynamicTest.dynamicTest(variant.title(), () -> judge(variant)));
+  }
+
+  private static void judge(Variant variant) throws ClassNotFoundException {
+    Class<?> solution = loader.loadClass(variant.className());
+    for (Step step : Course.steps(Course.week(variant.week()))) {
+      if (Grader.grade(step, solution, OptionalLong.empty()) instanceof Verdict.Failed failed) {
+        assertThat(step.name() + ", " + failed.rule().name())
+            .as("%s%n%s", variant.title(), String.join("\n", failed.explain(false)))
+            .isEqualTo(variant.step() + ", " + variant.rule());
+        if (failed.seed().isPresent()) {
+          assertThat(Grader.grade(step, solution, failed.seed()))
+              .as("the replay")
+              .isInstanceOfSatisfying(
+                  Verdict.Failed.class,
+                  again -> assertThat(again.explain(true)).isEqualTo(failed.explain(true)));
+        }
+        return;
+      }
+    }
+    assertThat(variant.step()).as("%s, and all steps pass", variant.title()).isEqualTo("passes");
+  }
+
+  /** Examples find these first. The seeds must not depend on that. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "votes for everybody",
+        "counts a repeated vote twice",
+        "counts votes of an earlier term",
+        "forgets its vote when it hears the leader",
+        "starts without its vote",
+        "asks for votes before it saves",
+        "compares only the lengths of logs",
+        "does not compare prevLogTerm",
+        "truncates at an entry that matches",
+        "commits up to the end of its own log",
+        "commits an old entry by its copies",
+        "takes replies of an earlier term",
+        "never goes back after a refusal"
+      })
+  void theSeedsAloneFind(String title) throws ClassNotFoundException {
+    Variant wrong = VARIANTS.stream().filter(v -> v.title().equals(title)).findFirst().orElseThrow();
+    Step step = Course.week(4).steps().stream().filter(s -> s.gate() == Gate.SEEDS).findFirst().orElseThrow();
+    Verdict verdict = Grader.grade(step, loader.loadClass(wrong.className()), OptionalLong.empty());
+    assertThat(verdict).isInstanceOf(Verdict.Failed.class);
+    List<String> text = ((Verdict.Failed) verdict).explain(false);
+    assertThat(text).filteredOn(line -> line.contains(" ms  ")).hasSizeBetween(1, 15);
+  }
+
+  @Test
+  void eachRaftLabHasTwelveWrongSolutions() {
+    for (List<Integer> lab : List.of(List.of(1, 2), List.of(3, 4))) {
+      assertThat(VARIANTS)
+          .filteredOn(variant -> lab.contains(variant.week()) && !variant.step().equals("passes"))
+          .hasSizeGreaterThanOrEqualTo(12);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aHundredChecksGiveOneVerdict() throws ClassNotFoundException {
+    Step step = Lab.step(Course.week(4), "all-faults");
+    Variant wrong = VARIANTS.stream().filter(v -> v.step().equals(step.name())).findFirst().orElseThrow();
+    Set<List<String>> failures = new HashSet<>();
+    for (int i = 0; i < 100; i++) {
+      Lab.check(4, step.name(), MyRaft.class);
+      Verdict verdict = Grader.grade(step, loader.loadClass(wrong.className()), OptionalLong.empty());
+      failures.add(((Verdict.Failed) verdict).explain(true));
+    }
+    assertThat(failures).hasSize(1);
+  }
+}
