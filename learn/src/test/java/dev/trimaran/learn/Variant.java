@@ -20,6 +20,11 @@ record Variant(String className, int week, String step, String rule, String titl
 
   private static final Pattern TOKEN = Pattern.compile("\\.\\.\\.|\\w+|\\S");
 
+  /** Whether it is right, and passes the steps of all four weeks, which takes seconds. */
+  boolean isUnusualRaft() {
+    return week == 4 && step.equals("passes");
+  }
+
   /** The right solution of a week, in another package. */
   static String solution(int week, String packageName) throws IOException {
     String name = Course.week(week).exercise();
