@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
 
-const PATIENCE_MS = 90_000;
+const PATIENCE_MS = 60_000;
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const running = [];
 export const offences = [];
@@ -18,7 +18,7 @@ const browser = await chromium.launch({
 });
 
 export async function until(what, condition) {
-  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(30)) {
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(50)) {
     const found = await condition();
     if (found) return found;
   }
@@ -89,6 +89,7 @@ export async function inspect(page, name) {
       offences.push(`${name}, ${colorScheme}: ${id}: ${nodes[0].html}`);
     }
     const directory = process.env.SCREENSHOTS;
+    if (directory) await page.evaluate(() => scrollTo(0, 0));
     if (directory) await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` });
   }
 }

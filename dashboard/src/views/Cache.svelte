@@ -23,6 +23,7 @@
   const place = $derived(fields(found.value?.place ?? []));
   const caches = $derived(page.figures.filter((node) => node.cache));
 
+  const howMany = (field: string) => ((ring[field] ?? []) as Reply[]).length;
   const sum = (field: string) => caches.reduce((all, node) => all + node.cache![field], 0);
   const percent = (hits: number, misses: number) => (hits + misses ? (100 * hits) / (hits + misses) : null);
 
@@ -61,8 +62,8 @@
   <h2>Ring <span class="faint">outside primaries, inside copies; a mark is data that moves</span></h2>
   <p id="ring">
     {shown.error ||
-      `${vnodes.length} virtual nodes: ${ring.moving ?? 0} moving, ${ring.degraded ?? 0} with fewer copies,
-      ${ring.unavailable ?? 0} unavailable`}
+      `${vnodes.length} virtual nodes: ${howMany("moving")} moving, ${howMany("degraded")} with fewer copies,
+      ${howMany("unavailable")} unavailable`}
   </p>
   <Ring {vnodes} names={nodes.map((node) => `${node.name}`)} marked={place.vnode as number | undefined} />
   <Table

@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -26,8 +27,9 @@ final class DemoCache implements RecordedLoad.Target {
   }
 
   private Jedis connect() {
-    HostAndPort at = HostAndPort.from(endpoints.get(node++ % endpoints.size()));
-    return new Jedis(at.getHost(), at.getPort(), PATIENCE_MS);
+    return new Jedis(
+        HostAndPort.from(endpoints.get(node++ % endpoints.size())),
+        DefaultJedisClientConfig.builder().resp2().timeoutMillis(PATIENCE_MS).build());
   }
 
   private synchronized <T> T ask(Function<Jedis, T> request) {

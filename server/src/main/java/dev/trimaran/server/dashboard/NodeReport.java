@@ -79,6 +79,7 @@ final class NodeReport {
     next.put("streams", server.parts().heads().streams());
     if (streams != null) {
       next.put("groups", streams.groups());
+      next.put("projections", server.parts().projections().all());
     }
   }
 }

@@ -94,6 +94,7 @@ public final class KvServer implements AutoCloseable {
         new Exposition(registry -> {
           metrics.register(registry);
           calls.register(registry);
+          registry.register(host.peers());
           others.forEach(other -> other.accept(registry));
         });
     this.gateway = new JsonGateway(api.services());

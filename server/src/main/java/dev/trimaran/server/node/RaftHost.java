@@ -15,6 +15,7 @@ import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.metrics.PeerMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public final class RaftHost implements AutoCloseable {
 
   private final Topology topology;
   private final RealWorld world;
+  private final PeerMetrics peers;
   private final RaftGroups groups;
   private final ServerConfig.Raft raft;
   private final boolean rejoin;
@@ -52,7 +54,10 @@ public final class RaftHost implements AutoCloseable {
         config.cluster().start() == ServerConfig.Start.REJOIN && !takesPart(topology, world);
     ServerConfig.Consensus named = raft.consensus().orElse(null);
     ConsensusFactory own = named == null ? null : OwnConsensus.load(named);
-    this.groups = RaftGroups.open(with(instruments.faults()), shortestHeartbeat(config));
+    World real = world.world();
+    this.peers = new PeerMetrics(with(instruments.faults()), topology.peers().keySet());
+    World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
+    this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
     groups.decorate((group, usual) -> {
       ConsensusFactory chosen = group == 1 && own != null ? own : usual;
       Consumer<String> lines = instruments.trace();
@@ -60,13 +65,9 @@ public final class RaftHost implements AutoCloseable {
     });
   }
 
-  private World with(LinkFaults faults) {
-    World real = world.world();
-    Network network =
-        faults == LinkFaults.NONE
-            ? real.network()
-            : new FaultyNetwork(real.network(), faults, topology::name);
-    return new World(real.clock(), real.randomness(), real.disk(), network, real.loops());
+  private Network with(LinkFaults faults) {
+    Network real = world.world().network();
+    return faults == LinkFaults.NONE ? real : new FaultyNetwork(real, faults, topology::name);
   }
 
   private ConsensusFactory traced(ConsensusFactory factory, String group, Consumer<String> lines) {
@@ -151,6 +152,10 @@ public final class RaftHost implements AutoCloseable {
 
   World world() {
     return world.world();
+  }
+
+  PeerMetrics peers() {
+    return peers;
   }
 
   RaftGroups groups() {
