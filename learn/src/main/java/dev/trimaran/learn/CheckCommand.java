@@ -1,24 +1,26 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.project.Compilation;
-import dev.trimaran.learn.week.Course;
 import dev.trimaran.learn.grader.Gate;
 import dev.trimaran.learn.grader.Grader;
-import java.io.IOException;
-import dev.trimaran.learn.project.LearnException;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.util.OptionalLong;
-import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Verdict;
 import dev.trimaran.learn.grader.Week;
-
+import dev.trimaran.learn.project.Compilation;
+import dev.trimaran.learn.project.LearnException;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import java.net.URLClassLoader;
-@Command(name = "check", description = "Compiles your class and grades it, up to the first failure.")
+
+@Command(
+    name = "check",
+    description = "Compiles your class and grades it, up to the first failure.")
 final class CheckCommand extends ProjectVerb {
 
   @Option(names = "--week", paramLabel = "N", description = "Default: that of the last init.")
@@ -44,7 +46,8 @@ final class CheckCommand extends ProjectVerb {
     say("Week %d: %s", week.number(), week.title());
     String name = "lab." + week.exercise();
     try (URLClassLoader loader =
-        Compilation.compile(project.sources(), project.output().resolve("classes"), List.of(name))) {
+        Compilation.compile(
+            project.sources(), project.output().resolve("classes"), List.of(name))) {
       return grade(project, week, steps, Class.forName(name, false, loader));
     } catch (ClassNotFoundException _) {
       throw new LearnException(Project.source(week.exercise()) + " must declare the class " + name);
@@ -83,7 +86,8 @@ final class CheckCommand extends ProjectVerb {
 
   private static String row(String verdict, Step step) {
     String gate = step.gate().name().toLowerCase(Locale.ROOT);
-    return String.format(Locale.ROOT, "  %-5s %-9s %-15s %s", verdict, gate, step.name(), step.goal());
+    return String.format(
+        Locale.ROOT, "  %-5s %-9s %-15s %s", verdict, gate, step.name(), step.goal());
   }
 
   private void remember(Project project, Week week, int passed) throws IOException {
@@ -97,8 +101,11 @@ final class CheckCommand extends ProjectVerb {
       throws IOException {
     say("");
     failed.explain(only != null).forEach(this::say);
-    String replay = command("check", project) + " --week " + week.number() + " --step " + step.name();
-    say("%nreplay:  %s", replay + (failed.seed().isEmpty() ? "" : " --seed " + failed.seed().getAsLong()));
+    String replay =
+        command("check", project) + " --week " + week.number() + " --step " + step.name();
+    say(
+        "%nreplay:  %s",
+        replay + (failed.seed().isEmpty() ? "" : " --seed " + failed.seed().getAsLong()));
     if (!failed.story().trace().isEmpty()) {
       String viewer = viewer(failed.story(), project.output().resolve("failure.ndjson"));
       say("viewer:  %s --at %d", viewer, failed.story().micros());

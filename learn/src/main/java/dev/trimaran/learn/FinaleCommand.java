@@ -1,15 +1,15 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.project.Compilation;
-import java.nio.file.Files;
 import dev.trimaran.learn.finale.Finale;
-import java.io.IOException;
+import dev.trimaran.learn.project.Compilation;
 import dev.trimaran.learn.project.LearnException;
-import java.util.List;
-import java.nio.file.Path;
 import dev.trimaran.learn.project.Project;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
+
 @Command(
     name = "finale",
     description = "Lets your Raft lead two production nodes, as real processes that get killed.")

@@ -1,10 +1,10 @@
 package dev.trimaran.learn;
 
+import dev.trimaran.learn.project.Project;
 import java.io.IOException;
 import java.util.List;
-import dev.trimaran.learn.project.Project;
-
 import picocli.CommandLine.Command;
+
 @Command(name = "hint", description = "Gives one more hint for the last failure.")
 final class HintCommand extends ProjectVerb {
 

@@ -1,19 +1,19 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.simulator.Cluster;
-import dev.trimaran.learn.hunt.Hunt;
-import dev.trimaran.learn.hunt.Hunts;
-import java.io.IOException;
-import dev.trimaran.learn.project.LearnException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Story;
-
+import dev.trimaran.learn.hunt.Hunt;
+import dev.trimaran.learn.hunt.Hunts;
+import dev.trimaran.learn.project.LearnException;
+import dev.trimaran.learn.simulator.Cluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "hunt", description = "Shows a run of a Raft with one bug. Find it.")
 final class HuntCommand extends Verb {
 
@@ -87,7 +87,8 @@ final class HuntCommand extends Verb {
   }
 
   private int judge(Hunt hunt, Hunt.Played played, Cluster.Finding finding) {
-    int choice = rule == null || rule.length() != 1 ? -1 : Character.toLowerCase(rule.charAt(0)) - 'a';
+    int choice =
+        rule == null || rule.length() != 1 ? -1 : Character.toLowerCase(rule.charAt(0)) - 'a';
     if (line == null || choice < 0 || choice >= Hunt.CHOICES.size()) {
       throw wrongUse("an answer has --rule with a letter from the list, and --line");
     }
@@ -110,7 +111,9 @@ final class HuntCommand extends Verb {
 
   private void explain(Hunt hunt, Hunt.Played played, Cluster.Finding finding) {
     say("%2d %s%n", finding.line(), played.story().lines().get(finding.line() - 1));
-    say("%s: %s.", finding.violation().rule().name(), String.valueOf(finding.violation().getMessage()));
+    say(
+        "%s: %s.",
+        finding.violation().rule().name(), String.valueOf(finding.violation().getMessage()));
     hunt.explanation().forEach(this::say);
     say("Read: %s", hunt.source());
   }

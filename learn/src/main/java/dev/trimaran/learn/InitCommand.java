@@ -1,13 +1,13 @@
 package dev.trimaran.learn;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
-import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.grader.Week;
-
+import dev.trimaran.learn.project.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+
 @Command(
     name = "init",
     description = "Makes a Maven project for a week, or adds the week to one. Your code stays.")

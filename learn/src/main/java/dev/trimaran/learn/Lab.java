@@ -1,13 +1,13 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.week.Course;
 import dev.trimaran.learn.grader.Grader;
-import dev.trimaran.learn.project.LearnException;
-import java.util.List;
-import java.util.OptionalLong;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Verdict;
 import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.project.LearnException;
+import dev.trimaran.learn.week.Course;
+import java.util.List;
+import java.util.OptionalLong;
 
 /** The grader for the tests in a learner's project, so that Maven and an IDE can run it. */
 public final class Lab {
@@ -37,6 +37,11 @@ public final class Lab {
         .findFirst()
         .orElseThrow(() ->
             new LearnException(
-                "week " + week.number() + " has no step " + name + ", only " + steps(week.number())));
+                "week "
+                    + week.number()
+                    + " has no step "
+                    + name
+                    + ", only "
+                    + steps(week.number())));
   }
 }

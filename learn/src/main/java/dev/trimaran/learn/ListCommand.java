@@ -1,9 +1,9 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.week.Course;
 import dev.trimaran.learn.grader.Week;
-
+import dev.trimaran.learn.week.Course;
 import picocli.CommandLine.Command;
+
 @Command(name = "list", description = "Lists the weeks.")
 final class ListCommand extends Verb {
 

@@ -1,14 +1,17 @@
 package dev.trimaran.learn;
 
-import picocli.CommandLine;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.learn.project.LearnException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-/** {@code trimaran learn}: exit code 0 when all is right, 1 when not, 2 for a wrong command line. */
+
+/**
+ * {@code trimaran learn}: exit code 0 when all is right, 1 when not, 2 for a wrong command line.
+ */
 @Command(
     name = "trimaran learn",
     mixinStandardHelpOptions = true,

@@ -1,11 +1,11 @@
 package dev.trimaran.learn;
 
+import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
 import java.io.IOException;
 import java.nio.file.Path;
-import dev.trimaran.learn.project.Project;
-
 import picocli.CommandLine.Option;
+
 /** A verb that works on a learner's directory. */
 abstract class ProjectVerb extends Verb {
 

@@ -1,12 +1,12 @@
 package dev.trimaran.learn;
 
+import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
 import java.io.IOException;
 import java.util.Locale;
-import dev.trimaran.learn.project.Project;
-import dev.trimaran.learn.grader.Week;
-
 import picocli.CommandLine.Command;
+
 @Command(name = "status", description = "Shows how far the last check of each week came.")
 final class StatusCommand extends ProjectVerb {
 

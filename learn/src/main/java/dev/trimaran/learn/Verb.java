@@ -1,19 +1,19 @@
 package dev.trimaran.learn;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
-import dev.trimaran.learn.week.Course;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Locale;
-import java.nio.file.Path;
-import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.grader.Story;
-import java.util.stream.Stream;
 import dev.trimaran.learn.grader.Week;
-
-import picocli.CommandLine.Spec;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
 /** What the verbs share: their output, and the words for a command that the reader can copy. */
 abstract class Verb implements Callable<Integer> {
 

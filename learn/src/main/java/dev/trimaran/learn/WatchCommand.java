@@ -1,15 +1,15 @@
 package dev.trimaran.learn;
 
-import java.util.stream.Collectors;
-import java.nio.file.Files;
+import dev.trimaran.learn.project.Project;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import dev.trimaran.learn.project.Project;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.io.UncheckedIOException;
-
 import picocli.CommandLine.Command;
+
 /** Each check is a process of its own, so that an endless loop ends with it. */
 @Command(name = "watch", description = "Checks again whenever you save a file, until Ctrl-C.")
 final class WatchCommand extends ProjectVerb {

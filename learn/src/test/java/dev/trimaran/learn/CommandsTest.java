@@ -1,20 +1,20 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.week.Course;
-import java.nio.file.Files;
-import dev.trimaran.learn.hunt.Hunts;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import dev.trimaran.learn.project.Project;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.learn.hunt.Hunts;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verbs, as a learner uses them. */
 class CommandsTest {
@@ -97,12 +97,15 @@ class CommandsTest {
   @Test
   void aHuntIsPosedAndJudged() {
     Path trace = scratch.resolve("hunt.ndjson");
-    assertThat(expect(0, "hunt", 1, "--trace", trace)).contains("Which rule").doesNotContain("forgets");
+    assertThat(expect(0, "hunt", 1, "--trace", trace))
+        .contains("Which rule")
+        .doesNotContain("forgets");
     assertThat(trace).isNotEmptyFile();
     int line = Hunts.ALL.getFirst().play(1).finding().orElseThrow().line();
     assertThat(expect(1, "hunt", 1, "--rule", "a", "--line", line - 1)).contains("later");
     assertThat(expect(1, "hunt", 1, "--rule", "b", "--line", line)).contains("another rule");
-    assertThat(expect(0, "hunt", 1, "--rule", "a", "--line", line)).contains("Right", "section 5.2");
+    assertThat(expect(0, "hunt", 1, "--rule", "a", "--line", line))
+        .contains("Right", "section 5.2");
     expect(2, "hunt", 1, "--rule", "z", "--line", line);
     expect(2, "hunt", 99);
   }

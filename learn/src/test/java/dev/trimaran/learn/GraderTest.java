@@ -1,36 +1,32 @@
 package dev.trimaran.learn;
 
-import java.util.function.Predicate;
-
-import dev.trimaran.learn.grader.Gate;
-
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import dev.trimaran.learn.project.Compilation;
-import dev.trimaran.learn.week.Course;
-import java.nio.file.Files;
-import dev.trimaran.learn.grader.Grader;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
-import dev.trimaran.learn.solutions.MyRaft;
-import java.util.OptionalLong;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Set;
-import dev.trimaran.learn.grader.Step;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.trimaran.learn.grader.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.learn.grader.Gate;
+import dev.trimaran.learn.grader.Grader;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Verdict;
+import dev.trimaran.learn.project.Compilation;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Right solutions pass, and each wrong one fails at the step that is meant to find it. */
 class GraderTest {
 
@@ -59,7 +55,8 @@ class GraderTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
   void theRightSolutionPasses(int week) throws ClassNotFoundException {
-    Class<?> solution = Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
+    Class<?> solution =
+        Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
     assertThat(Lab.steps(week)).doesNotHaveDuplicates();
     Lab.steps(week).forEach(step -> Lab.check(week, step, solution));
   }
@@ -114,14 +111,17 @@ class GraderTest {
         "compares only the lengths of logs",
         "does not compare prevLogTerm",
         "truncates at an entry that matches",
-        
         "commits an old entry by its copies",
-        
         "never goes back after a refusal"
       })
   void theSeedsAloneFind(String title) throws ClassNotFoundException {
-    Variant wrong = VARIANTS.stream().filter(v -> v.title().equals(title)).findFirst().orElseThrow();
-    Step step = Course.week(4).steps().stream().filter(s -> s.gate() == Gate.SEEDS).findFirst().orElseThrow();
+    Variant wrong =
+        VARIANTS.stream().filter(v -> v.title().equals(title)).findFirst().orElseThrow();
+    Step step =
+        Course.week(4).steps().stream()
+            .filter(s -> s.gate() == Gate.SEEDS)
+            .findFirst()
+            .orElseThrow();
     Verdict verdict = Grader.grade(step, loader.loadClass(wrong.className()), OptionalLong.empty());
     assertThat(verdict).isInstanceOf(Verdict.Failed.class);
     List<String> text = ((Verdict.Failed) verdict).explain(false);

@@ -1,23 +1,24 @@
 package dev.trimaran.learn;
 
-import dev.trimaran.learn.project.Compilation;
-import dev.trimaran.learn.week.Course;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.trimaran.learn.grader.Grader;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Verdict;
+import dev.trimaran.learn.project.Compilation;
+import dev.trimaran.learn.solutions.MyRaft;
+import dev.trimaran.learn.week.Course;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
-import java.nio.file.Path;
 import java.util.Set;
-import dev.trimaran.learn.grader.Step;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import dev.trimaran.learn.grader.Verdict;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
-import dev.trimaran.learn.solutions.MyRaft;
-import java.net.URLClassLoader;
 /** The grader never flakes. */
 @Tag("long")
 class SameVerdictTest {

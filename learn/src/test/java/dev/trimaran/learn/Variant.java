@@ -1,15 +1,16 @@
 package dev.trimaran.learn;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.trimaran.learn.week.Course;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
 
 /**
  * A solution with edits, from {@code variants.txt}.
@@ -35,7 +36,8 @@ record Variant(String className, int week, String step, String rule, String titl
   }
 
   static List<Variant> all() throws IOException {
-    String[] blocks = Files.readString(Path.of("src/test/resources/variants.txt")).split("\n== ", -1);
+    String[] blocks =
+        Files.readString(Path.of("src/test/resources/variants.txt")).split("\n== ", -1);
     List<Variant> all = new ArrayList<>();
     for (int i = 1; i < blocks.length; i++) {
       String[] edits = blocks[i].split("\n- ", -1);

@@ -1,19 +1,16 @@
 package dev.trimaran.learn.adapter;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.NodeId;
 import dev.trimaran.learn.raft.AppendEntries;
 import dev.trimaran.learn.raft.AppendReply;
-import java.util.function.Function;
-import java.util.List;
 import dev.trimaran.learn.raft.Node;
-import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
 import dev.trimaran.learn.raft.Raft;
-import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.learn.raft.RequestVote;
 import dev.trimaran.learn.raft.Status;
 import dev.trimaran.learn.raft.VoteReply;
-import static java.util.Objects.requireNonNull;
-
+import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
@@ -24,6 +21,9 @@ import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Hands each input to the learner's Raft, or to the part that does what the weeks leave out. */
 final class Adapter implements Consensus {

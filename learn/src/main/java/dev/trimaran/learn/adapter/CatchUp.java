@@ -1,17 +1,16 @@
 package dev.trimaran.learn.adapter;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.learn.raft.AppendEntries;
 import dev.trimaran.learn.raft.AppendReply;
-import java.util.List;
-import java.util.Map;
-import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
-
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stands between a leading learner and the followers that figure 2 cannot serve. One that needs

@@ -1,12 +1,11 @@
 package dev.trimaran.learn.adapter;
 
-import java.util.HashSet;
 import dev.trimaran.base.NodeId;
-import java.util.Set;
 import dev.trimaran.learn.raft.Status;
-
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Pre-vote (dissertation 9.6) and check-quorum (6.2). The learner's election timeout comes only

@@ -1,18 +1,17 @@
 package dev.trimaran.learn.adapter;
 
 import dev.trimaran.base.Checks;
-import java.util.function.Function;
-import dev.trimaran.learn.raft.Node;
 import dev.trimaran.base.NodeId;
-import dev.trimaran.learn.raft.Raft;
 import dev.trimaran.base.port.Randomness;
-
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.learn.raft.Raft;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
-import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Retention;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.function.Function;
 
 /** The consensus of a server, made of a learner's Raft. A subclass names the learner's class. */
 public class LabConsensus implements ConsensusFactory {

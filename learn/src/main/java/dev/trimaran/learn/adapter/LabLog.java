@@ -1,11 +1,10 @@
 package dev.trimaran.learn.adapter;
 
-import java.util.List;
 import dev.trimaran.learn.raft.Log;
 import dev.trimaran.raft.core.log.RaftLog;
-
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.RaftLimits;
+import java.util.List;
 
 /**
  * The production log as the learner sees it. It hides compaction: an entry before {@link #base}

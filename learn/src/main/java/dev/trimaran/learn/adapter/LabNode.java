@@ -1,24 +1,23 @@
 package dev.trimaran.learn.adapter;
 
-import dev.trimaran.learn.raft.AppendEntries;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import dev.trimaran.base.Checks;
-import java.util.List;
-import dev.trimaran.learn.raft.Node;
 import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.learn.raft.AppendEntries;
+import dev.trimaran.learn.raft.Node;
 import dev.trimaran.learn.raft.RequestVote;
-
+import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.RaftLimits;
-import dev.trimaran.raft.core.role.ReadRounds;
 import dev.trimaran.raft.core.model.Restored;
+import dev.trimaran.raft.core.role.ReadRounds;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the learner's calls into effects. To the learner a write seems to block: a message waits

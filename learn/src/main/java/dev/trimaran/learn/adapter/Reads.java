@@ -1,15 +1,14 @@
 package dev.trimaran.learn.adapter;
 
-import java.util.List;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.learn.raft.Status;
-
 import dev.trimaran.raft.core.model.Effect;
-import dev.trimaran.raft.core.role.ForwardedReads;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.role.ReadRounds;
 import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.role.ForwardedReads;
+import dev.trimaran.raft.core.role.ReadRounds;
+import java.util.List;
 
 /** Linearizable reads by a read index (dissertation 6.4), on a leader and through a follower. */
 final class Reads {

@@ -1,12 +1,11 @@
 package dev.trimaran.learn.adapter;
 
-import dev.trimaran.raft.core.state.IncomingSnapshot;
 import dev.trimaran.base.NodeId;
-
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.core.state.IncomingSnapshot;
 
 /** The follower's side of InstallSnapshot (figure 13). The learner sees only heartbeats of it. */
 final class SnapshotInstall {

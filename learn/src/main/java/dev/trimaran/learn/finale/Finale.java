@@ -1,40 +1,39 @@
 package dev.trimaran.learn.finale;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import dev.trimaran.raft.node.ConsensusFactory;
-import java.util.function.Consumer;
-import java.time.Duration;
 import dev.trimaran.chaos.process.cluster.FreePorts;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.raft.client.KvClientConfig;
-import java.util.List;
-import java.util.Locale;
-import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
-import io.grpc.ManagedChannel;
-import dev.trimaran.raft.client.etcd.MoveLeaderRequest;
-import io.grpc.netty.NettyChannelBuilder;
+import dev.trimaran.chaos.process.cluster.Member;
 import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.cluster.NodeProbe;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.trimaran.chaos.process.cluster.Program;
-import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
-import java.util.Set;
-import dev.trimaran.raft.client.etcd.StatusResponse;
-import io.grpc.StatusRuntimeException;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
-import dev.trimaran.chaos.process.cluster.Member;
+import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
+import dev.trimaran.raft.client.etcd.MoveLeaderRequest;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.StatusResponse;
+import dev.trimaran.raft.node.ConsensusFactory;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Starts three servers on free ports of loopback, n1 with the learner's consensus. Clients write
@@ -68,7 +67,9 @@ public final class Finale {
     ServerGroup group = ServerGroup.in(Path.of(System.getProperty("java.io.tmpdir")), "finale");
     try (group) {
       finale.add(
-          group, program, List.of("--consensus", consensus, "--consensus-path", classes.toString()));
+          group,
+          program,
+          List.of("--consensus", consensus, "--consensus-path", classes.toString()));
       finale.play();
     } catch (NoService | KvException e) {
       out.accept("FAILED: " + e.getMessage());
@@ -245,7 +246,11 @@ public final class Finale {
     }
     if (!lost.isEmpty()) {
       throw new NoService(
-          member.name() + " lacks " + lost.size() + " acknowledged keys: " + lost.iterator().next());
+          member.name()
+              + " lacks "
+              + lost.size()
+              + " acknowledged keys: "
+              + lost.iterator().next());
     }
   }
 }

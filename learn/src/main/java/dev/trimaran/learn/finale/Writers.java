@@ -1,17 +1,16 @@
 package dev.trimaran.learn.finale;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.io.IOException;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
-import java.util.List;
-import java.util.Set;
-
 import dev.trimaran.raft.client.KvException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Clients that put new keys all the time, and remember which were acknowledged. */
 final class Writers implements AutoCloseable {

@@ -1,13 +1,12 @@
 package dev.trimaran.learn.grader;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.Locale;
-import java.util.OptionalLong;
-
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** One run of one step: the learner's class, and what the step reports. */
 public final class Attempt {

@@ -1,13 +1,9 @@
 package dev.trimaran.learn.grader;
 
-import java.util.ArrayDeque;
-import java.util.HashSet;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
@@ -19,6 +15,11 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
  * Reads the learner's class files, and refuses what a seed can't replay: clocks, threads, random
  * numbers, files, and static fields that change. It guards against mistakes; it is no sandbox.
@@ -85,8 +86,7 @@ final class Determinism {
       } else if (element instanceof InvokeInstruction call) {
         String name = call.owner().asInternalName() + "." + call.name().stringValue();
         boolean shuffles =
-            name.equals("java/util/Collections.shuffle")
-                && call.typeSymbol().parameterCount() == 1;
+            name.equals("java/util/Collections.shuffle") && call.typeSymbol().parameterCount() == 1;
         if (shuffles || FORBIDDEN.stream().anyMatch(name::startsWith)) {
           refuse(type, line, "calls " + name.replace('/', '.').replace(".<init>", ""));
         }

@@ -1,16 +1,16 @@
 package dev.trimaran.learn.grader;
 
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.lang.management.ManagementFactory;
-import java.util.OptionalLong;
-import java.io.PrintStream;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Runs a step on a thread of its own, and watches it. A thread in an endless loop can't be stopped,

@@ -1,8 +1,9 @@
 package dev.trimaran.learn.grader;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Takes what the learner's code prints into the story, up to a limit. */
 final class Prints extends OutputStream {

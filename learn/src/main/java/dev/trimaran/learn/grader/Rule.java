@@ -2,8 +2,8 @@ package dev.trimaran.learn.grader;
 
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that must hold, with three hints for whoever broke it. No hint is a solution.

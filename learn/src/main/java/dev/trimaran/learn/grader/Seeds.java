@@ -1,12 +1,12 @@
 package dev.trimaran.learn.grader;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs many seeds. Each seed gives a plan of actions, such as faults and requests. When one fails,

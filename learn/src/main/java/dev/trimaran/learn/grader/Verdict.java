@@ -34,7 +34,8 @@ public sealed interface Verdict {
       List<String> lines = story.shortened(wholeTrace ? all : SHORT_TRACE);
       if (!lines.isEmpty()) {
         text.add("");
-        text.add(lines.size() == all ? "Trace:" : "Trace, " + lines.size() + " of " + all + " lines:");
+        text.add(
+            lines.size() == all ? "Trace:" : "Trace, " + lines.size() + " of " + all + " lines:");
       }
       for (int i = 0; i < lines.size(); i++) {
         text.add((i == lines.size() - 1 ? "> " : "  ") + lines.get(i));

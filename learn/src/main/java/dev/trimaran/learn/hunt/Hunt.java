@@ -1,20 +1,19 @@
 package dev.trimaran.learn.hunt;
 
-import dev.trimaran.learn.simulator.Cluster;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Optional;
-import dev.trimaran.raft.core.engine.RaftCore;
-import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.learn.grader.Rule;
-import java.util.Set;
-import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.learn.grader.Story;
-
-import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.simulator.Setup;
+import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Settings;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * One puzzle.

@@ -1,14 +1,11 @@
 package dev.trimaran.learn.hunt;
 
 import dev.trimaran.base.NodeId;
-
-import dev.trimaran.raft.core.model.HardState;
-
 import dev.trimaran.learn.simulator.Cluster;
-import java.util.List;
 import dev.trimaran.learn.simulator.Setup;
-
+import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.PlantedBug;
+import java.util.List;
 
 /** The puzzles, easiest first. The answers are not here: the invariants find them in each run. */
 public final class Hunts {

@@ -1,20 +1,21 @@
 package dev.trimaran.learn.project;
 
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
-import java.util.stream.Collectors;
-import java.io.File;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+
 /** Compiles a learner's classes in this process, which is faster than a call of Maven. */
 public final class Compilation {
 
@@ -32,10 +33,13 @@ public final class Compilation {
       throws IOException {
     JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
     if (javac == null) {
-      throw new LearnException("this Java has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK");
+      throw new LearnException(
+          "this Java has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK");
     }
     String libraries =
-        Libraries.paths().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        Libraries.paths().stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
     List<String> arguments =
         new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "5", "-cp", libraries));
     arguments.addAll(List.of("-sourcepath", sources.toString(), "-d", output.toString()));
@@ -52,7 +56,8 @@ public final class Compilation {
     if (javac.run(null, messages, messages, arguments.toArray(String[]::new)) != 0) {
       throw new LearnException("your code does not compile\n" + messages.toString(UTF_8).strip());
     }
-    return new URLClassLoader(new URL[] {output.toUri().toURL()}, Compilation.class.getClassLoader());
+    return new URLClassLoader(
+        new URL[] {output.toUri().toURL()}, Compilation.class.getClassLoader());
   }
 
   private static void empty(Path directory) throws IOException {

@@ -1,30 +1,30 @@
 package dev.trimaran.learn.project;
 
-import java.io.BufferedOutputStream;
-import java.io.File;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
 import dev.trimaran.base.NodeId;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Stream;
-
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.node.ConsensusFactory;
-import dev.trimaran.events.toolkit.decider.Decider;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
 import java.net.URISyntaxException;
-
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+
 /** The parts of Trimaran that an exercise is compiled and graded with. */
 final class Libraries {
 
   private static final List<Class<?>> ONE_OF_EACH =
-      List.of(Libraries.class, NodeId.class, Consensus.class, ConsensusFactory.class, Decider.class);
+      List.of(
+          Libraries.class, NodeId.class, Consensus.class, ConsensusFactory.class, Decider.class);
 
   private Libraries() {}
 

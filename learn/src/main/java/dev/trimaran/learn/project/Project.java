@@ -1,20 +1,20 @@
 package dev.trimaran.learn.project;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.Map;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
-import dev.trimaran.learn.grader.Week;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import java.nio.charset.CharacterCodingException;
-import java.util.Properties;
+import dev.trimaran.learn.grader.Week;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
 
 /** One directory for all weeks. Nothing that the learner may have edited is ever overwritten. */
 public final class Project {

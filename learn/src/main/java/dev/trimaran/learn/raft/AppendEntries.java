@@ -1,8 +1,7 @@
 package dev.trimaran.learn.raft;
 
-import java.util.List;
-
 import dev.trimaran.raft.core.model.Entry;
+import java.util.List;
 
 /** A leader sends the entries that follow {@code prevLogIndex}; none in a heartbeat (figure 2). */
 public record AppendEntries(

@@ -1,8 +1,7 @@
 package dev.trimaran.learn.raft;
 
-import java.util.List;
-
 import dev.trimaran.raft.core.model.Entry;
+import java.util.List;
 
 /** The log of one node. It survives crashes. The first entry has index 1. */
 public interface Log {

@@ -1,7 +1,7 @@
 package dev.trimaran.learn.raft;
 
-import java.util.List;
 import dev.trimaran.base.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

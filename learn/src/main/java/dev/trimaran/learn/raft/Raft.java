@@ -1,6 +1,7 @@
 package dev.trimaran.learn.raft;
 
 import dev.trimaran.base.NodeId;
+
 /**
  * The rules of figure 2 for one node. The class has a public constructor that takes a {@link Node}.
  * One thread calls its methods, one at a time. After a crash a new object starts: it has only what

@@ -1,9 +1,8 @@
 package dev.trimaran.learn.raft;
 
 import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
-
 import dev.trimaran.raft.core.model.Role;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node believes.

@@ -1,26 +1,14 @@
 package dev.trimaran.learn.simulator;
 
-import dev.trimaran.learn.grader.Rule;
-
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.List;
-import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.PriorityQueue;
-import java.util.Set;
-import dev.trimaran.learn.grader.Story;
-import java.util.TreeSet;
-import dev.trimaran.learn.grader.Violation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
-import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
@@ -29,8 +17,19 @@ import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Restored;
-import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.node.trace.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Nodes n1, n2, ... with their disks and links. Time is in milliseconds; a tick takes ten. */
 public final class Cluster {

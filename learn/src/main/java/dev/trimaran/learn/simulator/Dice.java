@@ -1,9 +1,9 @@
 package dev.trimaran.learn.simulator;
 
 import dev.trimaran.base.Checks;
-import java.util.function.IntSupplier;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
+import java.util.function.IntSupplier;
 
 /** Random numbers that depend on a seed, an owner and the time, and on nothing drawn earlier. */
 final class Dice implements Randomness {

@@ -1,18 +1,8 @@
 package dev.trimaran.learn.simulator;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
 import dev.trimaran.learn.grader.Rule;
-import java.util.Set;
 import dev.trimaran.learn.grader.Violation;
-
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.HardState;
@@ -20,6 +10,15 @@ import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Sees every step of every node, and keeps the first violation. */
 final class Invariants {

@@ -1,19 +1,19 @@
 package dev.trimaran.learn.simulator;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Consensus;
-import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One simulated node: its consensus while it runs, its disk, and the log in its memory. */
 final class Machine {

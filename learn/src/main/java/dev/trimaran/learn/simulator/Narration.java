@@ -1,18 +1,17 @@
 package dev.trimaran.learn.simulator;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import dev.trimaran.base.NodeId;
-
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Words for messages and states. {@code 3@2} is the entry at index 3, of term 2. */
 final class Narration {
@@ -31,9 +30,7 @@ final class Narration {
           case Input.Received(_, Message.AppendResponse _) -> true;
           default -> false;
         };
-    return !routine
-        || changes(before, after)
-        || effects.stream().anyMatch(Narration::matters);
+    return !routine || changes(before, after) || effects.stream().anyMatch(Narration::matters);
   }
 
   private static boolean matters(Effect effect) {

@@ -1,10 +1,9 @@
 package dev.trimaran.learn.simulator;
 
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.node.ConsensusFactory;
 import java.util.Collections;
 import java.util.List;
-
-import dev.trimaran.raft.node.ConsensusFactory;
-import dev.trimaran.raft.core.model.RaftLimits;
 
 /**
  * What a cluster is made of.

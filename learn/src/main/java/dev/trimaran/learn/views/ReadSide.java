@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * Week 12: answers how many seats of a show are sold, and rebuilds its table while it answers. The
- * counts are in tables whose names begin with {@code sold}; keep all else in other tables. The class
- * has a public constructor that takes a {@link Context}. After a crash a new object starts.
+ * counts are in tables whose names begin with {@code sold}; keep all else in other tables. The
+ * class has a public constructor that takes a {@link Context}. After a crash a new object starts.
  */
 public interface ReadSide {
 

@@ -1,26 +1,25 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.learn.grader.Attempt;
-import java.util.List;
-import java.util.Optional;
-import dev.trimaran.learn.show.Refused;
 import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Seeds;
-import dev.trimaran.learn.show.ShowCommand;
-import dev.trimaran.learn.show.ShowEvent;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Story;
-import java.util.stream.Stream;
 import dev.trimaran.learn.grader.Violation;
 import dev.trimaran.learn.grader.Week;
-
-import dev.trimaran.events.toolkit.decider.Decider;
-
+import dev.trimaran.learn.show.Refused;
+import dev.trimaran.learn.show.ShowCommand;
 import dev.trimaran.learn.show.ShowCommand.Cancel;
 import dev.trimaran.learn.show.ShowCommand.Open;
 import dev.trimaran.learn.show.ShowCommand.Reserve;
 import dev.trimaran.learn.show.ShowCommand.Resize;
+import dev.trimaran.learn.show.ShowEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Week 10: an aggregate, as a decider of the toolkit. */
 final class AggregateWeek {
 

@@ -1,24 +1,23 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
 import dev.trimaran.learn.grader.Attempt;
-import dev.trimaran.learn.simulator.Cluster;
-import java.util.List;
-import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.learn.simulator.Setup;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import dev.trimaran.learn.grader.Violation;
-
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.HardState;
-import java.util.stream.LongStream;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** The learner's node n1 alone. An example plays the other four, and looks at the answers. */
 final class Bench {

@@ -1,10 +1,10 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
 import dev.trimaran.learn.grader.Gate;
-import java.util.List;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Week;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The weeks in their order. */
 public final class Course {

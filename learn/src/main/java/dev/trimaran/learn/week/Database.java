@@ -1,9 +1,9 @@
 package dev.trimaran.learn.week;
 
-import java.util.List;
-import java.util.Map;
 import dev.trimaran.learn.grader.Story;
 import dev.trimaran.learn.views.Tables;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The tables of weeks 11 and 12, whose next commits can be made to fail. */

@@ -1,31 +1,31 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
-import dev.trimaran.learn.grader.Attempt;
-import dev.trimaran.learn.simulator.Cluster;
-import java.util.function.Consumer;
-import java.util.List;
-import dev.trimaran.base.NodeId;
-import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.learn.grader.Seeds;
-import dev.trimaran.learn.simulator.Setup;
-import java.util.SortedMap;
-import dev.trimaran.learn.grader.Step;
-import dev.trimaran.learn.grader.Week;
-
-import dev.trimaran.raft.node.ConsensusFactory;
-import dev.trimaran.raft.core.model.HardState;
-import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.Role;
-
 import static dev.trimaran.learn.simulator.RaftRules.DURABLE;
 import static dev.trimaran.learn.simulator.RaftRules.LEADER_ELECTED;
 import static dev.trimaran.learn.simulator.RaftRules.MAJORITY;
 import static dev.trimaran.learn.simulator.RaftRules.ONE_VOTE;
 import static dev.trimaran.learn.simulator.RaftRules.TERMS;
 import static dev.trimaran.learn.simulator.RaftRules.UP_TO_DATE;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.learn.week.RaftRuns.Kind;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
 /** Weeks 1 and 2: elections. */
 final class ElectionWeeks {
 
@@ -119,7 +119,8 @@ final class ElectionWeeks {
     TERMS.expect("the term of the reply", 2L, late.term());
 
     bench = Bench.candidate(attempt, 1);
-    ONE_VOTE.expect("a candidate's vote for a rival", false, bench.requestVote(2, 1, 0, 0).granted());
+    ONE_VOTE.expect(
+        "a candidate's vote for a rival", false, bench.requestVote(2, 1, 0, 0).granted());
   }
 
   private static void count(Attempt attempt) {
@@ -260,7 +261,8 @@ final class ElectionWeeks {
       TERMS.expect("the term, whether it votes or not", 8L, bench.view().term());
     }
     Bench bench = Bench.follower(attempt, 7, Figure7.leader());
-    UP_TO_DATE.expect("a vote for a longer, older log", false, bench.requestVote(3, 8, 11, 3).granted());
+    UP_TO_DATE.expect(
+        "a vote for a longer, older log", false, bench.requestVote(3, 8, 11, 3).granted());
     UP_TO_DATE.expect("a vote for an equal log", true, bench.requestVote(2, 8, 10, 6).granted());
 
     bench = Bench.candidate(attempt, 8, Figure7.leader());

@@ -1,25 +1,26 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import dev.trimaran.base.Checks;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import dev.trimaran.learn.gossip.Gossip;
-import dev.trimaran.learn.gossip.GossipNode;
-import java.util.List;
-import java.util.Optional;
-import dev.trimaran.learn.gossip.Probe;
-import dev.trimaran.base.port.Randomness;
-import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.learn.gossip.Rumour;
-import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.learn.grader.Story;
-import dev.trimaran.learn.grader.Violation;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.gossip.Gossip;
+import dev.trimaran.learn.gossip.GossipNode;
+import dev.trimaran.learn.gossip.Probe;
+import dev.trimaran.learn.gossip.Rumour;
 import dev.trimaran.learn.gossip.Rumour.Health;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /** Members m1, m2, ... that gossip, period by period. Invariants are checked after every call. */
 final class GossipCluster {
 
@@ -243,7 +244,11 @@ final class GossipCluster {
       }
       String name = names.get(member);
       if (story.isRecording()) {
-        tell(name + " believes " + now + (source < 0 ? "" : ", after a message of m" + (source + 1)));
+        tell(
+            name
+                + " believes "
+                + now
+                + (source < 0 ? "" : ", after a message of m" + (source + 1)));
       }
       beliefs[member][other] = requireNonNull(now, "about returned null");
       NEWER_WINS.require(

@@ -1,26 +1,27 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
-import dev.trimaran.learn.grader.Attempt;
-import java.util.function.Function;
-import dev.trimaran.learn.gossip.Gossip;
-import dev.trimaran.learn.gossip.GossipNode;
-import java.util.List;
-import java.util.Locale;
-import dev.trimaran.learn.gossip.Probe;
-import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.learn.gossip.Rumour;
-import dev.trimaran.learn.grader.Seeds;
-import dev.trimaran.learn.grader.Step;
-import java.util.stream.Stream;
-import dev.trimaran.learn.grader.Week;
-
 import static dev.trimaran.learn.week.GossipCluster.LOAD;
 import static dev.trimaran.learn.week.GossipCluster.NEWER_WINS;
 import static dev.trimaran.learn.week.GossipCluster.NO_FALSE_DEATH;
 import static dev.trimaran.learn.week.GossipCluster.REFUTE;
+
+import dev.trimaran.learn.gossip.Gossip;
+import dev.trimaran.learn.gossip.GossipNode;
+import dev.trimaran.learn.gossip.Probe;
 import dev.trimaran.learn.gossip.Probe.Kind;
+import dev.trimaran.learn.gossip.Rumour;
 import dev.trimaran.learn.gossip.Rumour.Health;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Week;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** Week 7: gossip. */
 final class GossipWeek {
 
@@ -211,7 +212,8 @@ final class GossipWeek {
       awaitTruth(cluster);
     }
     long denials = cluster.member(3).about("m4").incarnation();
-    NO_FALSE_DEATH.require(denials > 0, "m4 was frozen twelve times, and never had to deny anything");
+    NO_FALSE_DEATH.require(
+        denials > 0, "m4 was frozen twelve times, and never had to deny anything");
     attempt.note("m4 denied %d suspicions", denials);
   }
 

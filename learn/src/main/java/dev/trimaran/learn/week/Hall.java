@@ -1,15 +1,15 @@
 package dev.trimaran.learn.week;
 
-import java.util.List;
-import java.util.Optional;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.learn.show.ShowCommand;
-import dev.trimaran.learn.show.ShowEvent;
-
 import dev.trimaran.learn.show.ShowCommand.Cancel;
 import dev.trimaran.learn.show.ShowCommand.Open;
 import dev.trimaran.learn.show.ShowCommand.Reserve;
 import dev.trimaran.learn.show.ShowCommand.Resize;
+import dev.trimaran.learn.show.ShowEvent;
+import java.util.List;
+import java.util.Optional;
+
 /** The grader's view of one show. It keeps no state: each answer comes from the whole history. */
 record Hall(List<ShowEvent> history) {
 

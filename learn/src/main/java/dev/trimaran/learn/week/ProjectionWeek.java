@@ -1,20 +1,20 @@
 package dev.trimaran.learn.week;
 
 import dev.trimaran.learn.grader.Attempt;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Map;
-import dev.trimaran.learn.views.Recorded;
 import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.learn.views.SeatProjection;
 import dev.trimaran.learn.grader.Seeds;
-import dev.trimaran.learn.show.ShowEvent;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Story;
-import java.util.stream.Stream;
-import dev.trimaran.learn.views.Tables;
-import java.util.TreeMap;
 import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.show.ShowEvent;
+import dev.trimaran.learn.views.Recorded;
+import dev.trimaran.learn.views.SeatProjection;
+import dev.trimaran.learn.views.Tables;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Week 11: a projection. */
 final class ProjectionWeek {
@@ -180,7 +180,8 @@ final class ProjectionWeek {
         Seeds.COUNT,
         random ->
             Stream.generate(() ->
-                    new Action(Kind.values()[random.nextInt(Kind.values().length)], random.nextInt(3)))
+                    new Action(
+                        Kind.values()[random.nextInt(Kind.values().length)], random.nextInt(3)))
                 .limit(30)
                 .toList(),
         (seed, plan, story) -> {

@@ -1,24 +1,24 @@
 package dev.trimaran.learn.week;
 
-import dev.trimaran.learn.grader.Attempt;
 import dev.trimaran.base.Checks;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.quorum.Coordinator;
-import java.util.function.Function;
+import dev.trimaran.learn.quorum.Replicas;
+import dev.trimaran.learn.quorum.Versioned;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimaran.learn.quorum.Replicas;
-import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.learn.grader.Seeds;
 import java.util.Set;
-import dev.trimaran.learn.grader.Step;
-import dev.trimaran.learn.grader.Story;
 import java.util.TreeMap;
-import dev.trimaran.learn.quorum.Versioned;
-import dev.trimaran.learn.grader.Week;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Week 8: a store without a leader. */
 final class QuorumWeek {
@@ -79,7 +79,11 @@ final class QuorumWeek {
     private final Story story;
     private int writes;
 
-    Side(String name, Function<Replicas, Coordinator> factory, Map<String, Versioned> data, Story story) {
+    Side(
+        String name,
+        Function<Replicas, Coordinator> factory,
+        Map<String, Versioned> data,
+        Story story) {
       this.name = name;
       this.data = data;
       this.story = story;
@@ -146,7 +150,9 @@ final class QuorumWeek {
     Optional<Versioned> get(String key, boolean repairs) {
       List<Versioned> answers = reachable(key).stream().map(node -> held(node, key)).toList();
       Optional<Versioned> newest =
-          answers.stream().reduce((x, y) -> x.isNewerThan(y) ? x : y).filter(_ -> answers.size() > 1);
+          answers.stream()
+              .reduce((x, y) -> x.isNewerThan(y) ? x : y)
+              .filter(_ -> answers.size() > 1);
       writes = 0;
       Optional<Versioned> result = coordinator.get(key);
       tell("get " + key, result, key);
@@ -258,7 +264,8 @@ final class QuorumWeek {
             IntStream.range(0, 40)
                 .mapToObj(time ->
                     new Action(
-                        Kind.values()[random.nextInt(Kind.values().length + 2) % Kind.values().length],
+                        Kind.values()[
+                            random.nextInt(Kind.values().length + 2) % Kind.values().length],
                         random.nextInt(2),
                         KEYS.get(random.nextInt(KEYS.size())),
                         NODES.get(random.nextInt(NODES.size())),

@@ -1,26 +1,25 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
+import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.learn.adapter.LabConsensus;
 import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Violation;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.simulator.Setup;
+import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
-import dev.trimaran.learn.simulator.Cluster;
-import dev.trimaran.learn.adapter.LabConsensus;
-import java.util.List;
-import dev.trimaran.learn.raft.Node;
-import dev.trimaran.learn.raft.Raft;
-import dev.trimaran.learn.simulator.RaftRules;
-import dev.trimaran.base.port.Randomness;
-import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.learn.grader.Seeds;
-import dev.trimaran.learn.simulator.Setup;
-import dev.trimaran.learn.grader.Story;
-import dev.trimaran.learn.grader.Violation;
-
-import dev.trimaran.raft.node.ConsensusFactory;
-import dev.trimaran.raft.core.model.RaftLimits;
-import dev.trimaran.raft.core.model.View;
 
 /** Whole clusters: what the stories of weeks 1 to 4 share, and their runs under random faults. */
 final class RaftRuns {

@@ -1,20 +1,21 @@
 package dev.trimaran.learn.week;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.learn.grader.Attempt;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Optional;
-import dev.trimaran.learn.views.ReadSide;
-import dev.trimaran.learn.views.Recorded;
 import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Seeds;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Story;
-import java.util.stream.Stream;
-import dev.trimaran.learn.views.Tables;
 import dev.trimaran.learn.grader.Violation;
 import dev.trimaran.learn.grader.Week;
-import static java.util.Objects.requireNonNull;
+import dev.trimaran.learn.views.ReadSide;
+import dev.trimaran.learn.views.Recorded;
+import dev.trimaran.learn.views.Tables;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Week 12: eventual consistency, and a rebuild beside the table in use. */
 final class RebuildWeek {
@@ -131,8 +132,9 @@ final class RebuildWeek {
 
     void rebuild() {
       story.add("a bug has added %d to all counts; rebuild", DAMAGE);
-      sold().forEach(name ->
-          requireNonNull(database.tables.get(name)).replaceAll((_, count) -> count + DAMAGE));
+      sold()
+          .forEach(name ->
+              requireNonNull(database.tables.get(name)).replaceAll((_, count) -> count + DAMAGE));
       side.rebuild();
     }
 
@@ -260,7 +262,8 @@ final class RebuildWeek {
         random ->
             Stream.generate(() ->
                     new Action(
-                        Kind.values()[random.nextInt(2 * Kind.values().length - 1) % Kind.values().length],
+                        Kind.values()[
+                            random.nextInt(2 * Kind.values().length - 1) % Kind.values().length],
                         random.nextInt(4)))
                 .limit(25)
                 .toList(),

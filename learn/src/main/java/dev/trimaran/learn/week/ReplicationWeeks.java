@@ -1,35 +1,35 @@
 package dev.trimaran.learn.week;
 
-import dev.trimaran.learn.grader.Attempt;
-import dev.trimaran.learn.simulator.Cluster;
-import dev.trimaran.learn.adapter.LabConsensus;
-import java.util.List;
-import dev.trimaran.learn.raft.Node;
-import dev.trimaran.base.NodeId;
-import dev.trimaran.learn.raft.Raft;
-import dev.trimaran.raft.core.engine.RaftCore;
-import dev.trimaran.learn.simulator.RaftRules;
-import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.learn.grader.Seeds;
-import java.util.Set;
-import dev.trimaran.learn.simulator.Setup;
-import dev.trimaran.learn.grader.Step;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import dev.trimaran.learn.grader.Week;
-
-import dev.trimaran.raft.node.ConsensusFactory;
-import dev.trimaran.raft.core.model.Effect;
-import dev.trimaran.raft.core.model.HardState;
-import dev.trimaran.raft.core.model.Message;
-
 import static dev.trimaran.learn.simulator.RaftRules.ACKNOWLEDGED;
 import static dev.trimaran.learn.simulator.RaftRules.COMMIT;
 import static dev.trimaran.learn.simulator.RaftRules.LOG_MATCHING;
 import static dev.trimaran.learn.simulator.RaftRules.OWN_TERM;
 import static dev.trimaran.learn.simulator.RaftRules.PROGRESS;
 import static dev.trimaran.learn.simulator.RaftRules.STATE_MACHINE;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.adapter.LabConsensus;
+import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.learn.simulator.Cluster;
+import dev.trimaran.learn.simulator.RaftRules;
+import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.learn.week.RaftRuns.Kind;
+import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Effect;
+import dev.trimaran.raft.core.model.HardState;
+import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.node.ConsensusFactory;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /** Weeks 3 and 4: the replicated log. */
 final class ReplicationWeeks {
 
@@ -311,7 +311,8 @@ final class ReplicationWeeks {
   private static void mixed(Attempt attempt) {
     var learner = new LabConsensus(attempt.factory(Raft.class, Node.class));
     var setup =
-        new Setup(List.of(learner, RaftCore::new, RaftCore::new), Setup.LIVELY, Setup.Judging.STRICT);
+        new Setup(
+            List.of(learner, RaftCore::new, RaftCore::new), Setup.LIVELY, Setup.Judging.STRICT);
     RaftRuns.seeds(
         attempt,
         MIXED_SEEDS,

@@ -1,29 +1,28 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
+import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.learn.grader.Attempt;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.grader.Seeds;
+import dev.trimaran.learn.grader.Step;
+import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.ring.Member;
 import dev.trimaran.learn.ring.Positions;
 import dev.trimaran.learn.ring.Ring;
-import dev.trimaran.learn.grader.Rule;
-import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.learn.grader.Seeds;
-import java.util.Set;
-import dev.trimaran.learn.grader.Step;
-import java.util.stream.Stream;
 import dev.trimaran.learn.ring.Transfer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import dev.trimaran.learn.grader.Week;
-
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Weeks 5 and 6: consistent hashing. */
 final class RingWeeks {
@@ -242,7 +241,8 @@ final class RingWeeks {
     COPIES.expect("transfers when nothing has changed", List.of(), ring.transfers("5", 2, holders));
     attempt.story().add("a=10 and b=20 hold position 5; remove a=10");
     ring.remove("a=10");
-    COPIES.expect("transfers", List.of(new Transfer("b=20", "d=40")), ring.transfers("5", 2, holders));
+    COPIES.expect(
+        "transfers", List.of(new Transfer("b=20", "d=40")), ring.transfers("5", 2, holders));
   }
 
   private static void addNode(Attempt attempt) {
@@ -254,7 +254,9 @@ final class RingWeeks {
     }
     int keys = 2000;
     List<List<String>> before =
-        IntStream.range(0, keys).mapToObj(key -> List.copyOf(ring.replicas("key" + key, COUNT))).toList();
+        IntStream.range(0, keys)
+            .mapToObj(key -> List.copyOf(ring.replicas("key" + key, COUNT)))
+            .toList();
     ring.add(new Member("n9", "z9", 64));
     attempt.story().add("n9 joins nine members");
     int copied = 0;
@@ -292,7 +294,8 @@ final class RingWeeks {
         Seeds.COUNT,
         random ->
             Stream.generate(() ->
-                    new Member("n" + random.nextInt(6), "z" + random.nextInt(3), 1 + random.nextInt(4)))
+                    new Member(
+                        "n" + random.nextInt(6), "z" + random.nextInt(3), 1 + random.nextInt(4)))
                 .limit(10)
                 .toList(),
         (seed, plan, story) -> {

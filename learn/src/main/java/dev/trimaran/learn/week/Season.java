@@ -1,13 +1,13 @@
 package dev.trimaran.learn.week;
 
-import java.util.ArrayList;
 import dev.trimaran.base.Checks;
-import java.util.List;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.learn.views.Recorded;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.learn.show.ShowCommand;
 import dev.trimaran.learn.show.ShowEvent;
+import dev.trimaran.learn.views.Recorded;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The events of three shows, in the order of one event store. */
 final class Season {
@@ -45,8 +45,7 @@ final class Season {
     for (int end = size() + count; size() < end; ) {
       String show = SHOWS.get(random.nextInt(SHOWS.size()));
       Hall hall = hall(show, size() - 1L);
-      ShowCommand command =
-          hall.history().isEmpty() ? new ShowCommand.Open(9) : Hall.draw(random);
+      ShowCommand command = hall.history().isEmpty() ? new ShowCommand.Open(9) : Hall.draw(random);
       hall.outcome(command).orElse(List.of()).forEach(event -> add(show, event));
     }
     return this;

@@ -1,20 +1,20 @@
 package dev.trimaran.learn.week;
 
-import dev.trimaran.learn.store.AppendOutcome;
-import java.util.ArrayList;
 import dev.trimaran.learn.grader.Attempt;
-import dev.trimaran.learn.store.EventStorage;
-import java.util.function.Function;
-import dev.trimaran.learn.store.Journal;
-import java.util.List;
-import java.util.Optional;
 import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Seeds;
 import dev.trimaran.learn.grader.Step;
-import dev.trimaran.learn.store.StoredEvent;
 import dev.trimaran.learn.grader.Story;
-import java.util.stream.Stream;
 import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.store.AppendOutcome;
+import dev.trimaran.learn.store.EventStorage;
+import dev.trimaran.learn.store.Journal;
+import dev.trimaran.learn.store.StoredEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Week 9: an event store's append. */
 final class StoreWeek {
@@ -136,30 +136,35 @@ final class StoreWeek {
 
     private void take(Request request) {
       for (String id : request.ids()) {
-        truth.add(new StoredEvent(truth.size(), request.stream(), revision(request.stream()) + 1, id));
+        truth.add(
+            new StoredEvent(truth.size(), request.stream(), revision(request.stream()) + 1, id));
       }
     }
 
     void append(Request request) {
-      story.add("append %s to %s, expecting %d", request.ids(), request.stream(), request.expected());
+      story.add(
+          "append %s to %s, expecting %d", request.ids(), request.stream(), request.expected());
       AppendOutcome outcome = store.append(request.stream(), request.expected(), request.ids());
       String lastId = request.ids().getLast();
       Optional<StoredEvent> known = truth.stream().filter(e -> e.id().equals(lastId)).findAny();
       if (known.isPresent()) {
-        IDEMPOTENT.expect("the answer", new AppendOutcome.Appended(known.get().revision()), outcome);
+        IDEMPOTENT.expect(
+            "the answer", new AppendOutcome.Appended(known.get().revision()), outcome);
         IDEMPOTENT.expect("all events", truth, store.readAll(0));
       } else if (fits(request)) {
         take(request);
         Rule rule = outcome instanceof AppendOutcome.Conflict ? EXPECTED : NO_GAPS;
         rule.expect("the answer", new AppendOutcome.Appended(revision(request.stream())), outcome);
       } else {
-        EXPECTED.expect("the answer", new AppendOutcome.Conflict(revision(request.stream())), outcome);
+        EXPECTED.expect(
+            "the answer", new AppendOutcome.Conflict(revision(request.stream())), outcome);
         EXPECTED.expect("all events", truth, store.readAll(0));
       }
     }
 
     void read(String stream, int from) {
-      NO_GAPS.expect("readAll(" + from + ")", truth.stream().skip(from).toList(), store.readAll(from));
+      NO_GAPS.expect(
+          "readAll(" + from + ")", truth.stream().skip(from).toList(), store.readAll(from));
       NO_GAPS.expect(
           "read(" + stream + ", " + from + ")",
           stream(stream).stream().skip(from).toList(),

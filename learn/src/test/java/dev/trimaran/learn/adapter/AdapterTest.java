@@ -1,38 +1,37 @@
 package dev.trimaran.learn.adapter;
 
-import dev.trimaran.raft.node.model.NodeLimits;
-
-import java.util.ArrayDeque;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Map;
-import dev.trimaran.base.NodeId;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.trimaran.raft.core.engine.RaftCore;
-import dev.trimaran.raft.node.RaftNodeConfig;
-import java.util.Set;
-import dev.trimaran.simulation.Simulation;
-import dev.trimaran.events.toolkit.snapshot.Snapshot;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.events.toolkit.snapshot.Snapshot;
+import dev.trimaran.learn.solutions.MyRaft;
+import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Role;
-
-import dev.trimaran.learn.solutions.MyRaft;
+import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.StateMachine;
+import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
+import dev.trimaran.simulation.Simulation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /**
  * What the grader's own cluster lacks: the real node with its log and snapshot files, on simulated
  * ports. The bits of {@code learners} say which of three nodes run the learner's Raft.
@@ -42,9 +41,11 @@ class AdapterTest {
   private static final List<NodeId> IDS = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
   private static final NodeId FIRST = IDS.getFirst();
 
-  private static final NodeLimits LIMITS = new NodeLimits(4096, 1000, 1000, 5000, 1000, 4096, Duration.ofSeconds(5), Duration.ofSeconds(2));
+  private static final NodeLimits LIMITS =
+      new NodeLimits(
+          4096, 1000, 1000, 5000, 1000, 4096, Duration.ofSeconds(5), Duration.ofSeconds(2));
 
-/** Keeps every command, so that loss, repetition and disorder show. */
+  /** Keeps every command, so that loss, repetition and disorder show. */
   private static final class Lines implements StateMachine {
     final StringBuilder text = new StringBuilder();
     int restores;
@@ -95,7 +96,7 @@ class AdapterTest {
         RaftNodeConfig.of(id, 7, Set.copyOf(IDS))
             .withRaft(Duration.ofMillis(20), new RaftLimits(50, 5, 2000, 16, 8, 8000, 1 << 20, 64))
             .withLimits(LIMITS)
-.withWal(new WalConfig(64 << 10, 16 << 10, 1, 0))
+            .withWal(new WalConfig(64 << 10, 16 << 10, 1, 0))
             .withSnapshots(new SnapshotPolicy(20, Long.MAX_VALUE, 5))
             .withRejoin(rejoin);
     var machine = new Lines();

@@ -1,13 +1,13 @@
 package dev.trimaran.learn.hunt;
 
-import java.util.Map;
-import dev.trimaran.learn.simulator.RaftRules;
-import dev.trimaran.learn.grader.Rule;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.learn.grader.Rule;
+import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.raft.core.model.PlantedBug;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** Each puzzle shows its bug, and nothing else. */
 class HuntsTest {
@@ -25,7 +25,9 @@ class HuntsTest {
 
   @Test
   void eachBugBreaksItsRuleInAShortStory() {
-    assertThat(Hunts.ALL).extracting(Hunt::bug).containsExactlyInAnyOrderElementsOf(BROKEN.keySet());
+    assertThat(Hunts.ALL)
+        .extracting(Hunt::bug)
+        .containsExactlyInAnyOrderElementsOf(BROKEN.keySet());
     for (Hunt hunt : Hunts.ALL) {
       for (long seed = 1; seed <= 20; seed++) {
         Hunt.Played played = hunt.play(seed);

@@ -1,11 +1,11 @@
 package dev.trimaran.learn.solutions;
 
 import dev.trimaran.learn.quorum.Coordinator;
+import dev.trimaran.learn.quorum.Replicas;
+import dev.trimaran.learn.quorum.Versioned;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimaran.learn.quorum.Replicas;
-import dev.trimaran.learn.quorum.Versioned;
 
 /** N = 3, W = 2, R = 2. */
 public final class MyCoordinator implements Coordinator {
@@ -58,6 +58,7 @@ public final class MyCoordinator implements Coordinator {
   public void handOff() {
     hints
         .entrySet()
-        .removeIf(hint -> replicas.write(hint.getKey().node(), hint.getKey().key(), hint.getValue()));
+        .removeIf(
+            hint -> replicas.write(hint.getKey().node(), hint.getKey().key(), hint.getValue()));
   }
 }

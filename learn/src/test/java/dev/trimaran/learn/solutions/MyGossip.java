@@ -1,19 +1,20 @@
 package dev.trimaran.learn.solutions;
 
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.learn.gossip.Gossip;
 import dev.trimaran.learn.gossip.GossipNode;
+import dev.trimaran.learn.gossip.Probe;
+import dev.trimaran.learn.gossip.Probe.Kind;
+import dev.trimaran.learn.gossip.Rumour;
+import dev.trimaran.learn.gossip.Rumour.Health;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.trimaran.learn.gossip.Probe;
-import dev.trimaran.learn.gossip.Rumour;
-import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.learn.gossip.Probe.Kind;
-import dev.trimaran.learn.gossip.Rumour.Health;
 /** SWIM, with the whole table in every message. */
 public final class MyGossip implements Gossip {
 
@@ -78,7 +79,12 @@ public final class MyGossip implements Gossip {
     List<String> relays = new ArrayList<>(node.peers());
     relays.remove(target);
     for (int i = 0; i < 3 && !relays.isEmpty(); i++) {
-      send(relays.remove(node.random(relays.size())), Kind.PING_REQUEST, node.self(), target, period);
+      send(
+          relays.remove(node.random(relays.size())),
+          Kind.PING_REQUEST,
+          node.self(),
+          target,
+          period);
     }
   }
 

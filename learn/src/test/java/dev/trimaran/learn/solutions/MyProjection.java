@@ -1,10 +1,10 @@
 package dev.trimaran.learn.solutions;
 
-import java.util.List;
+import dev.trimaran.learn.show.ShowEvent;
 import dev.trimaran.learn.views.Recorded;
 import dev.trimaran.learn.views.SeatProjection;
-import dev.trimaran.learn.show.ShowEvent;
 import dev.trimaran.learn.views.Tables;
+import java.util.List;
 
 /** Rows and checkpoint in one commit. */
 public final class MyProjection implements SeatProjection {
@@ -36,6 +36,9 @@ public final class MyProjection implements SeatProjection {
     }
     var progress = new Tables.Put("progress", "checkpoint", recorded.position());
     tables.commit(
-        List.of(new Tables.Put("size", show, size), new Tables.Put("free", show, size - sold), progress));
+        List.of(
+            new Tables.Put("size", show, size),
+            new Tables.Put("free", show, size - sold),
+            progress));
   }
 }

@@ -1,23 +1,22 @@
 package dev.trimaran.learn.solutions;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.learn.raft.AppendEntries;
 import dev.trimaran.learn.raft.AppendReply;
+import dev.trimaran.learn.raft.Log;
+import dev.trimaran.learn.raft.Node;
+import dev.trimaran.learn.raft.Raft;
+import dev.trimaran.learn.raft.RequestVote;
+import dev.trimaran.learn.raft.Status;
+import dev.trimaran.learn.raft.VoteReply;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.Role;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import dev.trimaran.learn.raft.Log;
 import java.util.Map;
-import dev.trimaran.learn.raft.Node;
-import dev.trimaran.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.trimaran.learn.raft.Raft;
-import dev.trimaran.learn.raft.RequestVote;
 import java.util.Set;
-import dev.trimaran.learn.raft.Status;
-import dev.trimaran.learn.raft.VoteReply;
-
-import dev.trimaran.raft.core.model.Entry;
-import dev.trimaran.raft.core.model.Role;
+import org.jspecify.annotations.Nullable;
 
 /** Figure 2 of the Raft paper. */
 public final class MyRaft implements Raft {

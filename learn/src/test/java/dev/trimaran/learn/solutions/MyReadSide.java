@@ -1,13 +1,13 @@
 package dev.trimaran.learn.solutions;
 
+import dev.trimaran.learn.show.ShowEvent;
+import dev.trimaran.learn.views.ReadSide;
+import dev.trimaran.learn.views.Recorded;
+import dev.trimaran.learn.views.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimaran.learn.views.ReadSide;
-import dev.trimaran.learn.views.Recorded;
-import dev.trimaran.learn.show.ShowEvent;
-import dev.trimaran.learn.views.Tables;
 import java.util.TreeMap;
 
 /** Numbered tables; one row says which is in use, and one which is being built. */
@@ -60,8 +60,8 @@ public final class MyReadSide implements ReadSide {
       }
     }
     List<Tables.Change> changes = new ArrayList<>();
-    deltas.forEach(
-        (show, delta) -> changes.add(new Tables.Put(table, show, tables.get(table, show, 0) + delta)));
+    deltas.forEach((show, delta) ->
+        changes.add(new Tables.Put(table, show, tables.get(table, show, 0) + delta)));
     changes.add(new Tables.Put("checkpoints", table, page.getLast().position()));
     tables.commit(changes);
   }

@@ -1,14 +1,14 @@
 package dev.trimaran.learn.solutions;
 
+import dev.trimaran.learn.ring.Member;
+import dev.trimaran.learn.ring.Positions;
+import dev.trimaran.learn.ring.Ring;
+import dev.trimaran.learn.ring.Transfer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import dev.trimaran.learn.ring.Member;
-import dev.trimaran.learn.ring.Positions;
-import dev.trimaran.learn.ring.Ring;
 import java.util.Set;
-import dev.trimaran.learn.ring.Transfer;
 import java.util.TreeSet;
 
 /** A sorted set of virtual nodes. */
@@ -29,7 +29,8 @@ public final class MyRing implements Ring {
   public void add(Member member) {
     names.add(member.name());
     for (int i = 0; i < member.virtualNodes(); i++) {
-      tokens.add(new Token(positions.ofVirtualNode(member.name(), i), member.name(), member.zone()));
+      tokens.add(
+          new Token(positions.ofVirtualNode(member.name(), i), member.name(), member.zone()));
     }
   }
 

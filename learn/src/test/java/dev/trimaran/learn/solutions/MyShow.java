@@ -1,13 +1,12 @@
 package dev.trimaran.learn.solutions;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.learn.show.Refused;
 import dev.trimaran.learn.show.ShowCommand;
 import dev.trimaran.learn.show.ShowEvent;
-
-import dev.trimaran.events.toolkit.decider.Decider;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** The seats of one show. */
 public final class MyShow implements Decider<ShowCommand, MyShow.State, ShowEvent> {
@@ -38,7 +37,8 @@ public final class MyShow implements Decider<ShowCommand, MyShow.State, ShowEven
 
   @Override
   public List<ShowEvent> decide(ShowCommand command, State state) {
-    demand((state.seats() == 0) == (command instanceof ShowCommand.Open), "open it once, and first");
+    demand(
+        (state.seats() == 0) == (command instanceof ShowCommand.Open), "open it once, and first");
     return switch (command) {
       case ShowCommand.Open(int seats) -> {
         demand(seats > 0, "a show needs seats");

@@ -1,13 +1,13 @@
 package dev.trimaran.learn.solutions;
 
 import dev.trimaran.learn.store.AppendOutcome;
-import java.util.ArrayList;
 import dev.trimaran.learn.store.EventStorage;
-import java.util.HashMap;
 import dev.trimaran.learn.store.Journal;
+import dev.trimaran.learn.store.StoredEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.trimaran.learn.store.StoredEvent;
 
 /** One frame for each append, and three indexes in memory. */
 public final class MyStore implements EventStorage {
