@@ -1,5 +1,7 @@
 package dev.trimaran.learn.grader;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
@@ -106,7 +108,7 @@ public final class Attempt {
       case Violation violation -> violation;
       case OutOfMemoryError _ -> new Violation(CodeRules.MEMORY, "the heap is full" + place);
       case StackOverflowError _ -> new Violation(CodeRules.ENDS, "endless recursion" + place);
-      case ExceptionInInitializerError e when e.getCause() != null -> violation(e.getCause());
+      case ExceptionInInitializerError e -> violation(requireNonNull(e.getCause()));
       default -> new Violation(CodeRules.NO_EXCEPTION, thrown + place);
     };
   }
