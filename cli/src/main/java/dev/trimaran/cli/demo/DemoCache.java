@@ -1,8 +1,8 @@
 package dev.trimaran.cli.demo;
 
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,7 +1,5 @@
 package dev.trimaran.chaos.process.cache;
 
-import java.util.Locale;
-
 import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.chaos.process.workload.OutageMeter;
@@ -10,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
