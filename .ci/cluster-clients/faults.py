@@ -129,7 +129,7 @@ def spread():
     path = f"classes:{(HERE / 'classpath').read_text()}"
     rounds = Rounds(
         CLIENTS,
-        [os.environ["JAVA"], "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", path, "Clients", *ports],
+        [os.environ["JAVA"], "-XX:TieredStopAtLevel=1", "-cp", path, "dev.trimaran.clients.Clients", *ports],
         ["node", "clients.mjs", *ports],
         [sys.executable, "clients.py", str(cluster.plain("n1")), *ports],
     )

@@ -84,7 +84,7 @@ public final class EventServer implements AutoCloseable {
   private final ProjectionReports reports;
   private final KurrentMetrics kurrent;
   private final Ports ports;
-  private final Parts parts;
+  private final EventWriter writer;
   private final ServerConfig.Events config;
 
   /** What the dashboard reads and writes; the reader does not decrypt. */
@@ -137,8 +137,7 @@ public final class EventServer implements AutoCloseable {
     this.groups = PersistentGroups.start(ports(host));
     this.reports = new ProjectionReports(host.world().clock());
     this.kurrent = new KurrentMetrics(node, groups, reports, config.member().dataDir());
-    this.parts =
-        new Parts(node.reader(), node.links(), node.heads(), services.writer(), groups, reports);
+    this.writer = services.writer();
     Access access = access(host);
     try {
       boolean alone = !config.roles().contains(ServerConfig.Role.KV);
@@ -332,7 +331,7 @@ public final class EventServer implements AutoCloseable {
   }
 
   public Parts parts() {
-    return parts;
+    return new Parts(node.reader(), node.links(), node.heads(), writer, groups, reports);
   }
 
   /** The numbers to expose. */

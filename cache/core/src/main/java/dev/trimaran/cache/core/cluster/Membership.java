@@ -77,11 +77,11 @@ final class Membership {
     if (!peers.hasJoined()) {
       return node != null && node.nonce() == nonce ? node.member() : Member.NOBODY;
     }
-    RingNode before = peers.table().running(peers.self());
-    if (node == null && before != null && before.state() == RingNode.State.LEAVING) {
+    if (node == null) {
+      // It may have missed the tables that said why: a node that hangs is removed without it.
       over = true;
       host.removed();
-    } else if (node == null || node.state() == RingNode.State.LOST) {
+    } else if (node.state() == RingNode.State.LOST) {
       refuse("this node was given up by `ring remove --lost`; start it again to join anew");
     } else if (node.run() != peers.self().run()) {
       refuse(

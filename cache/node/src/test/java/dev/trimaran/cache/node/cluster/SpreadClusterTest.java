@@ -145,6 +145,21 @@ final class SpreadClusterTest {
   }
 
   @Test
+  void aNodeThatWasRemovedWhileItWasCutOffEndsAsAnyOther() {
+    story.cluster.start("n4", 0);
+    story.run(2000);
+    story.cluster.settle();
+    fill(100);
+    story.cluster.simulation.network().isolate(SimulatedCluster.id("n4"));
+    story.ask(client, "RING REMOVE n4");
+    story.run(15_000);
+    story.cluster.simulation.network().heal();
+    story.run(10_000);
+    assertThat(story.cluster.running).doesNotContainKey("n4");
+    assertThat(story.ask(client, "DBSIZE")).isEqualTo("100");
+  }
+
+  @Test
   void primariesEvictForTheirCopiesAndNoNodePassesItsReserve() {
     long limit = 8 << 20;
     Scenario small =

@@ -1,3 +1,5 @@
+package dev.trimaran.clients;
+
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
