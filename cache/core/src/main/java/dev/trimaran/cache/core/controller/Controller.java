@@ -182,11 +182,21 @@ public final class Controller {
       return;
     }
     for (RingNode node : table.nodes().values()) {
-      if (!node.hasShare() && !node.facts().voter() && !table.isInAnySet(node.member())) {
+      if (!node.hasShare() && !node.facts().voter() && !isNeeded(table, node)) {
         proposals.accept(new TableCommand.Forget(node.member()));
         return;
       }
     }
     plannedFor = table.version();
+  }
+
+  /** A set that names an earlier run of a node may have its only copy on that node's disk. */
+  private static boolean isNeeded(OwnershipTable table, RingNode node) {
+    if (node.state() == RingNode.State.LOST) {
+      return table.isInAnySet(node.member());
+    }
+    return table.rows().stream()
+        .flatMap(row -> row.inSync().stream())
+        .anyMatch(member -> member.node().equals(node.name()));
   }
 }

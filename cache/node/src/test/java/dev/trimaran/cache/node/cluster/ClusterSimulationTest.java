@@ -63,6 +63,12 @@ final class ClusterSimulationTest {
         FIRST_SEED, Integer.getInteger("sim.seeds", 3), simulation -> run(simulation, Set.of()));
   }
 
+  /** In this run the only member of a set dies, starts again, and is removed before it recovers. */
+  @Test
+  void aNodeIsNotForgottenWhileItsDiskMayHaveTheOnlyCopy() {
+    run(new Simulation(100_869), Set.of());
+  }
+
   @Test
   void theLevelOneLosesWrites() {
     long acknowledged = 0;
