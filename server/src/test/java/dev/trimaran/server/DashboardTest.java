@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets what from the dashboard's port. The page itself is tested in a browser. */
+/** The dashboard's port serves some requests and refuses others. A browser tests the page. */
 class DashboardTest {
 
   @TempDir private Path directory = Path.of("");

@@ -80,7 +80,7 @@ public final class ServerGroup implements AutoCloseable {
     try {
       deleteFiles();
     } catch (IOException _) {
-      // Whoever writes there too finds it; nobody is left to be told.
+      // The JVM is ending, so the files that cannot be deleted stay.
     }
   }
 
