@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Trimaran</name>
   <description>Three distributed systems on one ground: Raft, a cache, an event store</description>

@@ -4,7 +4,7 @@
   <!-- It has no parent: whoever imports it would get the versions of all libraries that the parent manages. -->
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran-bom</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Trimaran BOM</name>
   <description>The libraries of Trimaran in versions that fit each other</description>
