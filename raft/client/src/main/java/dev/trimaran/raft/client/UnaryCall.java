@@ -1,6 +1,9 @@
 package dev.trimaran.raft.client;
 
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
@@ -24,6 +27,27 @@ final class UnaryCall<Q, R> {
    * @param safe whether it may be repeated when its outcome is not known
    */
   record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean safe) {}
+
+  /**
+   * Records whether an attempt reached an established connection. A node that is starting, or a
+   * proxy in front of a stopped node, accepts a connection and closes it before the handshake; the
+   * status alone does not tell that apart from a connection lost in the middle of a call.
+   */
+  private static final class Transmission extends ClientStreamTracer.Factory {
+
+    private volatile boolean began;
+
+    @Override
+    public ClientStreamTracer newClientStreamTracer(
+        ClientStreamTracer.StreamInfo info, Metadata headers) {
+      return new ClientStreamTracer() {
+        @Override
+        public void streamCreated(Attributes transport, Metadata sent) {
+          began = true;
+        }
+      };
+    }
+  }
 
   private final Endpoints endpoints;
   private final KvClientConfig config;
@@ -60,8 +84,11 @@ final class UnaryCall<Q, R> {
       return;
     }
     long patience = method.safe() && endpoints.size() > 1 ? attemptNanos() : left;
+    var transmission = new Transmission();
     CallOptions options =
-        CallOptions.DEFAULT.withDeadlineAfter(Math.min(left, patience), TimeUnit.NANOSECONDS);
+        CallOptions.DEFAULT
+            .withDeadlineAfter(Math.min(left, patience), TimeUnit.NANOSECONDS)
+            .withStreamTracerFactory(transmission);
     ClientCalls.asyncUnaryCall(
         endpoints.channel(endpoint).newCall(method.descriptor(), options),
         request,
@@ -73,7 +100,9 @@ final class UnaryCall<Q, R> {
 
           @Override
           public void onError(Throwable cause) {
-            failed(GrpcFailures.of(Status.fromThrowable(cause), method.safe()));
+            Status status = Status.fromThrowable(cause);
+            boolean wasNotSent = status.getCode() == Status.Code.UNAVAILABLE && !transmission.began;
+            failed(GrpcFailures.of(status, method.safe() || wasNotSent));
           }
 
           @Override
