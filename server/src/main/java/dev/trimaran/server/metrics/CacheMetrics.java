@@ -31,7 +31,11 @@ public final class CacheMetrics {
     gauge(registry, "keys", "Keys held.", CacheStats::keys);
     gauge(registry, "volatile_keys", "Keys with a deadline.", CacheStats::volatileKeys);
     gauge(registry, "used_bytes", "Bytes of entries and indexes.", CacheStats::usedBytes);
-    gauge(registry, "max_bytes", "The limit, 0 for none.", CacheStats::maxBytes);
+    gauge(
+        registry,
+        "max_bytes",
+        "The memory limit in force: maxmemory or the share of the heap, whichever is lower.",
+        CacheStats::maxBytes);
     counter(registry, "hits", "Lookups that found a key.", CacheStats::hits);
     counter(registry, "misses", "Lookups that found none.", CacheStats::misses);
     counter(registry, "expired_keys", "Keys whose deadline came.", CacheStats::expired);

@@ -18,12 +18,12 @@ final class RedisMetrics implements MultiCollector {
           "maxclients", "max_clients",
           "used_memory", "memory_used_bytes",
           "used_memory_peak", "memory_used_peak_bytes",
-          "maxmemory", "memory_max_bytes",
+          "maxmemory", "config_maxmemory",
+          "maxmemory_effective", "memory_max_bytes",
           "rdb_last_save_time", "rdb_last_save_timestamp_seconds");
 
   /** Fields that the exporter has from {@code CONFIG GET} too. */
-  private static final Map<String, String> SETTINGS =
-      Map.of("maxclients", "config_maxclients", "maxmemory", "config_maxmemory");
+  private static final Map<String, String> SETTINGS = Map.of("maxclients", "config_maxclients");
 
   private static final Map<String, String> COUNTERS =
       Map.of(

@@ -66,6 +66,12 @@ public interface Databases {
     return Long.MAX_VALUE;
   }
 
+  /** The limit in force: the lower of {@link #maxBytes} and {@link #memory}; 0 is none. */
+  default long effectiveMaxBytes() {
+    long limit = Math.min(maxBytes() == 0 ? Long.MAX_VALUE : maxBytes(), memory());
+    return limit == Long.MAX_VALUE ? 0 : limit;
+  }
+
   /** Removes expired entries, up to {@code limit}; returns how many. */
   int expire(int limit);
 

@@ -101,6 +101,7 @@ final class InfoSections {
         .known("total_system_memory", "total_system_memory_human");
     scripts(text);
     text.size("maxmemory", call.databases().maxBytes())
+        .line("maxmemory_effective", call.databases().effectiveMaxBytes())
         .line("maxmemory_policy", call.databases().policy().text())
         .known("allocator_frag_ratio", "allocator_frag_bytes");
     if (resident > 0) {

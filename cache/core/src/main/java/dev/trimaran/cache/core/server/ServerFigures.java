@@ -80,6 +80,7 @@ public record ServerFigures(
     fields.put("used_memory", databases.usedBytes());
     fields.put("used_memory_peak", databases.peakBytes());
     fields.put("maxmemory", databases.maxBytes());
+    fields.put("maxmemory_effective", databases.effectiveMaxBytes());
     fields.put("expired_keys", databases.expired());
     fields.put("evicted_keys", databases.evicted());
     fields.put("keyspace_hits", databases.hits());

@@ -27,7 +27,7 @@ final class Stats {
         keys,
         mortal,
         store.usedBytes(),
-        store.maxBytes(),
+        store.effectiveMaxBytes(),
         store.hits(),
         store.misses(),
         store.expired(),

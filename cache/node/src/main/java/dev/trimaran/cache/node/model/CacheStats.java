@@ -10,7 +10,8 @@ package dev.trimaran.cache.node.model;
  * @param keys held now, in all databases
  * @param volatileKeys those with a deadline
  * @param usedBytes by entries and indexes
- * @param maxBytes the limit, 0 for none
+ * @param maxBytes the limit in force: {@code maxmemory} or the cache's share of the heap, whichever
+ *     is lower
  * @param hits lookups that found a key
  * @param misses lookups that did not
  * @param expired keys whose deadline has come
