@@ -36,7 +36,10 @@ final class ImageOptions {
     });
   }
 
-  /** Takes {@code --name=value}, {@code --name word...} and {@code --name}, which means true. */
+  /**
+   * Takes {@code --name=value}, {@code --name word...} and {@code --name}, which means true. As in
+   * Redis, a name and its value may be one argument, and repeated {@code --save} flags add up.
+   */
   void flags(List<String> words) {
     int at = 0;
     while (at < words.size()) {
@@ -44,12 +47,17 @@ final class ImageOptions {
       if (!word.startsWith("--")) {
         throw new ConfigException("the image takes flags only, and reads no configuration file");
       }
-      String[] parts = word.substring(2).split("=", 2);
+      String[] parts = word.substring(2).split("[= ]", 2);
       List<String> values = new ArrayList<>(List.of(parts).subList(1, parts.length));
       while (at < words.size() && !words.get(at).startsWith("--")) {
         values.add(words.get(at++));
       }
       String text = values.isEmpty() ? "true" : String.join(" ", values);
+      text = text.equals("\"\"") ? "" : text;
+      Value earlier = given.get(parts[0]);
+      if (parts[0].equals("save") && earlier != null && !text.isEmpty()) {
+        text = (earlier.text() + " " + text).strip();
+      }
       put(parts[0], new Value(text, new SettingSource.Flag(parts[0])));
     }
   }

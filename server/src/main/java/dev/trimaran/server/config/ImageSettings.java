@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a container runs. It takes the place of the image of etcd, Redis or KurrentDB, whichever its
@@ -21,15 +22,20 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
   private static final String NO_LOGIN = "ALLOW_NONE_AUTHENTICATION";
 
   private enum Product {
-    ETCD("ETCD_", NO_LOGIN),
-    REDIS(RedisImage.PREFIX, RedisImage.NO_PASSWORD),
-    KURRENTDB(KurrentImage.PREFIX, KurrentImage.OLD_PREFIX),
-    TRIMARAN("TRIMARAN_ROLES", "TRIMARAN_CONFIG");
+    ETCD("ETCD_", NO_LOGIN, "--[a-z-]+-urls"),
+    REDIS(RedisImage.PREFIX, RedisImage.NO_PASSWORD, RedisImage.TYPICAL_FLAGS),
+    KURRENTDB(
+        KurrentImage.PREFIX, KurrentImage.OLD_PREFIX, "(?i)--(insecure($|=)|certificate.?file)"),
+    TRIMARAN("TRIMARAN_ROLES", "TRIMARAN_CONFIG", "--roles");
 
     private final String sign;
     private final String otherSign;
 
-    Product(String sign, String otherSign) {
+    /** Matches the beginning of flags that only this product has. */
+    private final Pattern flags;
+
+    Product(String sign, String otherSign, String flags) {
+      this.flags = Pattern.compile(flags);
       this.sign = sign;
       this.otherSign = otherSign;
     }
@@ -51,7 +57,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
         .removeIf(one -> one.getValue().isEmpty() || OF_SERVICE.matcher(one.toString()).matches());
     return switch (product(words, environment)) {
       case ETCD -> etcd(flags(words), environment);
-      case REDIS -> other(RedisImage.read(words, environment), all);
+      case REDIS -> other(RedisImage.read(!words.isEmpty(), flags(words), environment), all);
       case KURRENTDB -> other(KurrentImage.read(words, environment), all);
       case TRIMARAN -> {
         var given = ResolvedSettings.of(Dialect.TRIMARAN, flags(words), all);
@@ -71,8 +77,12 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     if (flags(words).size() < words.size()) {
       return switch (words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1)) {
         case "etcd" -> Product.ETCD;
-        case "redis-server" -> Product.REDIS;
+        case "redis-server", "valkey-server" -> Product.REDIS;
         case "server" -> Product.TRIMARAN;
+        case String file when file.endsWith(".conf") ->
+            throw new ConfigException(
+                "the image reads no configuration file; give the settings of %s as flags"
+                    .formatted(file));
         default ->
             throw new ConfigException(
                 "the image runs etcd, redis-server or server; for other verbs make trimaran the"
@@ -88,10 +98,26 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
       throw new ConfigException(
           "there are variables for %s; keep those of one, or set TRIMARAN_ROLES".formatted(found));
     }
-    if (!words.isEmpty() && !found.contains(Product.ETCD)) {
-      return Product.KURRENTDB; // the only one of the images that takes flags without a command
+    if (words.isEmpty()) {
+      return found.isEmpty() ? Product.TRIMARAN : found.getFirst();
     }
-    return found.isEmpty() ? Product.TRIMARAN : found.getFirst();
+    // Variables for Redis are often present only because several services share one file.
+    Product byFlags = byFlags(words);
+    if (found.isEmpty() || found.contains(Product.REDIS) && byFlags == Product.KURRENTDB) {
+      return byFlags == null ? Product.KURRENTDB : byFlags;
+    }
+    return found.getFirst();
+  }
+
+  /** The product that flags without a command are meant for, if one of the flags reveals it. */
+  private static @Nullable Product byFlags(List<String> words) {
+    for (Product product :
+        List.of(Product.KURRENTDB, Product.TRIMARAN, Product.ETCD, Product.REDIS)) {
+      if (words.stream().anyMatch(word -> product.flags.matcher(word).lookingAt())) {
+        return product;
+      }
+    }
+    return null;
   }
 
   /** Only Bitnami's image listens on every address unasked, when it is allowed to have no login. */

@@ -10,6 +10,11 @@ final class RedisImage {
   static final String PREFIX = "REDIS_";
   static final String NO_PASSWORD = "ALLOW_EMPTY_PASSWORD";
 
+  /** A pattern for the beginning of common flags of Redis, whether they are supported or not. */
+  static final String TYPICAL_FLAGS =
+      "--(append|save|max(memory|clients)|requirepass|protected-mode|port|bind|dir|databases"
+          + "|loglevel|timeout|notify-keyspace|replicaof|slaveof|masterauth|cluster-enabled)";
+
   private static final Pattern WORD = Pattern.compile("([\"'])(.*?)\\1|\\S+");
 
   private final ImageOptions options = new ImageOptions();
@@ -22,20 +27,21 @@ final class RedisImage {
   }
 
   /**
-   * @param words empty, or {@code redis-server} and its flags
+   * @param hasCommand whether the container was given {@code redis-server}, flags, or both
    */
-  static ImageOptions read(List<String> words, Map<String, String> environment) {
-    var image = new RedisImage(words.isEmpty() && !environment.containsKey("REDIS_ARGS"));
+  static ImageOptions read(
+      boolean hasCommand, List<String> flags, Map<String, String> environment) {
+    var image = new RedisImage(!hasCommand && !environment.containsKey("REDIS_ARGS"));
     ImageOptions options = image.options;
     options.variables(environment, PREFIX);
     String open = environment.get(NO_PASSWORD);
     if (open != null) {
       options.put(NO_PASSWORD, new Value(open, new SettingSource.Environment(NO_PASSWORD)));
     }
-    options.flags(words.isEmpty() ? words : words.subList(1, words.size()));
+    options.flags(flags);
     options.refuse("everybody on this machine can read it: set REDIS_PASSWORD", "requirepass");
     for (String more : List.of("EXTRA_FLAGS", "ARGS")) {
-      options.take(more).ifPresent(flags -> options.flags(split(flags.text())));
+      options.take(more).ifPresent(value -> options.flags(split(value.text())));
     }
     image.refusals();
     image.access();

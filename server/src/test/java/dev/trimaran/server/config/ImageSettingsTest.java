@@ -57,6 +57,14 @@ class ImageSettingsTest {
           redis-server --protected-mode no --save 60 1|''|CACHE_SAVE|60 1
           redis-server --maxmemory 1mb|REDIS_PASSWORD=p|CACHE_MAX_MEMORY_POLICY|noeviction
           redis-server|REDIS_PASSWORD=p|CACHE_DIR|/data
+          --appendonly yes|REDIS_PASSWORD=p|CACHE_APPEND_ONLY|true
+          --appendonly yes|ALLOW_EMPTY_PASSWORD=yes|CACHE_DIR|/data
+          --maxmemory 1mb --protected-mode no|''|CACHE_MAX_MEMORY|1mb
+          --save 900 1 --save 60 5|REDIS_PASSWORD=p|CACHE_SAVE|900 1 60 5
+          valkey-server --port 7000|REDIS_PASSWORD=p|CACHE_LISTEN|0.0.0.0:7000
+          --insecure|REDIS_PASSWORD=p|ROLES|events
+          --name a --listen-client-urls http://127.0.0.1:1|''|NAME|a
+          --roles events --insecure-bind|''|ROLES|events
           --insecure --run-projections=All|''|EVENTS_LISTEN|0.0.0.0:2113
           ''|EVENTSTORE_INSECURE=True|DATA_DIR|/var/lib/eventstore/trimaran
           --insecure|EVENTSTORE_AdvertiseNodePortToClientAs=21;HOSTNAME=h|EVENTS_ADVERTISE|h:21
@@ -80,6 +88,10 @@ class ImageSettingsTest {
           ''|ALLOW_EMPTY_PASSWORD=perhaps|it is yes or no
           redis-server --requirepass hush|''|set REDIS_PASSWORD
           redis-server /etc/redis.conf|''|reads no configuration file
+          --appendonly yes|''|nobody needs a password
+          --requirepass hush|''|set REDIS_PASSWORD
+          --hz 20|REDIS_PASSWORD=hush|--hz is not supported
+          /etc/redis.conf|''|reads no configuration file
           redis-server --masterauth hush|''|--masterauth is not supported
           ''|REDIS_PASSWORD=hush;REDIS_REPLICATION_MODE=slave|TRIMARAN_CACHE_VNODES
           ''|REDIS_PASSWORD=hush;REDIS_DISABLE_COMMANDS=FLUSHALL|users.acl
@@ -92,6 +104,14 @@ class ImageSettingsTest {
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(message)
         .hasMessageNotContaining("hush");
+  }
+
+  @Test
+  void aFlagOfRedisAndItsValueMayBeOneArgument() {
+    List<String> words = List.of("--maxmemory 1mb", "--save \"\"");
+    ResolvedSettings settings = ImageSettings.of(words, Map.of("REDIS_PASSWORD", "p")).settings();
+    assertThat(settings.text(Setting.CACHE_MAX_MEMORY)).isEqualTo("1mb");
+    assertThat(settings.text(Setting.CACHE_SAVE)).isEmpty();
   }
 
   @Test
