@@ -92,6 +92,9 @@ public final class Main {
       out.println("Served by Trimaran");
       return 0;
     }
+    if (words.indexOf(HealthCheck.FLAG) == 0) {
+      return HealthCheck.run(words.subList(1, words.size()), out, err);
+    }
     return start(dialect, words, out, err);
   }
 

@@ -32,6 +32,11 @@ public final class Usage {
       text.append(
           "  --%-30s %s%n"
               .formatted("restore-events", "make the data directory from this backup, and end"));
+      text.append(
+          "  --%-30s %s%n"
+              .formatted(
+                  "health-check",
+                  "request this URL instead of starting a node; exit with 0 if it succeeds, else 1"));
     }
     text.append("\nEvery flag can be given as an environment variable: ")
         .append(Setting.variable(dialect.variablePrefix(), "data-dir"))

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -140,11 +141,12 @@ public final class CacheServer implements AutoCloseable {
                 "/livez", _ -> CompletableFuture.completedFuture(alive()),
                 "/readyz", _ -> CompletableFuture.completedFuture(readiness()),
                 "/metrics", _ -> CompletableFuture.completedFuture(metrics.scrape())));
+    StartupProbes.release(address);
     HttpPort.open(loop, NioServerSocketChannel.class, address.resolve(), routes);
   }
 
   private HttpReply alive() {
-    boolean running = !node.stopped().isDone();
+    boolean running = isRunning();
     return HttpReply.text(running ? 200 : 503, running ? "ok\n" : "the cache has stopped\n");
   }
 
@@ -196,6 +198,16 @@ public final class CacheServer implements AutoCloseable {
   /** The figures of this node. */
   public CacheStats stats() {
     return node.stats();
+  }
+
+  /** False once the cache has stopped, even if the other roles of the process go on. */
+  public boolean isRunning() {
+    return !node.stopped().isDone();
+  }
+
+  /** How many nodes of its cluster this node considers alive, including itself. */
+  public Optional<Long> ringNodesAlive() {
+    return node.ring().map(ring -> ring.numbers().get("ring_nodes_alive"));
   }
 
   /** Where Redis clients connect to. */

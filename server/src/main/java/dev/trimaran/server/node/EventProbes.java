@@ -69,7 +69,7 @@ final class EventProbes {
     return ready(query);
   }
 
-  private static HttpReply yes(String query) {
+  static HttpReply yes(String query) {
     Matcher code = CODE.matcher(query);
     return HttpReply.text(code.find() ? Integer.parseInt(code.group(1)) : YES, "");
   }

@@ -129,7 +129,7 @@ final class Health {
                 : unhealthy("RANGE ERROR:" + failure));
   }
 
-  private static HttpReply unhealthy(String reason) {
+  static HttpReply unhealthy(String reason) {
     return HttpReply.json(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
   }
 

@@ -153,9 +153,12 @@ final class Ports implements AutoCloseable {
         builder.directExecutor();
       }
       door.listen().stream().skip(1).forEach(a -> builder.addListenAddress(a.resolve()));
-      Server grpc = builder.build().start();
+      Server grpc = builder.build();
+      door.listen().forEach(StartupProbes::release);
+      grpc.start();
       HostPort address = door.metrics().orElse(null);
       if (address != null) {
+        StartupProbes.release(address);
         metrics = HttpPort.open(loops.group(), loops.type(), address.resolve(), routes.unguarded());
       }
       return new Ports(loops, shared, streams, grpc, metrics);

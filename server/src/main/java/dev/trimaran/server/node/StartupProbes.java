@@ -1,0 +1,125 @@
+package dev.trimaran.server.node;
+
+import dev.trimaran.base.file.PemFile;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.config.ServerConfig.Role;
+import dev.trimaran.server.http.HttpLimits;
+import dev.trimaran.server.http.HttpReply;
+import dev.trimaran.server.http.StartupPort;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers health probes while the roles of a node load their data, which can take minutes. Without
+ * an answer an orchestrator would restart the node before it has finished, again and again.
+ *
+ * <p>Every address that later serves {@code /livez} reports "alive, but not ready" until its role
+ * calls {@link #release} and binds the address itself.
+ */
+public final class StartupProbes implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StartupProbes.class);
+
+  private static final String STARTING = "this node is starting and still loads its data";
+
+  /** Clients know from this error that nothing was done, and try another node. */
+  private static final String NO_LEADER =
+      "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\",\"code\":14}";
+
+  /** An address can be bound only once in a process, so it identifies its port. */
+  private static final Map<HostPort, StartupPort> HELD = new ConcurrentHashMap<>();
+
+  private final Map<HostPort, StartupPort> own = new HashMap<>();
+  private final HttpLimits limits;
+
+  private StartupProbes(ServerConfig config) {
+    limits = HttpLimits.DEFAULT.withBodies(2 * config.client().maxRequestBytes());
+  }
+
+  /** Starts to answer on the addresses of this node's roles. */
+  public static StartupProbes open(ServerConfig config) {
+    var probes = new StartupProbes(config);
+    boolean hasKv = config.roles().contains(Role.KV);
+    boolean hasEvents = config.roles().contains(Role.EVENTS);
+    StartupPort.Answers onMetrics =
+        hasEvents && !hasKv ? StartupProbes::asEventStore : StartupProbes::asEtcd;
+    config.client().metricsListen().ifPresent(address -> probes.hold(address, null, onMetrics));
+    if (hasKv) {
+      config.client().listen().forEach(each -> probes.hold(each, null, StartupProbes::asEtcd));
+    }
+    if (hasEvents) {
+      ServerConfig.Events events = config.events();
+      probes.hold(events.listen(), events.tls().orElse(null), StartupProbes::asEventStore);
+    }
+    config
+        .inspection()
+        .dashboard()
+        .ifPresent(dashboard -> probes.hold(dashboard.listen(), null, StartupProbes::asDashboard));
+    return probes;
+  }
+
+  private void hold(HostPort address, ServerConfig.@Nullable Tls tls, StartupPort.Answers answers) {
+    if (address.port() == 0) {
+      return; // No probe can know the port yet.
+    }
+    try {
+      PemFile.Identity identity =
+          tls == null ? null : PemFile.identity(tls.certificate(), tls.key());
+      StartupPort port = StartupPort.open(address.resolve(), identity, limits, answers);
+      own.put(address, port);
+      HELD.put(address, port);
+    } catch (IOException e) {
+      // The role fails for the same reason, and its error names the setting to change.
+      LOG.debug("no probes on {} during start-up: {}", address, e.toString());
+    }
+  }
+
+  private static HttpReply asEtcd(String method, String uri) {
+    String path = uri.split("\\?", 2)[0];
+    if (path.equals("/livez") || path.startsWith("/livez/")) {
+      return HttpReply.text(200, "ok\n");
+    }
+    if (path.equals("/health")) {
+      return Health.unhealthy("STARTING");
+    }
+    return method.equals("POST")
+        ? HttpReply.json(503, NO_LEADER)
+        : HttpReply.text(503, STARTING + "\n");
+  }
+
+  /** Clients of KurrentDB wait for {@code /health/live} before they connect, so it still fails. */
+  private static HttpReply asEventStore(String method, String uri) {
+    String[] parts = uri.split("\\?", 2);
+    return parts[0].equals("/livez")
+        ? EventProbes.yes(parts.length == 2 ? parts[1] : "")
+        : HttpReply.text(503, STARTING + "\n");
+  }
+
+  /** Other dashboards show this node as starting; {@code trimaran fault} finds it not running. */
+  private static @Nullable HttpReply asDashboard(String method, String uri) {
+    return method.equals("GET") ? HttpReply.text(503, STARTING + "\n") : null;
+  }
+
+  /** Frees an address, if probes are answered there. Call this immediately before binding it. */
+  public static void release(HostPort address) {
+    StartupPort port = HELD.remove(address);
+    if (port != null) {
+      port.close();
+    }
+  }
+
+  /** Frees the addresses that no role has taken over. */
+  @Override
+  public void close() {
+    own.forEach((address, port) -> {
+      HELD.remove(address, port);
+      port.close();
+    });
+  }
+}
