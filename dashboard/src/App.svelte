@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { ago } from "./api/freshness";
   import { page } from "./page.svelte";
   import Form from "./parts/Form.svelte";
   import Cache from "./views/Cache.svelte";
@@ -7,6 +8,20 @@
   import Raft from "./views/Raft.svelte";
 
   const views = $derived(page.hello?.file ? ["raft"] : ["cluster", "raft", "cache", "events"]);
+
+  /** What limits everything on the page, if anything does. */
+  const caveat = $derived.by(() => {
+    const [own, all] = [page.hello?.node, Object.keys(page.hello?.nodes ?? {}).length];
+    if (page.hello?.file || page.needsPassword) return "";
+    if (page.isUnmeasured) return `${own} runs an older release. Reload the page from ${own} to see current data.`;
+    if (!Number.isFinite(page.feedAgeMs)) return "Waiting for current data …";
+    if (!page.isCurrent) return `Not live: this page was last updated ${ago(page.feedAgeMs)}.`;
+    const reached = all - page.missing.length;
+    if (2 * reached > all) return "";
+    const pending = page.missing.filter((node) => page.healthOf(node) === "unknown");
+    if (2 * (reached + pending.length) > all) return `Waiting for current data from ${pending.join(", ")} …`;
+    return `Only ${reached} of ${all} nodes answer ${own}. This is a minority's view.`;
+  });
 
   function travel(move: () => void) {
     if (page.view !== "cluster") page.go({}, "raft");
@@ -66,7 +81,11 @@
   <span class="faint">{page.hello?.file ? "a recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
 </header>
 <main>
-  <p role="status" class="notice"><span class="gone">{page.gone}</span> {page.notice}</p>
+  <p role="status" class="notice">
+    <span class="gone">{page.gone}</span>
+    <span class:warning={page.notice?.isError}>{page.notice?.text}</span>
+    <span id="caveat" class="warning" aria-live="off">{caveat}</span>
+  </p>
   {#if page.needsPassword}
     <section>
       <h2>This dashboard needs its password</h2>

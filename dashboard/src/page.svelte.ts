@@ -1,23 +1,35 @@
 // What the page shows: the address, and what the feed has brought.
+import { untrack } from "svelte";
 import { Connection, type Figures, type Hello } from "./api/connection";
+import { Freshness, STALE_MS, type Report } from "./api/freshness";
+import { Rates } from "./api/rates";
 import type { Line } from "./trace/lines";
+import { majority, present } from "./trace/present";
 import { Recording } from "./trace/recording";
 import { Timeline } from "./trace/timeline";
 
 const FRAME_MS = 100;
 
+/** How long a notice stays: by then a fault has healed, and what it says may no longer hold. */
+const NOTICE_MS = 30_000;
+
 class Page {
   readonly connection = new Connection();
   private recording = new Recording();
   private latest = new Map<string, Figures>();
+  private freshness = new Freshness();
+  readonly rates = new Rates();
 
   /** Counts up when lines have come; the recording itself is too large to be watched. */
   private version = $state(0);
   private hash = $state(location.hash);
   hello = $state.raw<Hello>();
-  figures = $state.raw<Figures[]>([]);
-  notice = $state("");
-  gone = $state("");
+  figures = $state.raw<Report[]>([]);
+  /** The page's monotonic clock at the latest frame. */
+  now = $state(performance.now());
+  private outcome = $state.raw<{ text: string; isError: boolean; view: string; at: number }>();
+  /** The node that served the feed before, and when another one took over. */
+  private lost = $state.raw<{ node: string; replacedAt?: number }>();
   needsPassword = $state(false);
 
   readonly view = $derived(this.hash.slice(2).split("?")[0] || (this.hello?.file ? "raft" : "cluster"));
@@ -29,12 +41,32 @@ class Page {
   /** The line up to which the group is shown. */
   readonly index = $derived(this.indexIn(this.group));
 
+  /** Whether the serving node is too old a release to say how current its data is. */
+  readonly isUnmeasured = $derived(this.hello !== undefined && !this.hello.file && this.freshness.isUnmeasured);
+  readonly feedAgeMs = $derived(this.hello?.file ? 0 : this.freshness.feedAgeMs(this.now));
+  readonly isCurrent = $derived(this.feedAgeMs <= STALE_MS);
+
+  /** The nodes that the serving node has no answer from. */
+  readonly missing = $derived(Object.keys(this.hello?.nodes ?? {}).filter((node) => this.healthOf(node) !== "alive"));
+
+  readonly notice = $derived(
+    this.outcome?.view === this.view && this.now - this.outcome.at < NOTICE_MS ? this.outcome : undefined,
+  );
+
+  readonly gone = $derived.by(() => {
+    if (!this.lost) return "";
+    const { node, replacedAt } = this.lost;
+    if (replacedAt === undefined) return `The connection to ${node} is lost. Looking for another node …`;
+    const holds = node !== this.hello?.node && this.missing.includes(node) && this.now - replacedAt < NOTICE_MS;
+    return holds ? `${node}, which served this page, is gone. ${this.hello?.node} goes on.` : "";
+  });
+
   constructor() {
     addEventListener("hashchange", () => (this.hash = location.hash));
     let hasNews = false;
-    let lost = "";
     setInterval(() => {
-      if (hasNews) this.show();
+      // Data ages even when nothing arrives; only a file stays as it is.
+      if (hasNews || !this.hello?.file) this.show();
       hasNews = false;
     }, FRAME_MS);
     this.connection.follow({
@@ -43,18 +75,21 @@ class Page {
         if (line.kind === "hello") {
           this.hello = line;
           this.recording.reconnected();
-          if (lost) this.gone = `${lost}, which served this page, is gone. ${line.node} goes on.`;
+          this.freshness.connected(line, performance.now());
+          if (this.lost) this.lost = { node: this.lost.node, replacedAt: performance.now() };
         } else if (line.kind === "figures") {
           this.latest.set(line.node, line);
         } else if (line.kind) {
           this.recording.add(line);
+        } else if (line.contacts) {
+          this.freshness.reached(line, performance.now());
         }
       },
       lost: (node, health) => {
         this.recording.ended(node, health);
         hasNews = true;
-        lost = node;
-        this.gone = `${node}, which served this page, is gone. Looking for another node …`;
+        this.freshness.lost(node, health, performance.now());
+        this.lost = { node };
       },
       needsPassword: () => (this.needsPassword = true),
     });
@@ -63,7 +98,15 @@ class Page {
   private show() {
     this.recording.settle();
     this.version++;
-    this.figures = Object.keys(this.hello?.nodes ?? {}).flatMap((node) => this.latest.get(node) ?? []);
+    this.now = performance.now();
+    this.figures = Object.keys(this.hello?.nodes ?? {})
+      .flatMap((node) => this.latest.get(node) ?? [])
+      .map((figures) => this.freshness.report(figures, this.now));
+    this.rates.add(this.figures);
+  }
+
+  healthOf(node: string): string {
+    return this.freshness.of(node, this.now).health;
   }
 
   timeline(group = this.group): Timeline {
@@ -83,7 +126,21 @@ class Page {
   }
 
   moment(group = this.group) {
-    return this.timeline(group).moment(this.indexIn(group));
+    return this.isLive && !this.hello?.file ? this.present(group) : this.timeline(group).moment(this.indexIn(group), true);
+  }
+
+  /** The group as it is now, whatever moment the address names. */
+  present(group: string) {
+    const timeline = this.timeline(group);
+    const reports = new Map(this.figures.map((report) => [report.node, report]));
+    const recorded = timeline.moment(timeline.lines.length - 1, false);
+    return present(recorded, (node) => this.freshness.of(node, this.now), reports);
+  }
+
+  /** The node to read a group's data from: the serving node, unless only others are with the majority. */
+  sourceFor(group: string): string | undefined {
+    const names = majority(this.present(group)).map((node) => node.name);
+    return names.includes(this.hello?.node ?? "") ? undefined : names[0];
   }
 
   param(name: string): string {
@@ -121,12 +178,15 @@ class Page {
 
   /** Asks a node to do something, and tells what came of it. */
   async act(path: string, body: Record<string, string>, node = "") {
-    this.notice = await this.connection.post(path, body, node).catch((error: Error) => error.message);
+    const say = (text: string, isError = false) =>
+      (this.outcome = { text, isError, view: this.view, at: performance.now() });
+    say("Waiting for the node …");
+    await this.connection.post(path, body, node).then(say, (error: Error) => say(`Error: ${error.message}`, true));
   }
 
   /** A fault goes through another node than its victim, which might not answer any more. */
   fault(fault: string, node = "") {
-    const others = this.moment().nodes.filter((each) => each.name !== node && each.health === "alive");
+    const others = this.present(this.group).nodes.filter((each) => each.name !== node && each.health === "alive");
     const isOwn = node === this.hello?.node;
     return this.act("fault", { fault, node }, isOwn ? others[0]?.name : "");
   }
@@ -134,31 +194,61 @@ class Page {
 
 export const page = new Page();
 
-/** The answer of a route, asked again every so often while its component is shown. */
-export function polled<T>(path: string, query: () => Record<string, string> | undefined, everyMs: number) {
+/** The latest answer of a route. It outlives later failures, and is then marked as stale. */
+export interface Answer<T> {
+  readonly value: T | undefined;
+  /** The node that gave it. */
+  readonly node: string;
+  readonly ageMs: number;
+  readonly isStale: boolean;
+  readonly error: string;
+}
+
+/**
+ * The answer of a route, asked again every so often while its component is shown.
+ *
+ * @param source names the node to ask, if that is not the serving node
+ */
+export function polled<T>(
+  path: string,
+  query: () => Record<string, string> | undefined,
+  everyMs: number,
+  source: () => string | undefined,
+): Answer<T> {
   let trouble = $state("");
-  let value = $state.raw<T>();
-  const wanted = $derived(JSON.stringify(query() ?? null));
+  let latest = $state.raw<{ value: T; node: string; at: number }>();
+  const wanted = $derived(JSON.stringify(page.hello ? (query() ?? null) : null));
+  const ageMs = $derived(latest ? page.now - latest.at : Infinity);
   $effect(() => {
     const asked = JSON.parse(wanted);
     let isShown = true;
     const ask = async () => {
       if (!isShown) return;
       try {
-        const answer = await page.connection.get<T>(path, asked);
-        if (isShown) [value, trouble] = [answer, ""];
+        const at = performance.now();
+        const [value, node] = await page.connection.get<T>(path, asked, untrack(source));
+        if (isShown) [latest, trouble] = [{ value, node, at }, ""];
       } catch (error) {
         if (isShown) trouble = (error as Error).message;
       }
       if (everyMs) setTimeout(ask, everyMs);
     };
-    [value, trouble] = [undefined, ""];
+    [latest, trouble] = [undefined, ""];
     if (asked) ask();
     return () => (isShown = false);
   });
   return {
     get value() {
-      return value;
+      return latest?.value;
+    },
+    get node() {
+      return latest?.node ?? "";
+    },
+    get ageMs() {
+      return ageMs;
+    },
+    get isStale() {
+      return trouble !== "" || (everyMs > 0 && ageMs > everyMs + STALE_MS);
     },
     get error() {
       return trouble;
@@ -167,7 +257,7 @@ export function polled<T>(path: string, query: () => Record<string, string> | un
 }
 
 export function count(number: number | undefined): string {
-  return number?.toLocaleString("en") ?? "";
+  return number?.toLocaleString("en") ?? "unknown";
 }
 
 export function bytes(number: number): string {

@@ -1,12 +1,14 @@
 // Uses the dashboard as a person does, by the keyboard, on the cluster of `trimaran demo`.
-// Times are printed, and not judged. Run it by .ci/check-dashboard.
+// Times are printed, and not judged. Run it by .ci/check-dashboard; `--long` adds the slower parts.
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { closeAll, inspect, offences, open, row, rows, trimaran, type, until } from "./harness.js";
 import { largeCluster } from "./large.js";
+import { stories } from "./truthful.js";
 
+const isLong = process.argv.includes("--long");
 const MARKUP = `<img src=x onerror="alert(1)"><b>&amp;`;
 const scratch = mkdtempSync(`${tmpdir()}/dashboard-`);
 
@@ -109,6 +111,16 @@ async function sameAt(url, page) {
   await other.close();
 }
 
+/** The page of a node that is cut off shows the ring as the other two see it. */
+async function fromTheMinority(url, cut) {
+  const page = await open(`${url}#/cache`);
+  page.expectsFailures = true;
+  await row(page, "Ring", ([node, health]) => node === cut && health !== "alive");
+  await shows(page, "#ring", " 0 unavailable");
+  assert.doesNotMatch(await text(page, "main"), new RegExp(`seen by ${cut}`));
+  await page.close();
+}
+
 async function live() {
   const demo = trimaran("demo", "--port-base", process.env.PORT_BASE);
   const [, first] = await check("the demo starts", () => demo.said(/Dashboard +(\S+)/));
@@ -146,6 +158,20 @@ async function live() {
   await shows(page, ".notice", `cut ${cut}`);
   await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
   await leaderIn(page, "kv", cut);
+  await check("its node shows the majority's view", () => fromTheMinority(urlOf(cut), cut));
+  if (isLong) await furtherFaults(page, { cut, winner, directory, urlOf });
+  else await page.close();
+
+  demo.child.kill("SIGINT");
+  await demo.ended;
+  assert.ok(!existsSync(directory), "the demo has left its directory");
+  for (const node of ["n1", "n2", "n3"]) {
+    const socket = connect(new URL(urlOf(node)).port, "127.0.0.1");
+    await new Promise((gone, runs) => socket.on("error", gone).on("connect", () => runs(`${node} runs on`)));
+  }
+}
+
+async function furtherFaults(page, { cut, winner, directory, urlOf }) {
   await check("a cut and a pause end by themselves", async () => {
     await trimaran("fault", "cut", cut, "--for", "1", "--dir", directory).said(/for 1 s/);
     await row(page, "kv", (cells) => cells[0] === cut && cells[1] === "follower" && !cells[5]);
@@ -178,14 +204,6 @@ async function live() {
     assert.notEqual(pid(), earlier);
     await until("n1 serves", () => fetch(urlOf("n1")).catch(() => false));
   });
-
-  demo.child.kill("SIGINT");
-  await demo.ended;
-  assert.ok(!existsSync(directory), "the demo has left its directory");
-  for (const node of ["n1", "n2", "n3"]) {
-    const socket = connect(new URL(urlOf(node)).port, "127.0.0.1");
-    await new Promise((gone, runs) => socket.on("error", gone).on("connect", () => runs(`${node} runs on`)));
-  }
 }
 
 /** A bug is a link: the command that a hunt prints opens its trace. */
@@ -221,9 +239,12 @@ async function large() {
 }
 
 try {
+  for (const [what, story] of stories) await check(what, story);
   await live();
-  await check("the trace of a bug hunt", hunt);
-  await check("100 nodes, 10,000 streams, a million keys", large);
+  if (isLong) {
+    await check("the trace of a bug hunt", hunt);
+    await check("100 nodes, 10,000 streams, a million keys", large);
+  }
 } finally {
   await closeAll();
   rmSync(scratch, { recursive: true });

@@ -14,11 +14,14 @@ function* lines(last) {
     const log = { first: 1, last, commit: last, applied: last, terms: [{ index: 1, term: 1 }] };
     const role = { role: leads ? "leader" : "follower", term: 1, vote: "n1", leader: "n1" };
     yield { t, node, group: "kv", kind: "state", ...role, ...log, followers: leads ? followers : [] };
+    if (leads) yield { t, node, group: "events", kind: "state", ...role, ...log, followers: [] };
     const append = { group: "kv", type: "AppendRequest", term: 1, index: last, entries: 1 };
     if (!leads) yield { t: t + 1, node: "n1", kind: "send", peer: node, ...append };
     const cache = { keys: 10_000, usedBytes: 1e6, maxBytes: 0, hits: last, misses: 1, commands: last };
     if (last % 3 === 0) yield { t, node, kind: "figures", cache, events: 1e6, streams: 10_000 };
   }
+  const now = Date.now();
+  yield { now, contacts: Object.fromEntries(names.map((node) => [node, { health: "alive", asked: now, answered: now }])) };
 }
 
 const holders = (i) => [names[i % 100], names[(i + 7) % 100]];
@@ -33,7 +36,7 @@ const answers = {
 
 function feed(response) {
   const send = (all) => response.write([...all].map((line) => `data: ${JSON.stringify(line)}\n\n`).join(""));
-  send([{ kind: "hello", node: "n1", nodes: Object.fromEntries(names.map((name) => [name, "."])) }]);
+  send([{ kind: "hello", node: "n1", now: Date.now(), nodes: Object.fromEntries(names.map((name) => [name, "."])) }]);
   let last = 0;
   while (last < 300) send(lines(++last));
   const timer = setInterval(() => send(lines(++last)), 100);

@@ -9,6 +9,22 @@ export interface Hello {
   nodes: Record<string, string>;
   chaos?: boolean;
   file?: boolean;
+  /** The node's monotonic clock, in milliseconds. */
+  now?: number;
+}
+
+/** When the serving node last asked another node, and last got an answer, by the clock of `now`. */
+export interface Contact {
+  health: string;
+  asked: number | null;
+  answered: number | null;
+}
+
+/** Ends a batch of the feed: everything that the serving node knew at `now` has been sent. */
+export interface Checkpoint {
+  kind?: undefined;
+  now: number;
+  contacts: Record<string, Contact>;
 }
 
 /** A reply of the cache. */
@@ -18,7 +34,12 @@ export interface Figures {
   kind: "figures";
   node: string;
   t: number;
+  /** Identifies the incarnation of the process. */
+  run?: string;
+  /** How long before `t` the figures were gathered. */
+  ageMs?: number;
   cache?: Record<string, number>;
+  ringNodesAlive?: number;
   cacheTrouble?: string;
   hot?: Reply[][];
   big?: Reply[][];
@@ -29,8 +50,8 @@ export interface Figures {
 }
 
 export interface Listener {
-  got(line: Hello | Figures | Line): void;
-  lost(node: string, health: "dead" | "silent"): void;
+  got(line: Hello | Figures | Checkpoint | Line): void;
+  lost(node: string, health: "unreachable" | "silent"): void;
   needsPassword(): void;
 }
 
@@ -54,14 +75,14 @@ export class Connection {
   async follow(listener: Listener) {
     for (let turn = 0; ; turn++) {
       let node: string | undefined;
-      const heard = (line: Hello | Figures | Line) => {
+      const heard = (line: Hello | Figures | Checkpoint | Line) => {
         if (line.kind === "hello") [this.hello, node] = [line, line.node];
         listener.got(line);
       };
       const end = await this.read(heard).catch((error: Error) => error.name);
       if (end === 401) return listener.needsPassword();
       if (this.hello?.file) return;
-      if (node) listener.lost(node, end === "AbortError" ? "silent" : "dead");
+      if (node) listener.lost(node, end === "AbortError" ? "silent" : "unreachable");
       else await new Promise((done) => setTimeout(done, 200));
       const names = Object.keys(this.hello?.nodes ?? {});
       if (node) turn = names.indexOf(node);
@@ -72,7 +93,13 @@ export class Connection {
   /** Reads server-sent events by `fetch`, since an EventSource cannot send a password. */
   private async read(heard: Listener["got"]): Promise<number> {
     const stop = new AbortController();
-    let timer = setTimeout(() => stop.abort(), 2 * PATIENCE_MS);
+    let timer = 0;
+    const watch = (ms: number) => {
+      // A timer that fires late means that this page was busy, not that the node was silent.
+      const lateAt = performance.now() + 1.25 * ms;
+      timer = window.setTimeout(() => (performance.now() > lateAt ? watch(ms) : stop.abort()), ms);
+    };
+    watch(2 * PATIENCE_MS);
     const answer = await fetch(`${this.base}/api/feed`, { headers: this.headers(), signal: stop.signal });
     if (!answer.ok) return answer.status;
     const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader();
@@ -82,13 +109,22 @@ export class Connection {
       rest = events.pop()!;
       events.forEach((event) => heard(JSON.parse(event.slice("data: ".length))));
       clearTimeout(timer);
-      if (!this.hello?.file) timer = setTimeout(() => stop.abort(), PATIENCE_MS);
+      if (!this.hello?.file) watch(PATIENCE_MS);
     }
     return answer.status;
   }
 
-  get<T>(path: string, query: Record<string, string> = {}): Promise<T> {
-    return this.call(`${this.base}/api/${path}?${new URLSearchParams(query)}`, {});
+  /**
+   * Asks the preferred node, and returns the answer with the name of the node that gave it. The node of
+   * the feed answers instead if the other one cannot be reached, as through a tunnel.
+   */
+  async get<T>(path: string, query: Record<string, string>, preferred = ""): Promise<[T, string]> {
+    const rest = `/api/${path}?${new URLSearchParams(query)}`;
+    const other = preferred === this.hello?.node ? undefined : this.hello?.nodes[preferred];
+    const answer = other && (await this.call<T>(other + rest, {}, PATIENCE_MS).catch(() => undefined));
+    if (answer) return [answer, preferred];
+    const own = this.hello?.node ?? "";
+    return [await this.call<T>(this.base + rest, {}), own];
   }
 
   /** Asks the node of the feed, or the one that is named. */
@@ -97,9 +133,11 @@ export class Connection {
     return (await this.call<{ said: string }>(url, { method: "POST", body: JSON.stringify(body) })).said;
   }
 
-  private async call<T>(url: string, request: RequestInit): Promise<T> {
-    const signal = AbortSignal.timeout(15_000);
-    const answer = await fetch(url, { ...request, headers: this.headers(), signal });
+  private async call<T>(url: string, request: RequestInit, timeoutMs = 15_000): Promise<T> {
+    const signal = AbortSignal.timeout(timeoutMs);
+    const answer = await fetch(url, { ...request, headers: this.headers(), signal }).catch(() => {
+      throw new Error(`The node does not answer${request.body ? "; the outcome of the request is unknown" : ""}.`);
+    });
     const body = await answer.json();
     if (!answer.ok) throw new Error(body.error);
     return body;

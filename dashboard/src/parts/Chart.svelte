@@ -10,11 +10,11 @@
     const axis = { stroke: "#7b8794", grid: { stroke: "#7b879433" }, ticks: { show: false } };
     const options: uPlot.Options = {
       width: target.clientWidth,
-      height: 110,
+      height: 130,
       legend: { show: false },
       cursor: { show: false },
       scales: { y: { range: (_, __, most) => [0, 1.1 * most || 1] } },
-      axes: [{ show: false }, axis],
+      axes: [{ ...axis, size: 24, space: 90, values: "{HH}:{mm}:{ss}" }, axis],
       series: [{}, { stroke: "#2f86cf", fill: "#2f86cf22", width: 2, points: { show: false } }],
     };
     const [times, values]: [number[], (number | null)[]] = [[], []];
@@ -30,5 +30,5 @@
   }
 </script>
 
-<h3>{name}: {latest?.toFixed(0) ?? "…"}</h3>
+<h3>{name}: {latest?.toFixed(0) ?? "unknown"}</h3>
 <div aria-hidden="true" {@attach draw}></div>

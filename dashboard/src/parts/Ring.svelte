@@ -3,12 +3,16 @@
   export interface VNode {
     primary: string;
     inSync: string[];
-    planned: string[];
+    isMoving: boolean;
+    isUnavailable: boolean;
   }
 </script>
 
 <script lang="ts">
   const { vnodes, names, marked }: { vnodes: VNode[]; names: string[]; marked?: number } = $props();
+
+  /** The part of a virtual node that is drawn; a gap separates it from the next one, if there is one. */
+  const filled = $derived(vnodes.length > 1 ? 0.9 : 1);
 
   function point(place: number, radius: number): string {
     const angle = (2 * Math.PI * place) / vnodes.length;
@@ -18,10 +22,8 @@
   /** One path for all virtual nodes that are wanted; each is two arcs, so that one can be a circle. */
   function arcs(radius: number, wanted: (vnode: VNode) => boolean): string {
     const to = (place: number) => `A${radius} ${radius} 0 0 1 ${point(place, radius)}`;
-    return vnodes.map((v, i) => (wanted(v) ? `M${point(i, radius)}${to(i + 0.5)}${to(i + 0.9)}` : "")).join("");
+    return vnodes.map((v, i) => (wanted(v) ? `M${point(i, radius)}${to(i + 0.5)}${to(i + filled)}` : "")).join("");
   }
-
-  const isMoving = (vnode: VNode) => vnode.planned.some((node) => !vnode.inSync.includes(node));
 </script>
 
 <svg class="ring" viewBox="-170 -170 340 340" role="img" aria-label="The ring">
@@ -35,7 +37,8 @@
       {/if}
     </g>
   {/each}
-  <path class="moving" d={arcs(157, isMoving)} />
+  <path class="moving" d={arcs(157, (vnode) => vnode.isMoving)} />
+  <path class="unavailable" d={arcs(132, (vnode) => vnode.isUnavailable)} />
   {#if marked !== undefined}
     <path class="marked" d="M{point(marked + 0.45, 80)}L{point(marked + 0.45, 168)}" />
   {/if}

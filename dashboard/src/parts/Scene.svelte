@@ -1,7 +1,8 @@
 <!-- The nodes of a group on a circle, and the messages between them. -->
 <script lang="ts">
+  import { ago } from "../api/freshness";
   import { content, type Line, type Message } from "../trace/lines";
-  import type { Moment } from "../trace/timeline";
+  import type { Moment, NodeMoment } from "../trace/timeline";
 
   const { moment, name, line }: { moment: Moment; name: string; line?: Line } = $props();
 
@@ -15,6 +16,9 @@
       }),
     ),
   );
+
+  const term = ({ state }: NodeMoment) => (state ? `term ${state.term}` : "");
+  const seen = (ageMs: number) => (Number.isFinite(ageMs) ? ago(ageMs) : "");
 
   /** A point on the way between two nodes, beside the middle so that both directions can be seen. */
   function between(from: string, to: string, part: number) {
@@ -45,12 +49,12 @@
   {#each moment.nodes as node}
     {@const at = places.get(node.name)!}
     {@const word = node.health === "alive" ? (node.state?.role ?? "no record") : node.health}
-    <g transform="translate({at.x} {at.y})" class="node {word} hue{(node.state?.term ?? 0) % 6}">
+    <g transform="translate({at.x} {at.y})" class="node {word} hue{(node.state?.term ?? 0) % 6}" class:missing={node.health !== "alive"}>
       <circle r={radius} />
       {#if isSmall}
         <text y="-11" class="name">{node.name}</text>
         <text y="5">{word}</text>
-        <text y="20">{node.state ? `term ${node.state.term}` : ""}</text>
+        <text y="20">{node.ageMs === undefined ? term(node) : seen(node.ageMs)}</text>
       {/if}
     </g>
   {/each}

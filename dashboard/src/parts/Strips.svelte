@@ -1,5 +1,6 @@
 <!-- The end of each log. A colour is a term; what is not committed is pale. -->
 <script lang="ts">
+  import { ago } from "../api/freshness";
   import type { State } from "../trace/lines";
   import { divergence, type Moment } from "../trace/timeline";
 
@@ -27,9 +28,9 @@
 <svg class="strips" viewBox="0 -16 1010 {16 + HEIGHT * moment.nodes.length}" role="img" aria-label="The logs">
   <text x={x(begin)} y="-4">{begin}</text>
   <text x={x(end)} y="-4" text-anchor="end">{end - 1}</text>
-  {#each moment.nodes as { name, state }, row}
+  {#each moment.nodes as { name, state, ageMs }, row}
     {@const wrong = divergence(state, moment.leader)}
-    <g transform="translate(0 {HEIGHT * row})">
+    <g transform="translate(0 {HEIGHT * row})" class:stale={ageMs !== undefined}>
       <text y="16">{name}</text>
       {#each state ? runs(state) : [] as run}
         <g class="hue{run.term % 6}" class:open={run.isOpen}>
@@ -41,7 +42,13 @@
       {#if state && wrong}
         <rect class="diverged" x={x(wrong)} width={Math.max(4, x(state.last + 1) - x(wrong))} height="22" />
       {/if}
-      {#if state && state.last < begin}<text x="52" y="16">{end - 1 - state.last} entries behind</text>{/if}
+      {#if !state}
+        <text x="52" y="16">unknown</text>
+      {:else if ageMs !== undefined}
+        <text x="1000" y="16" text-anchor="end">as of {ago(ageMs)}</text>
+      {:else if state.last < begin}
+        <text x="52" y="16">{end - 1 - state.last} entries behind</text>
+      {/if}
     </g>
   {/each}
 </svg>

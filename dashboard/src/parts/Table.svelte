@@ -4,7 +4,8 @@
 </script>
 
 <script lang="ts">
-  const { name, head, rows }: { name: string; head: string[]; rows: Cell[][] } = $props();
+  /** Without `rows` the content is unknown, which is not the same as empty. */
+  const { name, head, rows }: { name: string; head: string[]; rows: Cell[][] | undefined } = $props();
 </script>
 
 <table aria-label={name}>
@@ -14,7 +15,7 @@
     </tr>
   </thead>
   <tbody>
-    {#each rows as row}
+    {#each rows ?? [] as row}
       <tr>
         {#each row as cell}
           <td>
@@ -29,7 +30,7 @@
         {/each}
       </tr>
     {:else}
-      <tr><td colspan={head.length} class="faint">none</td></tr>
+      <tr><td colspan={head.length} class="faint">{rows ? "none" : "unknown"}</td></tr>
     {/each}
   </tbody>
 </table>

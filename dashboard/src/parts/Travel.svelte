@@ -12,7 +12,7 @@
   <button onclick={() => page.step(-1)}><kbd>←</kbd> back</button>
   <button onclick={() => page.step(1)}><kbd>→</kbd> on</button>
   <button onclick={() => page.stepElection(1)}><kbd>]</kbd> election</button>
-  <button onclick={() => page.seek()} aria-pressed={page.isLive}>
+  <button onclick={() => page.seek()} aria-pressed={page.isLive && page.isCurrent}>
     <kbd>l</kbd>
     {page.hello?.file ? "end" : "live"}
   </button>
@@ -26,6 +26,8 @@
   <p id="moment" aria-live={page.isLive ? "off" : "polite"}>
     {#if !line}
       No trace is kept of this moment.
+    {:else if page.isLive && !page.isCurrent}
+      <time>{clock(line.t)}</time> This is the last moment received, not the present.
     {:else if page.isLive}
       <time>{clock(line.t)}</time> The left arrow steps back in time.
     {:else}

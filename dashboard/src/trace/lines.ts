@@ -75,9 +75,14 @@ export function describe(line: Line): string {
   }
 }
 
+/** The clock of a simulation starts at zero, and that of a real node in 1970. */
+export function isSimulated(t: number): boolean {
+  return t < 1e15;
+}
+
 /** The time of day; for a simulation, the time since its start. */
 export function clock(t: number): string {
   const fraction = String(t % 1e6).padStart(6, "0");
-  const seconds = t < 1e15 ? Math.floor(t / 1e6) : new Date(t / 1e3).toTimeString().slice(0, 8);
+  const seconds = isSimulated(t) ? Math.floor(t / 1e6) : new Date(t / 1e3).toTimeString().slice(0, 8);
   return `${seconds}.${fraction}`;
 }

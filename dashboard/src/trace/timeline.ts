@@ -1,4 +1,4 @@
-import type { Health, Line, Message, State } from "./lines";
+import { isSimulated, type Health, type Line, type Message, type State } from "./lines";
 
 const MOST_LINES = 200_000;
 
@@ -6,11 +6,16 @@ const MOST_LINES = 200_000;
 const FLIGHT = 250_000;
 const MOST_IN_FLIGHT = 200;
 
+/** How far apart the samples of two nodes can be, in microseconds. */
+const MAX_SAMPLE_SKEW = 3_000_000;
+
 export interface NodeMoment {
   name: string;
   health: string;
   links: Map<string, string>;
   state?: State;
+  /** How old the state is; set only where it is not current. */
+  ageMs?: number;
 }
 
 /** All that is drawn of one group. It follows from the lines up to an index, and from nothing else. */
@@ -70,7 +75,8 @@ export class Timeline {
     }
   }
 
-  moment(index: number): Moment {
+  /** The moment after a line. If `isShown`, that line is described on the page and must not be contradicted. */
+  moment(index: number, isShown: boolean): Moment {
     const states = new Map<string, State>();
     const healths = new Map<string, Health>();
     const size = this.names.size;
@@ -80,11 +86,28 @@ export class Timeline {
       if (line.kind === "health" && !healths.has(line.node)) healths.set(line.node, line);
     }
     const names = [...this.names].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
-    const nodes = names.map((name) => nodeOf(name, states.get(name), healths.get(name)));
-    const leader = nodes
-      .flatMap((node) => (node.health === "alive" && node.state?.role === "leader" ? [node.state] : []))
-      .sort((a, b) => b.term - a.term)[0];
+    const nodes = names.map((name) => nodeOf(name, this.lines[index]?.t, states.get(name), healths.get(name)));
+    const leader = leaderOf(nodes);
+    for (const node of nodes) {
+      const isDescribed = isShown && node.state === this.lines[index];
+      if (leader && node.state && !isDescribed) node.state = this.alignedWith(leader, node.state, index);
+    }
     return { nodes, leader, inFlight: this.inFlight(index) };
+  }
+
+  /**
+   * A follower that was sampled after its leader can seem to have committed more than the leader. This
+   * returns the follower's sample from before that. A simulation records every state, so it needs none.
+   */
+  private alignedWith(leader: State, latest: State, index: number): State {
+    if (isSimulated(latest.t) || latest.commit <= leader.commit) return latest;
+    for (let i = index; i >= 0 && latest.t - this.lines[i].t <= MAX_SAMPLE_SKEW; i--) {
+      const line = this.lines[i];
+      if (line.kind !== "state" || line.node !== latest.node) continue;
+      if (line.term !== leader.term || line.role !== latest.role) break;
+      if (line.commit <= leader.commit) return line;
+    }
+    return latest;
   }
 
   private inFlight(index: number): Message[] {
@@ -102,18 +125,27 @@ export class Timeline {
   }
 }
 
+/** The leader of the highest term among the nodes that are alive. */
+export function leaderOf(nodes: NodeMoment[]): State | undefined {
+  return nodes
+    .flatMap((node) => (node.health === "alive" && node.state?.role === "leader" ? [node.state] : []))
+    .sort((a, b) => b.term - a.term)[0];
+}
+
 function isSame(sent: Message, got: Message): boolean {
   return (["type", "term", "index", "entries"] as const).every((field) => sent[field] === got[field]);
 }
 
 /** A node that has told its state after it was missed is back. */
-function nodeOf(name: string, state?: State, health?: Health): NodeMoment {
+function nodeOf(name: string, t: number, state?: State, health?: Health): NodeMoment {
   const isBack = state && health && state.t > health.t;
+  const word = !health || isBack ? "alive" : health.health;
   const links = (health?.links ?? "").split(",").filter(Boolean);
   return {
     name,
     state,
-    health: !health || isBack ? "alive" : health.health,
+    health: word,
+    ageMs: word === "alive" ? undefined : (t - (state?.t ?? -Infinity)) / 1000,
     links: new Map(links.map((link) => link.split("=") as [string, string])),
   };
 }

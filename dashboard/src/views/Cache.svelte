@@ -1,52 +1,69 @@
 <script lang="ts">
-  import { fields, type Figures, type Reply } from "../api/connection";
+  import { fields, type Reply } from "../api/connection";
+  import { ago, duration, type Report } from "../api/freshness";
   import { bytes, count, page, polled } from "../page.svelte";
   import Chart from "../parts/Chart.svelte";
   import Form from "../parts/Form.svelte";
   import Ring, { type VNode } from "../parts/Ring.svelte";
+  import Status from "../parts/Status.svelte";
   import Table from "../parts/Table.svelte";
 
-  const shown = polled<Reply>("ring", () => ({}), 500);
-  const found = polled<{ type: string; ttlMs: number; value: Reply; place: Reply }>(
-    "cache",
-    () => (page.param("key") ? { key: page.param("key") } : undefined),
-    1000,
-  );
+  interface Entry {
+    type: string;
+    ttlMs: number;
+    value: Reply;
+    place: Reply;
+    length?: number;
+    maxShown?: number;
+  }
+
+  /** The node that sees the most nodes alive is on the larger side of a network partition. */
+  function source(): string | undefined {
+    const alive = (report?: Report) => report?.ringNodesAlive ?? 0;
+    const best = fresh.reduce<Report | undefined>((a, b) => (alive(b) > alive(a) ? b : a), undefined);
+    return alive(best) > alive(fresh.find((each) => each.node === page.hello?.node)) ? best?.node : undefined;
+  }
+
+  const shown = polled<Reply>("ring", () => ({}), 500, source);
+  const found = polled<Entry>("cache", () => (page.param("key") ? { key: page.param("key") } : undefined), 1000, source);
 
   const ring = $derived(fields(shown.value ?? []));
   const nodes = $derived(((ring.nodes ?? []) as Reply[]).map(fields));
-  const vnodes = $derived(
-    ((ring.vnodes ?? []) as Reply[])
+  const listed = (field: string) => (ring[field] ?? []) as Reply[];
+  const vnodes = $derived.by(() => {
+    const [moving, unavailable] = [new Set(listed("moving")), new Set(listed("unavailable"))];
+    return listed("vnodes")
       .map(fields)
-      .map((row) => ({ primary: row.primary, inSync: row["in-sync"], planned: row.planned }) as VNode),
-  );
+      .map((row, i) => {
+        const state = { isMoving: moving.has(i), isUnavailable: unavailable.has(i) };
+        return { primary: row.primary, inSync: row["in-sync"], ...state } as VNode;
+      });
+  });
   const place = $derived(fields(found.value?.place ?? []));
   const caches = $derived(page.figures.filter((node) => node.cache));
+  const fresh = $derived(caches.filter((node) => node.isFresh));
 
-  const howMany = (field: string) => ((ring[field] ?? []) as Reply[]).length;
-  const sum = (field: string) => caches.reduce((all, node) => all + node.cache![field], 0);
+  const minority = $derived.by(() => {
+    const voters = nodes.filter((node) => node.voter !== 0);
+    const alive = voters.filter((node) => node.health === "alive").length;
+    if (2 * alive > voters.length) return "";
+    return `This is a minority's view: ${shown.node} sees only ${alive} of ${voters.length} voters.`;
+  });
+
+  const howMany = (field: string) => listed(field).length;
   const percent = (hits: number, misses: number) => (hits + misses ? (100 * hits) / (hits + misses) : null);
+  const rate = (counter: string) => page.rates.perSecond(counter);
 
-  /** Tells how much a sum has grown since the call before; a node that starts again counts anew. */
-  function growth(field: string): () => number {
-    let before: number | undefined;
-    return () => {
-      const grown = Math.max(0, sum(field) - (before ?? sum(field)));
-      before = sum(field);
-      return grown;
-    };
-  }
-
-  const [commands, hits, misses] = ["commands", "hits", "misses"].map(growth);
-
-  function figures({ node, cache }: Figures) {
+  function figures({ node, cache, isFresh, ageMs }: Report) {
     const { keys, usedBytes, maxBytes, hits, misses, evicted, clients } = cache!;
     const memory = bytes(usedBytes) + (maxBytes ? ` of ${bytes(maxBytes)}` : "");
-    return [node, count(keys), memory, percent(hits, misses)?.toFixed(0), count(evicted), clients];
+    const age = isFresh ? "" : ago(ageMs);
+    return [node, count(keys), memory, percent(hits, misses)?.toFixed(0), count(evicted), clients, age];
   }
 
   function top(kind: "hot" | "big", field: string) {
-    return caches
+    if (!fresh.some((node) => node[kind])) return undefined;
+    return fresh
       .flatMap((node) => (node[kind] ?? []).map((each) => ({ node: node.node, own: fields(each) })))
       .sort((a, b) => Number(b.own[field]) - Number(a.own[field]))
       .slice(0, 8)
@@ -56,41 +73,65 @@
         count(Number(own[field])),
       ]);
   }
+
+  /** One element a line: a field with its value, a member with its score, an id with its fields. */
+  function content({ type, value }: Entry): string {
+    if (!Array.isArray(value)) return `${value}`;
+    const words = (reply: Reply) => [reply].flat(3).join(" ");
+    const isPaired = type === "hash" || type === "zset";
+    const lines = isPaired ? value.flatMap((each, i) => (i % 2 ? [] : `${each}: ${value[i + 1]}`)) : value.map(words);
+    return lines.join("\n");
+  }
+
+  function size({ type, length, maxShown = Infinity }: Entry): string {
+    if (length === undefined) return "";
+    const shownPart = length > maxShown ? ` (${count(maxShown)} are shown)` : "";
+    return `of ${count(length)} ${type === "string" ? "bytes" : "elements"}${shownPart}`;
+  }
 </script>
 
 <section>
-  <h2>Ring <span class="faint">outside primaries, inside copies; a mark is data that moves</span></h2>
+  <h2>Ring <span class="faint">colours are nodes: outside primaries, inside replicas; hollow is unavailable; a mark is data that moves</span></h2>
+  <Status of={shown} warning={minority} />
   <p id="ring">
-    {shown.error ||
-      `${vnodes.length} virtual nodes: ${howMany("moving")} moving, ${howMany("degraded")} with fewer copies,
-      ${howMany("unavailable")} unavailable`}
+    {#if shown.value}
+      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("degraded")} with fewer copies, {howMany("unavailable")} unavailable
+    {/if}
   </p>
   <Ring {vnodes} names={nodes.map((node) => `${node.name}`)} marked={place.vnode as number | undefined} />
   <Table
     name="Ring"
     head={["node", "health", "primary of", "holds", "planned"]}
-    rows={nodes.map((node) => ["name", "health", "primary-of", "in-sets-of", "planned"].map((f) => `${node[f]}`))}
+    rows={shown.value ? nodes.map((node) => ["name", "health", "primary-of", "in-sets-of", "planned"].map((f) => `${node[f]}`)) : undefined}
   />
 </section>
 <section>
   <h2>Load</h2>
-  <Chart name="Commands a second" value={commands} />
-  <Chart name="Hits, percent" value={() => percent(hits(), misses())} />
-  <Table name="Caches" head={["node", "keys", "memory", "hits %", "evicted", "clients"]} rows={caches.map(figures)} />
+  {#if page.missing.length && fresh.length}
+    <p class="warning">The charts and the hot and big keys leave out {page.missing.join(", ")}: no current data.</p>
+  {/if}
+  <Chart name="Commands a second" value={() => rate("commands")} />
+  <Chart name="Hits, percent" value={() => percent(rate("hits") ?? 0, rate("misses") ?? 0)} />
+  <Table
+    name="Caches"
+    head={["node", "keys", "memory", "hits %", "evicted", "clients", "as of"]}
+    rows={caches.length ? caches.map(figures) : undefined}
+  />
 </section>
 <section>
   <h2>A key</h2>
   <Form fields={["key"]} button="Look up" values={{ key: page.param("key") }} submit={(v) => page.go(v)} />
+  {#if page.param("key")}<Status of={found} warning={found.node === shown.node ? minority : ""} />{/if}
   <p id="found">
     {#if found.value}
       <strong>{page.param("key")}</strong>: {found.value.type === "none" ? "absent" : found.value.type}
-      {found.value.ttlMs >= 0 ? `for ${count(found.value.ttlMs)} ms` : ""}
+      {size(found.value)}
+      {found.value.ttlMs >= 0 ? `· expires in ${duration(found.value.ttlMs)}` : ""}
       {#if place.primary}
         · slot {place.slot}, virtual node {place.vnode}, primary {place.primary}, held by {place["in-sync"]}
       {/if}
-      <code class="value">{[found.value.value].flat(3).join("  ")}</code>
+      <code class="value">{content(found.value)}</code>
     {/if}
-    {found.error}
   </p>
   <Form fields={["key", "value"]} button="Set" submit={(values) => page.act("cache", values)} />
   <h3>Hot keys</h3>

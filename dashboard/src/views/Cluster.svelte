@@ -1,9 +1,12 @@
 <script lang="ts">
+  import { ago } from "../api/freshness";
   import { count, page, polled } from "../page.svelte";
   import Form from "../parts/Form.svelte";
   import Scene from "../parts/Scene.svelte";
+  import Status from "../parts/Status.svelte";
   import Table from "../parts/Table.svelte";
   import Travel from "../parts/Travel.svelte";
+  import { leadership } from "../trace/present";
   import type { Moment, NodeMoment } from "../trace/timeline";
 
   const TITLES: Record<string, string> = {
@@ -19,12 +22,20 @@
     "keys",
     () => (page.groups.includes("kv") ? { prefix: page.param("prefix") } : undefined),
     1000,
+    () => page.sourceFor("kv"),
   );
+  const keyCount = $derived.by(() => {
+    if (!keys.value) return "";
+    const [all, shown] = [keys.value.count, keys.value.keys.length];
+    return `${count(all)} with this prefix${shown < all ? `; the first ${shown} are shown` : ""}`;
+  });
 
-  function row({ name, health, links, state }: NodeMoment, moment: Moment) {
+  function row({ name, health, links, state, ageMs }: NodeMoment, moment: Moment) {
     const faults = [...links].map(([peer, fault]) => `${fault} to ${peer}`).join(", ");
-    const lag = state && moment.leader && Math.max(0, moment.leader.commit - state.applied);
-    return [name, health === "alive" ? state?.role : health, state?.term, count(state?.commit), lag, faults];
+    const isAlive = health === "alive";
+    const lag = isAlive && state && moment.leader ? Math.max(0, moment.leader.commit - state.applied) : undefined;
+    const age = ageMs === undefined ? "" : ago(ageMs);
+    return [name, isAlive ? state?.role : health, state?.term, count(state?.commit), count(lag), faults, age];
   }
 </script>
 
@@ -33,10 +44,11 @@
   {@const moment = page.moment(group)}
   <section>
     <h2><a href={page.link({ group, n: "" }, "raft")}>{TITLES[group]}</a></h2>
+    <p class="leadership">{leadership(moment)} <span class="faint">Colours stand for terms.</span></p>
     <Scene {moment} name="The nodes of {group}" />
     <Table
       name={group}
-      head={["node", "role", "term", "committed", "lag", "links"]}
+      head={["node", "role", "term", "committed", "lag", "links", "as of"]}
       rows={moment.nodes.map((node) => row(node, moment))}
     />
   </section>
@@ -56,13 +68,15 @@
 {/if}
 {#if page.groups.includes("kv")}
   <section class="wide">
-    <h2>Keys <span class="faint">{keys.error || `${count(keys.value?.count)} with this prefix`}</span></h2>
+    <h2>Keys <span class="faint">{keyCount}</span></h2>
+    {#if !page.isLive}<p class="warning">These are the present keys, not those of the moment above.</p>{/if}
+    <Status of={keys} />
     <Form fields={["prefix"]} button="Find" values={{ prefix: page.param("prefix") }} submit={(v) => page.go(v)} />
     <Form fields={["key", "value"]} button="Put" submit={(values) => page.act("keys", values)} />
     <Table
       name="Keys"
       head={["key", "value", "revision"]}
-      rows={keys.value?.keys.map((each) => [each.key, each.value, each.revision]) ?? []}
+      rows={keys.value?.keys.map((each) => [each.key, each.value, each.revision])}
     />
   </section>
 {/if}

@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { ago } from "../api/freshness";
   import { page } from "../page.svelte";
   import Scene from "../parts/Scene.svelte";
   import Strips from "../parts/Strips.svelte";
   import Table from "../parts/Table.svelte";
   import Travel from "../parts/Travel.svelte";
   import { clock, describe } from "../trace/lines";
+  import { leadership } from "../trace/present";
   import { divergence, type NodeMoment } from "../trace/timeline";
 
   const moment = $derived(page.moment());
@@ -25,11 +27,12 @@
     return rows;
   });
 
-  function row({ name, health, state }: NodeMoment) {
+  function row({ name, health, state, ageMs }: NodeMoment) {
     const seen = moment.leader?.followers.find((follower) => follower.node === name);
     const own = [state?.term, state?.vote, state?.last, state?.commit, state?.applied];
     const role = health === "alive" ? state?.role : health;
-    return [name, role, ...own, seen?.match, seen?.next, seen?.state, divergence(state, moment.leader)];
+    const age = ageMs === undefined ? "" : ago(ageMs);
+    return [name, role, ...own, seen?.match, seen?.next, seen?.state, divergence(state, moment.leader), age];
   }
 </script>
 
@@ -41,6 +44,7 @@
       <a href={page.link({ group, n: "" })} aria-current={group === page.group ? "true" : undefined}>{group}</a>
     {/each}
   </h2>
+  {#if page.isLive && !page.hello?.file}<p>{leadership(moment)}</p>{/if}
   <Scene {moment} {line} name="The nodes, and the messages in flight" />
 </section>
 <section>
@@ -53,14 +57,14 @@
     />
     stop at heartbeats and appends too
   </label>
-  <Table name="Story" head={["time", "what"]} rows={story} />
+  <Table name="Story" head={["time", "what"]} rows={moment.nodes.length ? story : undefined} />
 </section>
 <section class="wide">
-  <h2>Logs <span class="faint">a colour is a term; pale is not committed; a frame will be replaced</span></h2>
+  <h2>Logs <span class="faint">a colour is a term; pale is not committed; a frame will be replaced; grey is an old sample</span></h2>
   <Strips {moment} />
   <Table
     name="Nodes"
-    head={["node", "role", "term", "vote", "last", "commit", "applied", "match", "next", "mode", "diverges at"]}
-    rows={moment.nodes.map(row)}
+    head={["node", "role", "term", "vote", "last", "commit", "applied", "match", "next", "mode", "diverges at", "as of"]}
+    rows={moment.nodes.length ? moment.nodes.map(row) : undefined}
   />
 </section>

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.cache.node.model.CacheConfig;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,15 @@ import redis.clients.jedis.exceptions.JedisException;
 final class CacheRoutes {
 
   private static final int PATIENCE_MS = 6_000;
-  private static final String SHOWN = "50";
+  private static final int SHOWN_ELEMENTS = 50;
+  private static final String SHOWN = Integer.toString(SHOWN_ELEMENTS);
+  private static final String LAST_SHOWN = Integer.toString(SHOWN_ELEMENTS - 1);
+
+  /** For each type, the command that returns its length in bytes or elements. */
+  private static final Map<String, String> LENGTHS =
+      Map.of(
+          "string", "STRLEN", "list", "LLEN", "hash", "HLEN", "set", "SCARD", "zset", "ZCARD",
+          "stream", "XLEN");
 
   private final InetSocketAddress address;
   private final CacheConfig config;
@@ -37,22 +46,30 @@ final class CacheRoutes {
     return ask("RING", "SHOW");
   }
 
-  /** Type, time to live, and the beginning of the value. */
+  /** Type, time to live, length, and the beginning of the value. */
   Object lookUp(Request request, boolean isInRing) throws Refusal {
     String key = request.text("key");
     Object type = ask("TYPE", key);
     Object value =
         switch (type.toString()) {
-          case "string" -> ask("GETRANGE", key, "0", Integer.toString(Request.SHOWN_BYTES));
-          case "list" -> ask("LRANGE", key, "0", SHOWN);
+          case "string" -> ask("GETRANGE", key, "0", Integer.toString(Request.SHOWN_BYTES - 1));
+          case "list" -> ask("LRANGE", key, "0", LAST_SHOWN);
           case "hash" -> ask("HRANDFIELD", key, SHOWN, "WITHVALUES");
           case "set" -> ask("SRANDMEMBER", key, SHOWN);
-          case "zset" -> ask("ZRANGE", key, "0", SHOWN, "WITHSCORES");
+          case "zset" -> ask("ZRANGE", key, "0", LAST_SHOWN, "WITHSCORES");
           case "stream" -> ask("XRANGE", key, "-", "+", "COUNT", SHOWN);
           default -> "";
         };
     Object place = isInRing ? ask("RING", "LOOKUP", key) : List.of();
-    return Map.of("type", type, "ttlMs", ask("PTTL", key), "value", value, "place", place);
+    Map<String, Object> found =
+        new HashMap<>(
+            Map.of("type", type, "ttlMs", ask("PTTL", key), "value", value, "place", place));
+    String measure = LENGTHS.get(type.toString());
+    if (measure != null) {
+      found.put("length", ask(measure, key));
+      found.put("maxShown", type.equals("string") ? Request.SHOWN_BYTES : SHOWN_ELEMENTS);
+    }
+    return found;
   }
 
   Object set(Request request) throws Refusal {

@@ -10,15 +10,21 @@ import dev.trimaran.server.node.Instruments;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.NoRouteToHostException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +40,10 @@ final class Collector {
   private static final Duration PATIENCE = Duration.ofMillis(700);
   private static final long KEPT_BYTES = 16 << 20;
 
-  /**
-   * A page gets the figures with every so many lines of its feed, and when a node comes or goes.
-   */
+  /** A node's first answer holds its whole trace, so a body may take longer than the headers. */
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A page gets the figures with every so many batches of its feed. */
   private static final int FIGURES_EVERY = 3;
 
   private final ServerConfig.Dashboard config;
@@ -52,19 +59,26 @@ final class Collector {
 
   /**
    * Writes server-sent events until the page has gone: first {@code hello} and all lines that are
-   * kept, then what is new.
+   * kept, then what is new. Each batch ends with a checkpoint, from which the page knows how old
+   * its picture is, even when it is slow to read the feed.
    */
   void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
     pages.incrementAndGet();
     try {
       sources.forEach(source -> source.start(client()));
-      event(out, Request.JSON.writeValueAsString(hello));
+      Map<String, Object> greeting = new HashMap<>(hello);
+      greeting.put("now", millis());
+      event(out, Request.JSON.writeValueAsString(greeting));
       long offset = 0;
       for (int turn = 0; ; turn++) {
-        if (turn % FIGURES_EVERY == 0) {
-          sources.stream().map(source -> source.figures).forEach(line -> event(out, line));
-        }
+        // Taken first, so that the page has all lines that the checkpoint vouches for.
+        String checkpoint = checkpoint();
+        List<String> figures = sources.stream().map(source -> source.figures).toList();
         offset = events(out, lines, offset);
+        if (turn % FIGURES_EVERY == 0) {
+          figures.forEach(line -> event(out, line));
+        }
+        event(out, checkpoint);
         out.flush();
         Thread.sleep(PAUSE);
       }
@@ -74,6 +88,26 @@ final class Collector {
       pages.decrementAndGet();
     }
   }
+
+  /** A monotonic clock. */
+  private static long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** It has no {@code kind}, so a page of an earlier release ignores it. */
+  private String checkpoint() {
+    Map<String, Contact> contacts = new HashMap<>();
+    sources.forEach(source -> contacts.put(source.name, source.contact));
+    return Request.JSON.writeValueAsString(Map.of("now", millis(), "contacts", contacts));
+  }
+
+  /**
+   * The outcome of the latest request to a node.
+   *
+   * @param asked when that request was sent, by {@link #millis}; null before the first one
+   * @param answered the same for the latest request that succeeded
+   */
+  record Contact(String health, @Nullable Long asked, @Nullable Long answered) {}
 
   private synchronized HttpClient client() {
     if (client == null) {
@@ -113,6 +147,7 @@ final class Collector {
     private final HostPort address;
     private final ReentrantLock asking = new ReentrantLock();
     private volatile String figures = "{}";
+    private volatile Contact contact = new Contact("unknown", null, null);
     private String run = "";
     private long offset;
     private long heardMicros;
@@ -149,19 +184,40 @@ final class Collector {
       URI uri = URI.create(address.url() + "/api/node?run=" + run + "&after=" + offset);
       HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(PATIENCE);
       config.password().ifPresent(own -> request.header("Authorization", WebServer.login(own)));
+      long asked = millis();
+      var pending = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+      String failure;
       try {
-        HttpResponse<String> answer =
-            http.send(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+        HttpResponse<String> answer = pending.get(BODY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         if (answer.statusCode() == 200) {
           take(answer.body().lines().toList());
-        } else {
-          is("refuses", "");
+          contact = new Contact("alive", asked, asked);
+          return;
         }
-      } catch (HttpTimeoutException _) {
-        is("silent", "");
-      } catch (IOException _) {
-        is("dead", "");
+        failure = answer.statusCode() == 503 ? "starting" : "refuses";
+      } catch (TimeoutException _) {
+        pending.cancel(true);
+        failure = "silent";
+      } catch (ExecutionException e) {
+        failure = healthAfter(e);
       }
+      is(failure, "");
+      contact = new Contact(failure, asked, contact.answered());
+    }
+
+    /** A node that cannot be found on the network may well be running. */
+    private static String healthAfter(Throwable failure) {
+      for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        if (cause instanceof HttpTimeoutException) {
+          return "silent";
+        }
+        if (cause instanceof NoRouteToHostException
+            || cause instanceof UnresolvedAddressException
+            || String.valueOf(cause.getMessage()).contains("unreachable")) {
+          return "unreachable";
+        }
+      }
+      return "dead";
     }
 
     /** The last line has the figures. */

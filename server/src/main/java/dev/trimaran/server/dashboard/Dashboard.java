@@ -8,6 +8,7 @@ import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.Instruments;
 import dev.trimaran.server.node.KvServer;
+import dev.trimaran.server.node.StartupProbes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -59,7 +60,9 @@ public final class Dashboard implements AutoCloseable {
       SequencedMap<String, HostPort> nodes = new LinkedHashMap<>(given.nodes());
       nodes.putIfAbsent(config.member().name(), given.listen());
       var whole = new ServerConfig.Dashboard(given.listen(), nodes, given.password());
-      server = new WebServer(whole, routes(whole, systems));
+      Map<String, Route> routes = routes(whole, systems);
+      StartupProbes.release(given.listen());
+      server = new WebServer(whole, routes);
     }
   }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +19,11 @@ record KeyRoutes(HttpPostHandler gateway) {
   /** The first keys with a prefix. */
   Object list(Request request) throws Refusal, InterruptedException {
     byte[] prefix = request.text("prefix").getBytes(UTF_8);
-    byte[] end = Arrays.copyOf(prefix, prefix.length + 1);
-    end[prefix.length] = (byte) 0xff; // No text has this byte.
     byte[] first = prefix.length == 0 ? new byte[1] : prefix;
+    byte[] end = first.clone(); // A single zero byte as the end stands for all keys.
+    if (prefix.length > 0) {
+      end[end.length - 1]++; // UTF-8 has no byte 0xff, so this cannot overflow.
+    }
     JsonNode found = call("range", Map.of("key", first, "range_end", end, "limit", SHOWN_KEYS));
     List<Object> keys = new ArrayList<>();
     for (JsonNode each : found.path("kvs")) {

@@ -1,5 +1,6 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import java.util.HashMap;
@@ -13,11 +14,14 @@ final class NodeReport {
 
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Figures that take time to gather, and when the gathering began. */
+  private record Sample(Map<String, Object> figures, long nanos) {}
+
   private final Dashboard.Systems systems;
   private final @Nullable CacheRoutes keys;
   private final @Nullable StreamRoutes streams;
   private final AtomicBoolean isGathering = new AtomicBoolean();
-  private volatile Map<String, Object> figures = Map.of();
+  private volatile Sample latest = new Sample(Map.of(), System.nanoTime());
   private volatile long gatheredNanos = System.nanoTime() - FRESH_NANOS;
 
   /**
@@ -33,20 +37,32 @@ final class NodeReport {
     this.streams = streams;
   }
 
-  /** The latest figures; never waits, since a node that is slow to answer is shown as silent. */
+  /**
+   * The latest figures, with their age as {@code ageMs}. A figure that is not known is absent. This
+   * never waits, since a node that is slow to answer is shown as silent.
+   */
   Map<String, Object> figures() {
     if (System.nanoTime() - gatheredNanos >= FRESH_NANOS && !isGathering.getAndSet(true)) {
       Thread.startVirtualThread(this::gather);
+    }
+    Sample sample = latest;
+    Map<String, Object> figures = new HashMap<>(sample.figures());
+    figures.put("ageMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sample.nanos()));
+    CacheServer cache = systems.cache();
+    if (cache != null && cache.isRunning() && !cache.stats().equals(CacheStats.NONE)) {
+      figures.put("cache", cache.stats());
+      cache.ringNodesAlive().ifPresent(alive -> figures.put("ringNodesAlive", alive));
     }
     return figures;
   }
 
   private void gather() {
     try {
+      long began = System.nanoTime();
       Map<String, Object> next = new HashMap<>();
       addCache(next);
       addEvents(next);
-      figures = next;
+      latest = new Sample(next, began);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -56,10 +72,6 @@ final class NodeReport {
   }
 
   private void addCache(Map<String, Object> next) {
-    CacheServer cache = systems.cache();
-    if (cache != null) {
-      next.put("cache", cache.stats());
-    }
     try {
       if (keys != null) {
         next.put("hot", keys.ask("HOTKEYS", "5"));
@@ -78,7 +90,7 @@ final class NodeReport {
     next.put("events", server.parts().reader().nextPosition());
     next.put("streams", server.parts().heads().streams());
     if (streams != null) {
-      next.put("groups", streams.groups());
+      streams.groups().ifPresent(groups -> next.put("groups", groups));
       next.put("projections", server.parts().projections().all());
     }
   }

@@ -6,7 +6,11 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -88,9 +92,17 @@ final class Request {
     exchange.getResponseBody().write(body);
   }
 
-  /** The beginning of a user's bytes, as text. */
+  /**
+   * The beginning of a user's bytes, as text; a byte that is not valid UTF-8 becomes {@code \xNN}.
+   */
   static String shown(byte[] bytes) {
-    String text = new String(bytes, 0, Math.min(bytes.length, SHOWN_BYTES), UTF_8);
+    ByteBuffer in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, SHOWN_BYTES));
+    CharBuffer out = CharBuffer.allocate(in.remaining() * "\\xNN".length());
+    CharsetDecoder decoder = UTF_8.newDecoder();
+    while (decoder.decode(in, out, true).isError()) {
+      out.put("\\x").put(HexFormat.of().toHexDigits(in.get()));
+    }
+    String text = out.flip().toString();
     return bytes.length > SHOWN_BYTES ? text + "… (" + bytes.length + " bytes)" : text;
   }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.core.JacksonException;
@@ -168,8 +169,8 @@ record StreamRoutes(EventServer.Parts store) {
     }
   }
 
-  /** The persistent subscriptions; only the leader has any. */
-  List<Object> groups() throws InterruptedException {
+  /** The persistent subscriptions; empty unless this node is the leader, which alone knows them. */
+  Optional<List<Object>> groups() throws InterruptedException {
     List<Object> all = new ArrayList<>();
     try {
       for (CompletableFuture<GroupInfo> each : store.groups().list(null)) {
@@ -184,8 +185,8 @@ record StreamRoutes(EventServer.Parts store) {
                 "parked", info.statistics().parked()));
       }
     } catch (GroupRefusal | Refusal _) {
-      all.clear();
+      return Optional.empty();
     }
-    return all;
+    return Optional.of(all);
   }
 }

@@ -1,0 +1,42 @@
+import js from "@eslint/js";
+import svelte from "eslint-plugin-svelte";
+import { defineConfig, globalIgnores } from "eslint/config";
+import globals from "globals";
+import typescript from "typescript-eslint";
+
+/** The files of release 0.2.0, which predate the linter. Remove a file once it passes; never add one. */
+const EXEMPT = [
+  "src/App.svelte",
+  "src/api/connection.ts",
+  "src/main.ts",
+  "src/page.svelte.ts",
+  "src/parts/Chart.svelte",
+  "src/parts/Form.svelte",
+  "src/parts/Ring.svelte",
+  "src/parts/Scene.svelte",
+  "src/parts/Strips.svelte",
+  "src/parts/Table.svelte",
+  "src/parts/Travel.svelte",
+  "src/trace/lines.ts",
+  "src/trace/recording.ts",
+  "src/trace/timeline.ts",
+  "src/views/Cache.svelte",
+  "src/views/Cluster.svelte",
+  "src/views/Events.svelte",
+  "src/views/Raft.svelte",
+  "svelte.config.js",
+  "test/browser.js",
+  "test/harness.js",
+  "test/large.js",
+  "vite.config.js",
+];
+
+export default defineConfig(
+  globalIgnores(["page/", ...EXEMPT]),
+  js.configs.recommended,
+  typescript.configs.recommended,
+  svelte.configs.recommended,
+  { languageOptions: { globals: globals.browser } },
+  { files: ["*.js", "test/**"], languageOptions: { globals: globals.node } },
+  { files: ["**/*.svelte", "**/*.svelte.ts"], languageOptions: { parserOptions: { parser: typescript.parser } } },
+);

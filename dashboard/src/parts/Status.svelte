@@ -1,0 +1,18 @@
+<!-- Says where an answer came from, and warns when it is missing, stale or a minority's. -->
+<script lang="ts">
+  import { ago } from "../api/freshness";
+  import type { Answer } from "../page.svelte";
+
+  const { of, warning = "" }: { of: Answer<unknown>; warning?: string } = $props();
+</script>
+
+<p class="status">
+  {#if of.value !== undefined}
+    <span class="faint">As seen by {of.node}.</span>
+    {#if of.isStale}<strong class="warning">Stale: last updated {ago(of.ageMs)}.</strong>{/if}
+    {#if warning}<strong class="warning">{warning}</strong>{/if}
+  {:else if !of.error}
+    <span class="faint">Loading …</span>
+  {/if}
+  {#if of.error}<span class="warning">{of.error}</span>{/if}
+</p>

@@ -1,0 +1,52 @@
+// The present of a Raft group: its latest recorded moment, corrected by what is known to be current.
+import type { Report, Sighting } from "../api/freshness";
+import { leaderOf, type Moment, type NodeMoment } from "./timeline";
+
+/** A running group repeats its state every 100 ticks, which is every second by default. */
+const STATE_STALE_MS = 15_000;
+
+export function present(
+  recorded: Moment,
+  sightingOf: (node: string) => Sighting,
+  reports: Map<string, Report>,
+): Moment {
+  const nodes = recorded.nodes.map((node) => {
+    const { health, ageMs } = sightingOf(node.name);
+    const answeredAt = reports.get(node.name)?.t;
+    const stateAgeMs = node.state && answeredAt ? Math.max(0, answeredAt - node.state.t) / 1000 : 0;
+    const hasStalled = health === "alive" && stateAgeMs > STATE_STALE_MS;
+    const isCurrent = health === "alive" && !hasStalled;
+    return {
+      ...node,
+      health: hasStalled ? "unknown" : health,
+      links: isCurrent ? node.links : new Map<string, string>(),
+      ageMs: isCurrent ? undefined : ageMs + (hasStalled ? stateAgeMs : 0),
+    };
+  });
+  const alive = new Set(nodes.filter((node) => node.health === "alive").map((node) => node.name));
+  return { nodes, leader: leaderOf(nodes), inFlight: recorded.inFlight.filter((each) => alive.has(each.node)) };
+}
+
+/**
+ * The nodes that follow the leader of the latest term, or are that leader. A node that is cut off from
+ * the majority drops out after an election timeout, or as soon as the others have a new leader.
+ */
+export function majority({ nodes }: Moment): NodeMoment[] {
+  const dead = nodes.filter((node) => ["dead", "starting"].includes(node.health)).map((node) => node.name);
+  const led = nodes.filter(
+    ({ health, state }) =>
+      health === "alive" && state?.leader && !state.role.endsWith("candidate") && !dead.includes(state.leader),
+  );
+  const term = Math.max(...nodes.map(({ state }) => (state?.leader ? state.term : 0)));
+  return led.filter((node) => node.state?.term === term);
+}
+
+/** One sentence on who leads a group, and on which nodes are not with that leader. */
+export function leadership(moment: Moment): string {
+  const led = majority(moment);
+  const state = led[0]?.state;
+  if (!state) return "No node that answers has a leader.";
+  const others = moment.nodes.filter((node) => node.health === "alive" && node.state && !led.includes(node));
+  const apart = others.length ? ` Not following this leader: ${others.map((node) => node.name).join(", ")}.` : "";
+  return `${state.leader} leads term ${state.term}.${apart}`;
+}

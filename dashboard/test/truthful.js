@@ -1,0 +1,137 @@
+// The page never shows something false: each story gives it partial or old data, and reads what it says.
+import assert from "node:assert/strict";
+import { inspect, open, row, rows, until } from "./harness.js";
+import { healthyCluster, ring, serve } from "./scripted.js";
+
+const text = (page, selector = "main") => page.innerText(selector);
+const shows = (page, pattern, selector) => until(pattern, async () => pattern.test(await text(page, selector)));
+const isOnly = (page, table, word) => row(page, table, (cells) => cells.join() === word);
+const view = (page, name) => page.evaluate((hash) => (location.hash = hash), `#/${name}`);
+
+async function beforeAnyData(cluster, visit) {
+  cluster.hasData = false;
+  cluster.nodes.n1.answers = {};
+  const page = await visit("events");
+  await shows(page, /served by n1/, "header");
+  await shows(page, /Waiting for current data/);
+  assert.match(await text(page), /events in the store: unknown/);
+  for (const table of ["Subscriptions", "Projections", "Events"]) await isOnly(page, table, "unknown");
+  await view(page, "cache");
+  for (const table of ["Ring", "Caches", "Hot keys"]) await isOnly(page, table, "unknown");
+  assert.doesNotMatch(await text(page), /\b0\b|none/);
+}
+
+async function servedByAnIsolatedNode(cluster, visit) {
+  const { n1, n2, n3 } = cluster.nodes;
+  n1.figures.ringNodesAlive = 1;
+  n1.answers.ring = ring(["n1"]);
+  n1.answers.keys = { error: "etcdserver: no leader" };
+  for (const node of [n2, n3]) {
+    Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
+    node.figures.ringNodesAlive = 2;
+    node.answers.ring = ring(["n2", "n3"]);
+  }
+  const page = await visit("cache");
+  await shows(page, /As seen by n2[^]* 0 unavailable/);
+  const drawn = await page.$eval(".ring .hue1 .primary", (path) => path.getTotalLength() / (2 * Math.PI * 132));
+  assert.ok(drawn > 0.99, `one virtual node fills ${drawn} of the ring`);
+  await view(page, "cluster");
+  await shows(page, /n2 leads term 3\. Not following this leader: n1\.[^]*As seen by n2/);
+  await view(page, "events");
+  await shows(page, /As seen by n2/);
+}
+
+async function onlyTheMinorityAnswers(cluster, visit) {
+  const { n1, n2, n3 } = cluster.nodes;
+  Object.assign(n1.state, { role: "pre-candidate", leader: "" });
+  n1.answers.ring = ring(["n1"]);
+  n1.figures.projections = [{ name: "orders", state: "running", position: 40, quarantined: 0, atMs: 9e12 }];
+  for (const node of [n2, n3]) Object.assign(node, { health: "silent", silenceMs: 9_000 });
+  const page = await visit("cache");
+  await shows(page, /Only 1 of 3 nodes answer n1/);
+  await shows(page, /minority's view: n1 sees only 1 of 3 voters/);
+  await row(page, "Caches", (cells) => cells[0] === "n2" && /\d+ s ago/.test(cells.at(-1)));
+  await inspect(page, "minority");
+  await view(page, "events");
+  await isOnly(page, "Projections", "orders,unknown,unknown,0,");
+  await isOnly(page, "Subscriptions", "unknown");
+  await shows(page, /in the store: unknown[^]*newer data may be missing/);
+}
+
+async function oldDataHasItsAge(cluster, visit) {
+  const { n1, n3 } = cluster.nodes;
+  n3.silenceMs = 9_000; // The serving node is still waiting for its answer.
+  n1.figures.projections = [{ name: "orders", state: "running", position: 1, quarantined: 0, atMs: Date.now() - 30_000 }];
+  const page = await visit("cluster");
+  await row(page, "kv", (cells) => /^n3,unknown,2,10,unknown,,\d+ s ago$/.test(cells.join()));
+  await shows(page, /0 with this prefix/);
+  n1.answers.keys = { error: "etcdserver: request timed out" };
+  await shows(page, /Stale: last updated .* ago\. etcdserver: request timed out/);
+  await view(page, "raft");
+  await row(page, "Nodes", (cells) => cells[1] === "unknown" && /s ago/.test(cells.at(-1)));
+  await inspect(page, "stale");
+  await view(page, "events");
+  await row(page, "Projections", (cells) => /^orders,unknown,unknown,0,\d+ s ago$/.test(cells.join()));
+}
+
+async function aFeedThatIsAMinuteBehind(cluster, visit) {
+  cluster.feedDelayMs = 60_000;
+  const page = await visit("cluster");
+  await shows(page, /Not live: this page was last updated \d\d+ s ago/);
+  assert.equal(await page.locator('button[aria-pressed="true"]').count(), 0);
+  assert.deepEqual((await rows(page, "kv")).map((cells) => cells[1]), ["unknown", "unknown", "unknown"]);
+  cluster.feedDelayMs = 0;
+  await row(page, "kv", (cells) => cells[1] === "leader");
+  await page.waitForSelector('button[aria-pressed="true"]');
+}
+
+async function aFollowerSampledAfterItsLeader(cluster, visit) {
+  const page = await visit("cluster");
+  await row(page, "kv", (cells) => cells[1] === "leader");
+  cluster.nodes.n2.state.commit = 12;
+  cluster.nodes.n3.state.term = 7; // Arrives in the same batch, and shows that the page has it.
+  const table = await until("the batch", async () => {
+    const cells = await rows(page, "kv");
+    return cells[2][2] === "7" && cells;
+  });
+  assert.deepEqual(table.slice(0, 2).map((cells) => cells[3]), ["10", "10"]);
+}
+
+async function aRateSurvivesANodeThatJoins(cluster, visit) {
+  const { n3 } = cluster.nodes;
+  n3.figures.cache = undefined;
+  const page = await visit("cache");
+  const seen = [];
+  const reaches = (wanted) =>
+    until(`${wanted} commands a second`, async () => {
+      seen.push(Number((await text(page)).match(/Commands a second: (\d+)/)?.[1] ?? 0));
+      return Math.abs(seen.at(-1) - wanted) <= 3;
+    });
+  await reaches(20);
+  delete n3.figures.cache;
+  await reaches(30);
+  assert.ok(Math.max(...seen) < 40, `${Math.max(...seen)} commands a second`);
+}
+
+/** Each story is a function without arguments. */
+export const stories = Object.entries({
+  "values are unknown before any data": beforeAnyData,
+  "an isolated node's page shows the majority's view": servedByAnIsolatedNode,
+  "a minority's view is labelled": onlyTheMinorityAnswers,
+  "stale data has its age": oldDataHasItsAge,
+  "a page that is behind is not live": aFeedThatIsAMinuteBehind,
+  "no follower is ahead of its leader": aFollowerSampledAfterItsLeader,
+  "a rate does not jump when a node joins": aRateSurvivesANodeThatJoins,
+}).map(([name, story]) => [
+  name,
+  async () => {
+    const cluster = healthyCluster();
+    let page;
+    await story(cluster, async (hash) => {
+      page = await open(`${await serve(cluster)}#/${hash}`);
+      page.expectsFailures = true;
+      return page;
+    });
+    await page.close();
+  },
+]);
