@@ -9,7 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,12 +31,17 @@ import tools.jackson.databind.node.ObjectNode;
  *     .check(new Opened("ada", "EUR"), new Deposited(50));
  * }</pre>
  *
+ * <p>Files written by an earlier release of the toolkit keep passing, although that release wrote
+ * some values in another notation.
+ *
  * <p>{@code -Dgolden.write=true} writes missing files, and updates the present form of old events.
  */
 public final class GoldenEvents {
 
   /** The system property that makes the test write files instead of comparing them. */
   public static final String WRITE = "golden.write";
+
+  private static final Pattern FILE_NAME = Pattern.compile("(.+)\\.(\\d+)\\.json");
 
   private final Path directory;
   private final JsonEvents events;
@@ -81,7 +91,9 @@ public final class GoldenEvents {
     JsonNode data = mapper.readTree(mapper.writeValueAsBytes(written.data()));
     if (Files.exists(file)) {
       JsonNode golden = parse(file).path("written");
-      if (!golden.equals(data)) {
+      if (!golden.equals(data)
+          && !matchesEarlier(golden, data, old -> old.valueToTree(sample))
+          && !matchesEarlier(golden, data, old -> events.with(old).toJson(sample).data())) {
         faults.add(
             String.format(
                     Locale.ROOT,
@@ -106,20 +118,16 @@ public final class GoldenEvents {
 
   /** Checks that an old event has the present form that its file has. */
   private void checkFile(Path file, List<String> faults) {
-    String name = file.getFileName().toString().replace(".json", "");
-    int dot = name.lastIndexOf('.');
     ObjectNode golden = parse(file);
     JsonNode today;
     try {
-      var data =
-          (ObjectNode) golden.path("written").deepCopy(); // A copy, because a step may change it.
-      int version = Integer.parseInt(name.substring(dot + 1));
-      today = today(new VersionedEvent(name.substring(0, dot), version, data));
+      today = today(mapper, file, golden);
     } catch (RuntimeException e) {
       faults.add("%s can no longer be read: %s".formatted(file.getFileName(), e.getMessage()));
       return;
     }
-    if (!today.equals(golden.get("today"))) {
+    if (!today.equals(golden.get("today"))
+        && !matchesEarlier(golden.path("today"), today, old -> today(old, file, golden))) {
       if (write) {
         golden.set("today", today);
         save(file, golden);
@@ -132,14 +140,62 @@ public final class GoldenEvents {
     }
   }
 
-  private JsonNode today(VersionedEvent written) {
-    var today = mapper.createArrayNode();
-    for (Object value : events.fromJson(written)) {
-      ObjectNode one = today.addObject();
-      one.set(value.getClass().getSimpleName(), mapper.valueToTree(value));
+  /** The present form of the event in a file, as a mapper reads and writes it. */
+  private JsonNode today(JsonMapper json, Path file, ObjectNode golden) {
+    Matcher name = FILE_NAME.matcher(file.getFileName().toString());
+    if (!name.matches()) {
+      throw new IllegalArgumentException("a golden file is named TYPE.VERSION.json");
+    }
+    // Parsed again, because a step may change the data.
+    var data = (ObjectNode) json.readTree(mapper.writeValueAsBytes(golden.path("written")));
+    var written = new VersionedEvent(name.group(1), Integer.parseInt(name.group(2)), data);
+    var today = json.createArrayNode();
+    for (Object value : events.with(json).fromJson(written)) {
+      today.addObject().set(value.getClass().getSimpleName(), json.valueToTree(value));
     }
     // Converted to bytes and back like the file, because the nodes of 1 and 1L are not equal.
-    return mapper.readTree(mapper.writeValueAsBytes(today));
+    return json.readTree(json.writeValueAsBytes(today));
+  }
+
+  // ---- files of earlier releases
+
+  /**
+   * Whether an earlier release would have written what a file has.
+   *
+   * @param now the same value in the notation of this release
+   */
+  private boolean matchesEarlier(
+      JsonNode golden, JsonNode now, Function<JsonMapper, JsonNode> writer) {
+    for (JsonMapper old : EarlierMappers.of(events.mapper())) {
+      try {
+        JsonNode saved = old.readTree(old.writeValueAsBytes(writer.apply(old)));
+        if (matches(golden, mapper.readTree(old.writeValueAsBytes(saved)), now)) {
+          return true;
+        }
+      } catch (RuntimeException _) {
+        // That release could not convert this value, so it has not written the file.
+      }
+    }
+    return false;
+  }
+
+  /** Equality, except that the file may lack the fields of getters that were added since. */
+  private static boolean matches(JsonNode golden, JsonNode earlier, JsonNode now) {
+    if (golden.isArray() && earlier.isArray() && golden.size() == earlier.size()) {
+      return IntStream.range(0, golden.size())
+          .allMatch(i -> matches(golden.path(i), earlier.path(i), now.path(i)));
+    }
+    if (!golden.isObject() || !earlier.isObject()) {
+      return golden.equals(earlier);
+    }
+    // Keys of a map may have had another notation, and then none of them is optional.
+    boolean sameNames = now.isObject() && earlier.propertyNames().containsAll(now.propertyNames());
+    return earlier.propertyNames().containsAll(golden.propertyNames())
+        && earlier.propertyNames().stream()
+            .allMatch(name ->
+                golden.has(name)
+                    ? matches(golden.path(name), earlier.path(name), now.path(name))
+                    : sameNames && !now.has(name));
   }
 
   // ---- files
@@ -157,10 +213,21 @@ public final class GoldenEvents {
 
   private ObjectNode parse(Path file) {
     try {
-      return (ObjectNode) mapper.readTree(Files.readAllBytes(file));
+      if (mapper.readTree(Files.readAllBytes(file)) instanceof ObjectNode golden
+          && golden.path("written").isObject()) {
+        return golden;
+      }
+      throw damaged(file, "it has no object \"written\"");
+    } catch (JacksonException e) {
+      throw damaged(file, e.getOriginalMessage());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static AssertionError damaged(Path file, String reason) {
+    return new AssertionError(
+        "%s is not a golden file (%s): restore it from version control".formatted(file, reason));
   }
 
   private void save(Path file, ObjectNode golden) {

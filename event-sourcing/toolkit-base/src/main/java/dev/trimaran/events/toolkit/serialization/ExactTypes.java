@@ -131,7 +131,7 @@ final class ExactTypes {
         formerly &= !component.getName().equals(PlainTypes.KIND);
         visit(component.getGenericType(), type.getSimpleName() + "." + component.getName());
       }
-    } else if (PlainTypes.saysItsKind(type) && !type.getName().startsWith("java.")) {
+    } else if (PlainTypes.saysItsKind(type)) {
       for (Class<?> kind : type.getPermittedSubclasses()) {
         visit(kind, where);
       }

@@ -5,6 +5,7 @@ import java.lang.reflect.Array;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -141,8 +142,8 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Reads constants with classes of their own, and addresses, in the old format: a list of class
-   * and text.
+   * Reads constants with classes of their own, time zones and addresses in the old format: a list
+   * of class and text.
    */
   private static final class LegacyTypeIds extends DeserializationProblemHandler {
 
@@ -153,7 +154,10 @@ final class ExactValues extends SimpleModule {
         JsonToken token,
         JsonParser parser,
         String failure) {
-      boolean former = type.isEnumType() || InetAddress.class.isAssignableFrom(type.getRawClass());
+      boolean former =
+          type.isEnumType()
+              || type.hasRawClass(ZoneId.class)
+              || InetAddress.class.isAssignableFrom(type.getRawClass());
       if (!former
           || token != JsonToken.START_ARRAY
           || parser.nextToken() != JsonToken.VALUE_STRING) {

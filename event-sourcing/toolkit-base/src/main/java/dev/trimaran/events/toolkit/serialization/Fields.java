@@ -19,7 +19,7 @@ import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
  * The fields of a record in JSON. They show whether an event of the same name belongs to another
  * application.
  *
- * @param all fields
+ * @param all fields, including those that earlier releases wrote for getters
  * @param primitives fields that are always written: {@code int}, {@code boolean} and so on
  * @param values fields that would be null if they were missing, although they are not marked as
  *     nullable
@@ -47,6 +47,9 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
             };
           }
         });
+    if (type.isRecord() && !fields.all.isEmpty()) {
+      RecordNames.ofGetters(type).forEach(fields.all::add);
+    }
     return fields;
   }
 

@@ -33,7 +33,10 @@ public final class PlainJson {
           .addModule(new ExactValues())
           .build();
 
-  /** The version of {@link #MAPPER}. It rises when the format of values changes. */
+  /**
+   * The version of {@link #MAPPER}, which is part of the key of snapshots. It rises when snapshots
+   * of the previous version may hold wrong values, not when only the notation of a value changes.
+   */
   public static final int VERSION = 2;
 
   private PlainJson() {}

@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit.serialization;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,13 +48,10 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
 
   /**
    * Whether values of a type have a field {@code kind}. Enums whose constants have classes of their
-   * own are sealed too, and so are some classes of the JDK, of which only time zones were ever
-   * written with it.
+   * own are sealed too, and so are JDK classes such as {@code ZoneId}; both are written as text.
    */
   static boolean saysItsKind(Class<?> type) {
-    return type.isSealed()
-        && !type.isEnum()
-        && (type == ZoneId.class || !type.getName().startsWith("java."));
+    return type.isSealed() && !type.isEnum() && !type.getName().startsWith("java.");
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.trimaran.events.toolkit.serialization;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -51,10 +50,7 @@ final class RecordKeys {
   /** Whether Jackson cannot read a key from its text, so that this class handles it. */
   private static boolean isOurs(JavaType type, BeanDescription.Supplier description) {
     Class<?> raw = type.getRawClass();
-    boolean plain =
-        raw.isRecord()
-            || UNREAD.contains(raw)
-            || (PlainTypes.saysItsKind(raw) && raw != ZoneId.class);
+    boolean plain = raw.isRecord() || UNREAD.contains(raw) || PlainTypes.saysItsKind(raw);
     return (plain || type.isContainerType() || type.isReferenceType())
         && description.get().findJsonKeyAccessor() == null
         && description.get().findJsonValueAccessor() == null;

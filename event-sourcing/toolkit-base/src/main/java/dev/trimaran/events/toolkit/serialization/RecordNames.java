@@ -1,6 +1,8 @@
 package dev.trimaran.events.toolkit.serialization;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AccessorNamingStrategy;
@@ -9,8 +11,8 @@ import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
 
 /**
- * Makes Jackson write a component with the value of its accessor, and ignore methods such as {@code
- * getTotal()}, which may return {@code total} as formatted text.
+ * Makes Jackson write the components of a record and nothing else. Methods such as {@code
+ * getTotal()} or {@code isEmpty()} are not called unless they are annotated as properties.
  */
 final class RecordNames extends DefaultAccessorNamingStrategy.Provider {
 
@@ -21,20 +23,37 @@ final class RecordNames extends DefaultAccessorNamingStrategy.Provider {
     return new DefaultAccessorNamingStrategy.RecordNaming(config, type) {
       @Override
       public @Nullable String findNameForRegularGetter(AnnotatedMethod method, String name) {
-        return unlessOther(name, super.findNameForRegularGetter(method, name));
+        return ifWritten(method, super.findNameForRegularGetter(method, name));
       }
 
       @Override
       public @Nullable String findNameForIsGetter(AnnotatedMethod method, String name) {
-        return unlessOther(name, super.findNameForIsGetter(method, name));
+        return ifWritten(method, super.findNameForIsGetter(method, name));
       }
 
-      private @Nullable String unlessOther(String method, @Nullable String property) {
+      private @Nullable String ifWritten(AnnotatedMethod method, @Nullable String property) {
         boolean component =
             Arrays.stream(type.getRawType().getRecordComponents())
                 .anyMatch(one -> one.getName().equals(property));
-        return component && !method.equals(property) ? null : property;
+        boolean written =
+            component
+                ? method.getName().equals(property)
+                : config.getAnnotationIntrospector().findNameForSerialization(config, method)
+                    != null;
+        return written ? property : null;
       }
     };
+  }
+
+  /** The fields that releases before 0.3.0 derived from the getters of a record. */
+  static Stream<String> ofGetters(Class<?> record) {
+    return Arrays.stream(record.getMethods())
+        .filter(
+            method -> method.getParameterCount() == 0 && method.getDeclaringClass() != Object.class)
+        .map(Method::getName)
+        .filter(name -> name.matches("(get|is).+"))
+        .map(name -> name.replaceFirst("get|is", ""))
+        .flatMap(
+            name -> Stream.of(name, Character.toLowerCase(name.charAt(0)) + name.substring(1)));
   }
 }

@@ -1,0 +1,119 @@
+package dev.trimaran.events.testkit;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.trimaran.events.toolkit.serialization.PlainJson;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.AccessorNamingStrategy;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reconstructs an application's mapper as it was under earlier releases of the toolkit, so that
+ * golden files written then can be compared in their own notation. The application's own modules
+ * and settings are kept. A release that changes the notation adds its predecessor here.
+ */
+final class EarlierMappers {
+
+  private EarlierMappers() {}
+
+  /** The earlier forms of a mapper; the mapper itself if it is not derived from the toolkit's. */
+  static List<JsonMapper> of(JsonMapper mapper) {
+    List<JacksonModule> modules = new ArrayList<>();
+    mapper.rebuild().withModules(modules::add);
+    if (!modules.removeIf(EarlierMappers::isOfToolkit)) {
+      return List.of(mapper);
+    }
+    JsonMapper.Builder first = mapper.rebuild().removeAllModules().addModules(modules);
+    JsonMapper.Builder second = mapper.rebuild();
+    AnnotationIntrospector introspector = second.annotationIntrospector();
+    if (isOfToolkit(introspector)) {
+      first.annotationIntrospector(new SealedKinds(false));
+      second.annotationIntrospector(
+          AnnotationIntrospector.pair(introspector, new SealedKinds(true)));
+    }
+    if (isOfToolkit(mapper.serializationConfig().getAccessorNaming())) {
+      first.accessorNaming(new DefaultAccessorNamingStrategy.Provider());
+      second.accessorNaming(new OtherGetters());
+    }
+    // 0.1.0 had Jackson's defaults for dates, unless the application had changed them.
+    JsonMapper firstWithOwnDates = first.build();
+    JsonMapper firstWithDefaults =
+        firstWithOwnDates
+            .rebuild()
+            .enable(
+                DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+                DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
+            .disable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+            .build();
+    return List.of(second.build(), firstWithDefaults, firstWithOwnDates);
+  }
+
+  private static boolean isOfToolkit(Object part) {
+    return part.getClass().getPackageName().equals(PlainJson.class.getPackageName());
+  }
+
+  /** 0.1.0 wrote the class name of every sealed type, and 0.2.0 still did for time zones. */
+  private static final class SealedKinds extends JacksonAnnotationIntrospector {
+    private static final long serialVersionUID = 1;
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
+    private interface ByKind {}
+
+    private final boolean zonesOnly;
+
+    SealedKinds(boolean zonesOnly) {
+      this.zonesOnly = zonesOnly;
+    }
+
+    @Override
+    public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(
+        MapperConfig<?> config, Annotated annotated) {
+      JsonTypeInfo.Value annotation = super.findPolymorphicTypeInfo(config, annotated);
+      boolean named =
+          annotated.getAnnotated() instanceof Class<?> type
+              && (zonesOnly ? type == ZoneId.class : type.isSealed());
+      return annotation == null && named
+          ? JsonTypeInfo.Value.from(ByKind.class.getAnnotation(JsonTypeInfo.class))
+          : annotation;
+    }
+  }
+
+  /** 0.2.0 wrote the getters of a record, except those named after a component. */
+  private static final class OtherGetters extends DefaultAccessorNamingStrategy.Provider {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public AccessorNamingStrategy forRecord(MapperConfig<?> config, AnnotatedClass type) {
+      return new DefaultAccessorNamingStrategy.RecordNaming(config, type) {
+        @Override
+        public @Nullable String findNameForRegularGetter(AnnotatedMethod method, String name) {
+          return unlessComponent(name, super.findNameForRegularGetter(method, name));
+        }
+
+        @Override
+        public @Nullable String findNameForIsGetter(AnnotatedMethod method, String name) {
+          return unlessComponent(name, super.findNameForIsGetter(method, name));
+        }
+
+        private @Nullable String unlessComponent(String method, @Nullable String property) {
+          boolean component =
+              Arrays.stream(type.getRawType().getRecordComponents())
+                  .anyMatch(one -> one.getName().equals(property));
+          return component && !method.equals(property) ? null : property;
+        }
+      };
+    }
+  }
+}
