@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ public final class ProcessDefinition<S, E> {
   public ProcessDefinition<S, E> lease(Duration silence) {
     Checks.argument(silence.isPositive(), "a lease lasts");
     var more = new ProcessDefinition<>(this);
-    more.lease = silence;
+    more.lease = Timeouts.clamp(silence);
     return more;
   }
 
@@ -122,11 +123,12 @@ public final class ProcessDefinition<S, E> {
     return more;
   }
 
-  // ---- for the worker
-
-  String name() {
+  /** The name of this kind of process. */
+  public String name() {
     return name;
   }
+
+  // ---- for the worker
 
   Decider<Input<E>, S, Action> decider() {
     return decider;

@@ -6,6 +6,8 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,6 +175,15 @@ final class ProcessInstance<S, E> {
 
   // ---- actions in the log
 
+  /** When a deadline is due. Times beyond the range of an instant mean never, or at once. */
+  private static Instant due(Instant now, Duration after) {
+    try {
+      return now.plus(after);
+    } catch (ArithmeticException | DateTimeException _) {
+      return after.isNegative() ? now : Instant.MAX;
+    }
+  }
+
   private ProcessStep.Entry entry(Action action, Instant now) {
     return switch (action) {
       case Action.Send(String stream, Object command) -> {
@@ -180,7 +191,7 @@ final class ProcessInstance<S, E> {
         yield new ProcessStep.Entry.Sent(stream, json.toJson(command));
       }
       case Action.Remind(String deadline, var after) ->
-          new ProcessStep.Entry.Reminded(deadline, after, now.plus(after));
+          new ProcessStep.Entry.Reminded(deadline, after, due(now, after));
       case Action.Cancel(String deadline) -> new ProcessStep.Entry.Cancelled(deadline);
       case Action.Remember(Object fact) -> new ProcessStep.Entry.Remembered(json.toJson(fact));
       case Action.End() -> new ProcessStep.Entry.Ended();

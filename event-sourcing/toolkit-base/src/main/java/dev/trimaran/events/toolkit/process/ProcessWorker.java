@@ -14,6 +14,7 @@ import dev.trimaran.events.toolkit.subscription.Subscription;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,7 +53,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private boolean whole;
 
   private volatile @Nullable RuntimeException failure;
-  private @Nullable Thread thread;
+  private volatile @Nullable Thread thread;
   private volatile boolean closed;
 
   /**
@@ -89,8 +90,19 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   /** Starts the worker on a virtual thread, where it runs until it is closed. */
   public synchronized ProcessWorker<S, E> start() {
     Checks.argument(thread == null, "a worker is started once");
+    Checks.argument(!closed, "this worker is closed: create another with EventStore.worker");
     thread = Thread.ofVirtual().name("process " + definition.name()).start(this::run);
     return this;
+  }
+
+  /** Whether {@link #start} has been called. */
+  public boolean isStarted() {
+    return thread != null;
+  }
+
+  /** The name of its {@link ProcessDefinition}. */
+  public String name() {
+    return definition.name();
   }
 
   private void run() {
@@ -98,7 +110,9 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     while (!closed) {
       try {
         if (!runOnce(PATIENCE) && !isAtWork()) {
-          Thread.sleep(definition.lease().dividedBy(4));
+          // However long the lease is, its holder may release it at any time.
+          Thread.sleep(
+              Collections.min(List.of(definition.lease(), ProcessDefinition.LEASE)).dividedBy(4));
         }
         failed = 0;
         failure = null;

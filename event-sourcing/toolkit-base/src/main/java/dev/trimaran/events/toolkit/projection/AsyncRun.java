@@ -3,17 +3,19 @@ package dev.trimaran.events.toolkit.projection;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.ProjectionReport.State;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,12 @@ final class AsyncRun implements RunningProjection {
 
   private static final Duration IDLE = Duration.ofSeconds(1);
 
+  /** How long the start waits for the tables, if the database or their creator does not answer. */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+
+  /** How often the start tries. An attempt also fails when two processes start at the same time. */
+  private static final int START_ATTEMPTS = 3;
+
   private final ProjectionContext context;
   private final TableGenerations generations;
   private final Projection projection;
@@ -36,6 +44,10 @@ final class AsyncRun implements RunningProjection {
   private final String id = UUID.randomUUID().toString();
   private final InterruptibleWaits waits = new InterruptibleWaits();
   private final Thread leader;
+
+  /** Released when the tables can be read, or when waiting for them is pointless. */
+  private final CountDownLatch started = new CountDownLatch(1);
+
   private volatile List<PartitionWorker> parts = List.of();
 
   /** The parts of its latest time as the owner; unlike the former they stay when it ends. */
@@ -60,8 +72,28 @@ final class AsyncRun implements RunningProjection {
     this.leader = thread("lease", this::lead);
   }
 
+  /**
+   * Starts the run and waits for its tables. The run's own thread creates them, because an
+   * interrupt of the caller would make H2 close its file.
+   *
+   * @throws ProjectionException when the schema is wrong; the run has ended then
+   */
   RunningProjection start() {
     leader.start();
+    try {
+      if (!started.await(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        failed(
+            new SQLTransientException(
+                "the tables were not created within " + START_TIMEOUT.toSeconds() + " s"));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    started.countDown(); // from now on, the run reports every failure itself
+    if (failure instanceof ProjectionException reason && reason.isOfSchema()) {
+      close();
+      throw reason;
+    }
     return this;
   }
 
@@ -79,7 +111,10 @@ final class AsyncRun implements RunningProjection {
           Ownership owner = generations.take(projection, id, false);
           standsBy = owner == null;
           if (owner != null) {
+            started.countDown();
             follow(new ProjectionTask(context, projection, owner, null));
+          } else if (started.getCount() > 0) {
+            checkTablesOfOwner();
           }
           failed = 0;
           waits.sleep(pauseOfStandby());
@@ -87,12 +122,30 @@ final class AsyncRun implements RunningProjection {
           standsBy = true; // another process has it now
           waits.sleep(pauseOfStandby());
         } catch (SQLException | RuntimeException | Error e) {
-          failed(e);
-          waits.sleep(Backoff.FOREVER.pause(++failed));
+          if (started.getCount() > 0
+              && e instanceof ProjectionException reason
+              && reason.isOfSchema()) {
+            failure = reason; // start() throws it
+          } else {
+            failed(e);
+          }
+          if (++failed >= START_ATTEMPTS || Projector.isPermanent(e)) {
+            started.countDown();
+          }
+          waits.sleep(Backoff.FOREVER.pause(failed));
         }
       }
     } catch (InterruptedException _) {
       // closed
+    }
+  }
+
+  /** Ends the start of a standby once the owner has created the tables. */
+  private void checkTablesOfOwner() throws SQLException {
+    Ownership current = generations.find(projection);
+    if (current != null && generations.isReadable(current)) {
+      projection.requireVersion(current.version());
+      started.countDown();
     }
   }
 
@@ -226,12 +279,15 @@ final class AsyncRun implements RunningProjection {
 
   private synchronized void moved() {
     failing = false;
+    if (failure instanceof ProjectionException) {
+      failure = null; // its advice, such as a rebuild, has been followed
+    }
     notifyAll();
   }
 
   @Override
   public synchronized boolean await(long position, Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     while (position() <= position) {
       long left = deadline - System.nanoTime();
       if (left <= 0) {
@@ -271,15 +327,8 @@ final class AsyncRun implements RunningProjection {
   /** The position of the tables, or -1 when another version of the definition has filled them. */
   private long positionOfTables(Connection db) throws SQLException {
     Ownership known = ProjectionRegistry.find(db, projection.name());
-    if (known != null && known.generation() > 0 && known.version() != projection.version()) {
-      throw new ProjectionException(
-          String.format(
-              Locale.ROOT,
-              "projection %s is defined in version %d, its tables were filled by version %d:"
-                  + " rebuild it",
-              projection.name(),
-              projection.version(),
-              known.version()));
+    if (known != null && known.generation() > 0) {
+      projection.requireVersion(known.version());
     }
     return ProjectionRegistry.completed(db, projection.name());
   }

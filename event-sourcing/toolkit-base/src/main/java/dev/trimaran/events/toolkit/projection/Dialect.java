@@ -77,7 +77,8 @@ enum Dialect {
    */
   void limitStandstill(Connection db, Duration lease) throws SQLException {
     if (this == POSTGRESQL) {
-      execute(db, "SET LOCAL idle_in_transaction_session_timeout = " + lease.toMillis());
+      long millis = Math.min(lease.toMillis(), Integer.MAX_VALUE); // the maximum of this setting
+      execute(db, "SET LOCAL idle_in_transaction_session_timeout = " + millis);
     }
   }
 

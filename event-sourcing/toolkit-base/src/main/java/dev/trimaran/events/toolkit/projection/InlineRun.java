@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.ProjectionReport.State;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,9 +36,19 @@ final class InlineRun implements RunningProjection {
     this.projection = projection;
   }
 
+  /** Creates the tables if they are missing. If that fails, {@link #await} tries again. */
+  synchronized RunningProjection start() {
+    try {
+      generations.current(projection);
+    } catch (SQLException | ProjectionException e) {
+      context.reporter().stopped(projection.name(), e);
+    }
+    return this;
+  }
+
   @Override
   public synchronized boolean await(long position, Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     int failed = 0;
     while (true) {
       try {
@@ -57,7 +68,7 @@ final class InlineRun implements RunningProjection {
         failure = e;
         failing = true;
         context.reporter().failed(projection.name(), e);
-        if (System.nanoTime() >= deadline) {
+        if (deadline - System.nanoTime() <= 0) {
           throw new ProjectionException(
               "projection %s does not go on: %s".formatted(projection.name(), e.getMessage()), e);
         }

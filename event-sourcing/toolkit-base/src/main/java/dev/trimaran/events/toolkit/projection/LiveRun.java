@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.ProjectionReport.State;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.subscription.Subscription;
 import java.sql.Connection;
@@ -107,7 +108,7 @@ final class LiveRun implements RunningProjection {
 
   @Override
   public synchronized boolean await(long wanted, Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     while (position <= wanted) {
       long left = deadline - System.nanoTime();
       if (left <= 0) {

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.time.Duration;
 
@@ -23,6 +24,7 @@ public record Options(Duration lease, int batch, Backoff poison) {
           new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), 5));
 
   public Options {
+    lease = Timeouts.clamp(lease);
     Checks.argument(lease.toMillis() >= 1, "a lease has at least a millisecond");
     Checks.argument(
         batch >= 1 && batch <= Read.MAX_EVENTS, "a batch has 1 to " + Read.MAX_EVENTS + " events");

@@ -7,8 +7,8 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class Projection {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,99}");
-  private static final Pattern CREATED =
-      Pattern.compile("CREATE\\s+TABLE\\s+\\{(\\w{1,50})}", Pattern.CASE_INSENSITIVE);
-
-  private static final Pattern INDEX =
-      Pattern.compile(
-          "CREATE\\s+(?:UNIQUE\\s+)?INDEX\\s+(?:IF\\s+NOT\\s+EXISTS\\s+)?(?!ON\\s)(\\S+)\\s+ON\\b",
-          Pattern.CASE_INSENSITIVE);
 
   private final String name;
   private final int version;
@@ -75,26 +68,33 @@ public final class Projection {
    * contains its table: {@code CREATE INDEX {balances}_amount ON {balances} (amount)}. Each rebuild
    * creates new ones, and names of indexes are unique in a database.
    *
-   * @throws ProjectionException when an index is named otherwise
+   * @param statements each may be a script of several statements, separated by semicolons
+   * @throws ProjectionException when an index is named otherwise, or a table name is too long
    */
   public Projection schema(String... statements) {
     List<String> more = new ArrayList<>(schema);
-    more.addAll(List.of(statements));
-    var result = new Projection(name, version, more, classes, types);
-    more.forEach(result::checkIndex);
-    return result;
-  }
-
-  private void checkIndex(String statement) {
-    Matcher index = INDEX.matcher(statement);
-    while (index.find()) {
-      String called = index.group(1);
-      if (tables().stream().noneMatch(table -> called.contains("{" + table + "}"))) {
+    for (String script : statements) {
+      more.addAll(SqlText.statements(script));
+    }
+    List<String> tables = TableNames.created(more);
+    for (String table : tables) {
+      if (table.length() > TableNames.MAX_LENGTH) {
         throw new ProjectionException(
-            "index %s needs its table in braces in its name, as {balances}_amount: a rebuild makes another"
-                .formatted(called));
+            "the name of table "
+                + table
+                + " has more than "
+                + TableNames.MAX_LENGTH
+                + " characters: shorten it");
       }
     }
+    for (String index : TableNames.indexes(more)) {
+      if (!TableNames.mentions(index, tables)) {
+        throw new ProjectionException(
+            "index %s needs its table in braces in its name, as {balances}_amount: a rebuild makes another"
+                .formatted(index));
+      }
+    }
+    return new Projection(name, version, more, classes, types);
   }
 
   /**
@@ -138,10 +138,46 @@ public final class Projection {
 
   /** The tables that its schema creates. */
   List<String> tables() {
-    return schema.stream()
-        .flatMap(statement -> CREATED.matcher(statement).results())
-        .map(found -> found.group(1))
-        .toList();
+    return TableNames.created(schema);
+  }
+
+  /**
+   * Checks that this definition may write to tables that a version has filled.
+   *
+   * @throws ProjectionException when the versions differ
+   */
+  void requireVersion(int filledBy) {
+    requireNotOlderThan(filledBy);
+    if (version > filledBy) {
+      throw new ProjectionException(
+          String.format(
+              Locale.ROOT,
+              "projection %s is defined in version %d, its tables were filled by version %d: rebuild it",
+              name,
+              version,
+              filledBy));
+    }
+  }
+
+  /**
+   * Checks that this definition may replace tables that a version has filled. During a rolling
+   * deployment the old instances must leave the tables of the new ones alone.
+   */
+  void requireNotOlderThan(int filledBy) {
+    if (version < filledBy) {
+      throw new ProjectionException(
+          String.format(
+              Locale.ROOT,
+              """
+              this instance has version %d of projection %s, which is older than version %d in the \
+              database, so it leaves the tables alone: upgrade or stop this instance. To roll back \
+              on purpose, give the old definition a version above %d\
+              """,
+              version,
+              name,
+              filledBy,
+              filledBy));
+    }
   }
 
   /** The query for the events that it handles. */

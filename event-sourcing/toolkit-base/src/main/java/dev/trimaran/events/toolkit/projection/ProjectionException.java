@@ -7,6 +7,23 @@ public final class ProjectionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
+  /** Whether the tables of a definition cannot be created. */
+  private boolean ofSchema;
+
+  static ProjectionException ofSchema(String projection, ProjectionException reason) {
+    var failure =
+        new ProjectionException(
+            "projection %s cannot go on, because its tables cannot be created: %s"
+                .formatted(projection, reason.getMessage()),
+            reason.getCause());
+    failure.ofSchema = true;
+    return failure;
+  }
+
+  boolean isOfSchema() {
+    return ofSchema;
+  }
+
   public ProjectionException(String message) {
     super(message);
   }

@@ -59,6 +59,14 @@ final class ProjectionReporter {
     LOG.log(System.Logger.Level.WARNING, message, reason);
   }
 
+  /** Warns that a schema creates an object that does not belong to a generation. */
+  void shared(String projection, String name) {
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "projection %s creates %s without braces, so it cannot be rebuilt or reset: write {%s}"
+            .formatted(projection, name, name));
+  }
+
   void failed(String projection, Throwable reason) {
     each(listener -> listener.failed(projection, reason));
   }

@@ -2,12 +2,17 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
@@ -30,7 +35,11 @@ public final class Projector {
   private final InstantSource clock;
   private final TableGenerations generations;
 
-  private Projector(ProjectionContext context, InstantSource clock) {
+  /** The names of all projections started here. Projectors derived from this one share the set. */
+  private final Set<String> started;
+
+  private Projector(ProjectionContext context, InstantSource clock, Set<String> started) {
+    this.started = started;
     this.context = context;
     this.clock = clock;
     this.generations = new TableGenerations(context);
@@ -52,7 +61,9 @@ public final class Projector {
       InstantSource clock) {
     var registry = new ProjectionRegistry(clock, options.lease());
     return new Projector(
-        new ProjectionContext(log, events, new Database(database), registry, options), clock);
+        new ProjectionContext(log, events, new Database(database), registry, options),
+        clock,
+        ConcurrentHashMap.newKeySet());
   }
 
   /**
@@ -61,26 +72,34 @@ public final class Projector {
    * logs such streams, and {@link RunningProjection#failure} returns them.
    */
   public Projector onQuarantine(BiConsumer<String, Quarantined> listener) {
-    return new Projector(context.with(context.reporter().with(listener)), clock);
+    return new Projector(context.with(context.reporter().with(listener)), clock, started);
   }
 
   /** The same projector with one more listener, which receives progress and failures. */
   public Projector reportingTo(ProjectionListener listener) {
-    return new Projector(context.with(context.reporter().and(listener)), clock);
+    return new Projector(context.with(context.reporter().and(listener)), clock, started);
   }
 
   // ---- running
 
   /**
    * Runs a projection on the threads that call {@link RunningProjection#await}. After an append the
-   * caller waits for its position, which updates the read model, and then reads its own write.
+   * caller waits for its position, which updates the read model, and then reads its own write. The
+   * tables exist when this method returns. If they cannot be created, {@code await} tries again and
+   * throws the reason.
    */
   public RunningProjection inline(Projection projection) {
     var run = new InlineRun(context, generations, projection);
-    return new ReportingRun(run, run::status, context.log()).start();
+    return reporting(projection, run.start(), run::status);
   }
 
-  /** Runs a projection in the background, in one process at a time. */
+  /**
+   * Runs a projection in the background, in one process at a time. The tables can be queried when
+   * this method returns, although they may not show all events yet. If the database is unavailable,
+   * it returns anyway: {@link RunningProjection#failure} has the reason, and the run keeps trying.
+   *
+   * @throws ProjectionException when the tables cannot be created because the schema is wrong
+   */
   public RunningProjection async(Projection projection) {
     return async(projection, 1);
   }
@@ -91,8 +110,29 @@ public final class Projector {
    * on their order.
    */
   public RunningProjection async(Projection projection, int workers) {
-    var run = new AsyncRun(context, generations, projection, checked(workers));
-    return new ReportingRun(run.start(), run::status, context.log()).start();
+    var run = new AsyncRun(context, generations, checked(projection), checked(workers));
+    return reporting(projection, run.start(), run::status);
+  }
+
+  private RunningProjection reporting(
+      Projection projection, RunningProjection run, Supplier<Optional<ProjectionReport>> status) {
+    started.add(projection.name());
+    return new ReportingRun(run, status, context.log()).start();
+  }
+
+  /** Whether this projector has ever started a projection of this name, in any mode. */
+  public boolean hasStarted(Projection projection) {
+    return started.contains(projection.name());
+  }
+
+  /** Whether an older version of a projection has filled its tables. */
+  public boolean needsRebuild(Projection projection) {
+    try {
+      Ownership current = generations.find(projection);
+      return current != null && current.version() < projection.version();
+    } catch (SQLException e) {
+      throw failed("read the version of", projection.name(), e);
+    }
   }
 
   /**
@@ -110,7 +150,7 @@ public final class Projector {
    */
   public RunningProjection live(Projection projection) {
     var run = new LiveRun(context, projection);
-    return new ReportingRun(run.start(), run::status, context.log()).start();
+    return reporting(projection, run.start(), run::status);
   }
 
   /**
@@ -119,17 +159,23 @@ public final class Projector {
    *
    * @param workers that divide the streams among them
    * @param watcher receives the progress several times a second
-   * @throws ProjectionException when an event fails that the current tables have handled, when the
-   *     database fails, or when new events arrive faster than the workers handle them for ten
-   *     minutes
+   * @throws ProjectionException when a newer version has filled the tables, when an event fails
+   *     that the current tables have handled, when the database fails, or when new events arrive
+   *     faster than the workers handle them for ten minutes
    */
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
     try {
-      new Rebuild(context, clock, generations, projection, watcher).run(checked(workers));
+      new Rebuild(context, clock, generations, checked(projection), watcher).run(checked(workers));
     } catch (SQLException e) {
       throw failed("rebuild", projection.name(), e);
     }
+  }
+
+  /** Rejects a projection without handlers, or with one for an unknown class, before it starts. */
+  private Projection checked(Projection projection) {
+    var unused = projection.query(context.events());
+    return projection;
   }
 
   private static int checked(int workers) {

@@ -14,8 +14,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +99,7 @@ public final class ReadModel {
 
   /** Replaces table names in braces by those of the current tables. */
   public String sql(String text) {
-    return physical(text, tables, owner.generation());
+    return TableNames.physical(text, tables, owner.generation());
   }
 
   /** The event that is being handled, with its stream, position and time. */
@@ -184,9 +182,20 @@ public final class ReadModel {
       eldest.next().getValue().close();
       eldest.remove();
     }
-    PreparedStatement statement = db.prepareStatement(sql(sql));
+    PreparedStatement statement = db.prepareStatement(checked(sql(sql)));
     statements.put(sql, statement);
     return statement;
+  }
+
+  private String checked(String sql) {
+    if (dialect != Dialect.H2) { // H2 drops braces, which tables of earlier releases rely on
+      TableNames.requireResolved(sql, tables);
+    }
+    if (dialect == Dialect.SQLITE && SqlText.statements(sql).size() > 1) {
+      throw new ProjectionException(
+          "SQLite would run only the first of these statements, so pass them one by one: " + sql);
+    }
+    return sql;
   }
 
   private void bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
@@ -205,23 +214,5 @@ public final class ReadModel {
       case OptionalDouble some -> some.isPresent() ? some.getAsDouble() : null;
       case null, default -> value;
     };
-  }
-
-  /** Replaces table names in braces by those of a generation. */
-  static String physical(String sql, List<String> tables, int generation) {
-    String result = sql;
-    for (String table : tables) {
-      Matcher bare =
-          Pattern.compile(
-                  "\\b(INTO|UPDATE|FROM|JOIN)\\s+" + table + "\\b", Pattern.CASE_INSENSITIVE)
-              .matcher(result);
-      if (bare.find()) {
-        throw new ProjectionException(
-            "write {%s} instead of %s in: %s; the bare name is the view that others read"
-                .formatted(table, table, sql));
-      }
-      result = result.replace("{" + table + "}", table + "_g" + generation);
-    }
-    return result;
   }
 }

@@ -47,8 +47,9 @@ final class ReadModelWriter implements AutoCloseable {
     this.waits = waits;
     this.db = db;
     Ownership owner = task.owner();
-    this.model =
-        new ReadModel(db, task.context().database().dialect(db), owner, task.projection().tables());
+    // The tables that the generation has, which an earlier release may have recognized differently.
+    List<String> tables = Tables.of(db, owner.projection(), owner.generation());
+    this.model = new ReadModel(db, task.context().database().dialect(db), owner, tables);
     List<Long> positions = ProjectionRegistry.positions(db, owner.projection(), owner.generation());
     if (positions.size() != partition.of()) {
       throw new FencedException(owner);

@@ -68,7 +68,17 @@ final class Rebuild {
 
   /** Returns when the new tables are in use. */
   void run(int workers) throws SQLException, InterruptedException {
+    List<String> shared = TableNames.shared(projection.schema());
+    if (!shared.isEmpty()) {
+      throw new ProjectionException(
+          """
+          projection %s creates %s without braces, so a rebuild would apply every event to it a \
+          second time: write its name in braces, or create it outside the projection\
+          """
+              .formatted(projection.name(), shared.getFirst()));
+    }
     Ownership current = generations.current(projection);
+    projection.requireNotOlderThan(current.version());
     Ownership next = generations.begin(projection, current, workers);
     try {
       int failed = 0;

@@ -3,11 +3,14 @@ package dev.trimaran.events.toolkit.projection;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A projection that is written only in SQL. Comments name the events for each statement.
@@ -30,16 +33,27 @@ import java.util.regex.Pattern;
  */
 public final class SqlProjection {
 
+  /**
+   * An event type or a name: letters, digits and common separators, or any text in double quotes.
+   */
+  private static final Pattern WORD = SqlText.pattern("\"([^\"]+)\"|[\\w$.:/+@#-]+");
+
   private static final Pattern DIRECTIVE =
-      Pattern.compile("--\\s*(projection|version|on)\\s+([\\w$.:-]+(?:\\s*,\\s*[\\w$.:-]+)*)\\s*");
+      Pattern.compile(
+          "--\\s*(?<kind>projection|version|on)\\s+(?<words>(?:%1$s)(?:\\s*,\\s*(?:%1$s))*)\\s*"
+              .formatted(WORD.pattern()),
+          Pattern.UNICODE_CHARACTER_CLASS);
 
   /** A comment that looks like a misspelled directive. */
   private static final Pattern LIKE_DIRECTIVE =
-      Pattern.compile("\\s*--\\s*(projection|version|on)\\b.*", Pattern.CASE_INSENSITIVE);
+      SqlText.pattern("\\s*--\\s*(projection|version|on)\\b.*");
 
-  /** Text in quotes, comments, casts, ends of statements, and names of values. */
-  private static final Pattern TOKEN =
-      Pattern.compile("'(?:[^']|'')*'|\"[^\"]*\"|--[^\\n]*|::|;|:([\\w$][\\w$.]*)");
+  /** Casts, the upper bound of an array slice, question marks, and names of values. */
+  private static final Pattern PARAMETER =
+      SqlText.pattern("::|(?<=[\\d\\[]):\\d|\\?\\??|:([\\w$]+(?:\\.[\\w$]+)*)");
+
+  private static final Pattern TRANSACTION_CONTROL =
+      SqlText.pattern("(?:BEGIN|START\\s+TRANSACTION|COMMIT|END|ROLLBACK(?!\\s+TO))\\b");
 
   private SqlProjection() {}
 
@@ -47,7 +61,7 @@ public final class SqlProjection {
   private record Statement(String sql, List<String> names) {}
 
   /** The statements for some types of events. */
-  private record Section(List<String> types, StringBuilder sql) {}
+  private record Section(List<String> types, String sql) {}
 
   /**
    * Parses a projection.
@@ -55,54 +69,120 @@ public final class SqlProjection {
    * @throws ProjectionException when the text is malformed
    */
   public static Projection parse(String text) {
+    String script = String.join("\n", text.replaceFirst("^\\uFEFF", "").lines().toList());
+    Map<String, String> header = new HashMap<>();
     List<Section> sections = new ArrayList<>();
-    String name = "";
-    int version = 1;
-    var current = new StringBuilder();
-    StringBuilder schema = current;
-    for (String line : text.lines().toList()) {
-      Matcher directive = DIRECTIVE.matcher(line);
-      if (!directive.matches()) {
-        if (LIKE_DIRECTIVE.matcher(line).matches()) {
-          throw new ProjectionException(
-              "'%s' is not understood: write '-- on TYPE, TYPE', or begin a comment with another word"
-                  .formatted(line.strip()));
-        }
-        current.append(line).append('\n');
+    List<String> types = List.of(); // none for the schema, which is the first section
+    int start = 0;
+    for (Matcher token = SqlText.OPAQUE.matcher(script); token.find(); ) {
+      Matcher directive = directive(script, token);
+      if (directive == null) {
         continue;
       }
-      switch (directive.group(1)) {
-        case "projection" -> name = directive.group(2);
-        case "version" -> version = number(directive.group(2));
-        default -> {
-          current = new StringBuilder();
-          sections.add(new Section(List.of(directive.group(2).split("\\s*,\\s*")), current));
-        }
+      String kind = directive.group("kind");
+      if (kind.equals("on")) {
+        sections.add(new Section(types, script.substring(start, token.start())));
+        types = words(directive.group("words"));
+        start = token.end();
+      } else if (header.put(kind, directive.group("words")) != null) {
+        throw new ProjectionException(
+            "there are two lines '-- %s': a file describes one projection".formatted(kind));
       }
     }
-    if (name.isEmpty() || sections.isEmpty()) {
+    sections.add(new Section(types, script.substring(start)));
+    String name = header.get("projection");
+    if (name == null || sections.size() == 1) {
       throw new ProjectionException(
           "a projection in SQL has a line '-- projection NAME' and lines '-- on EVENT_TYPE'");
     }
-    String[] tables =
-        statements(schema.toString()).stream().map(Statement::sql).toArray(String[]::new);
-    Projection projection = Projection.named(name).version(version).schema(tables);
+    Projection projection =
+        named(name)
+            .version(number(header.getOrDefault("version", "1")))
+            .schema(schema(sections.removeFirst().sql()));
     for (Map.Entry<String, List<Statement>> type : byType(sections).entrySet()) {
       projection = projection.onType(type.getKey(), (event, db) -> run(type.getValue(), event, db));
     }
     return projection;
   }
 
+  /** Parses a comment that has a line of its own as a directive; null for all other tokens. */
+  private static @Nullable Matcher directive(String script, MatchResult token) {
+    if (!script.startsWith("--", token.start())) {
+      return null;
+    }
+    String line = script.substring(script.lastIndexOf('\n', token.start()) + 1, token.end());
+    Matcher directive = DIRECTIVE.matcher(line);
+    if (directive.matches()) {
+      return directive;
+    }
+    if (LIKE_DIRECTIVE.matcher(line).matches()) {
+      throw new ProjectionException(
+          """
+          '%s' is not understood: write '-- on TYPE, TYPE' in lower case at the start of the line, \
+          with double quotes around a type that has spaces or punctuation, or begin a comment with \
+          another word\
+          """
+              .formatted(line.strip()));
+    }
+    return null;
+  }
+
+  private static List<String> words(String list) {
+    return WORD.matcher(list)
+        .results()
+        .map(word -> word.group(1) == null ? word.group() : word.group(1))
+        .distinct()
+        .toList();
+  }
+
+  private static Projection named(String name) {
+    try {
+      return Projection.named(name);
+    } catch (IllegalArgumentException e) {
+      throw new ProjectionException(
+          "'-- projection " + name + "' is invalid: " + e.getMessage(), e);
+    }
+  }
+
+  private static String[] schema(String script) {
+    List<Statement> statements = statements(script);
+    for (Statement statement : statements) {
+      if (!statement.names().isEmpty()) {
+        throw new ProjectionException(
+            ":%s is a value of an event, so its statement needs a line '-- on EVENT_TYPE' above it"
+                .formatted(statement.names().getFirst()));
+      }
+    }
+    return statements.stream().map(Statement::sql).toArray(String[]::new);
+  }
+
   /** The statements of each type. A type may be in several sections, which run in their order. */
   private static Map<String, List<Statement>> byType(List<Section> sections) {
     Map<String, List<Statement>> byType = new LinkedHashMap<>();
     for (Section section : sections) {
-      List<Statement> statements = statements(section.sql().toString());
+      List<Statement> statements = statements(section.sql());
+      for (Statement statement : statements) {
+        requireHandler(statement.sql());
+      }
       for (String type : section.types()) {
         byType.computeIfAbsent(type, _ -> new ArrayList<>()).addAll(statements);
       }
     }
     return byType;
+  }
+
+  private static void requireHandler(String sql) {
+    if (TRANSACTION_CONTROL.matcher(sql).lookingAt()) {
+      throw new ProjectionException(
+          "remove '%s': the projector commits each event together with its checkpoint"
+              .formatted(sql));
+    }
+    List<String> created = TableNames.created(List.of(sql));
+    if (!created.isEmpty()) {
+      throw new ProjectionException(
+          "CREATE TABLE {%s} would run for every event: move it above the first '-- on' line"
+              .formatted(created.getFirst()));
+    }
   }
 
   private static int number(String text) {
@@ -113,35 +193,27 @@ public final class SqlProjection {
     }
   }
 
-  private static List<Statement> statements(String text) {
-    List<Statement> found = new ArrayList<>();
-    List<String> names = new ArrayList<>();
-    var sql = new StringBuilder();
-    Matcher token = TOKEN.matcher(text);
-    int done = 0;
-    while (token.find()) {
-      sql.append(text, done, token.start());
-      done = token.end();
-      if (token.group(1) != null) {
-        names.add(token.group(1));
-        sql.append('?');
-      } else if (token.group().equals(";")) {
-        add(found, sql, names);
-        sql.setLength(0);
-        names.clear();
-      } else if (!token.group().startsWith("--")) {
-        sql.append(token.group());
-      }
-    }
-    add(found, sql.append(text.substring(done)), names);
-    return found;
+  private static List<Statement> statements(String script) {
+    return SqlText.statements(script).stream().map(SqlProjection::statement).toList();
   }
 
-  private static void add(List<Statement> found, StringBuilder sql, List<String> names) {
-    String text = sql.toString().strip();
-    if (!text.isEmpty()) {
-      found.add(new Statement(text, List.copyOf(names)));
+  private static Statement statement(String text) {
+    List<String> names = new ArrayList<>();
+    var sql = new StringBuilder();
+    int done = 0;
+    for (Matcher token = PARAMETER.matcher(SqlText.withoutQuotes(text)); token.find(); ) {
+      if (token.group().equals("?")) {
+        throw new ProjectionException(
+            "a question mark has no value in: %s; name a value of the event, as :account"
+                .formatted(text));
+      }
+      if (token.group(1) != null) {
+        names.add(token.group(1));
+        sql.append(text, done, token.start()).append('?');
+        done = token.end();
+      }
     }
+    return new Statement(sql.append(text.substring(done)).toString(), List.copyOf(names));
   }
 
   private static void run(List<Statement> statements, RecordedEvent event, ReadModel db)

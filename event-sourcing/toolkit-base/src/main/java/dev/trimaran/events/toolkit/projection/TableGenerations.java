@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -54,17 +53,8 @@ final class TableGenerations {
         .transaction(db -> {
           Ownership taken =
               begun(db, projection, context.registry().take(db, projection, owner, force));
-          if (taken != null && taken.version() != projection.version()) {
-            throw new ProjectionException(
-                String.format(
-                    Locale.ROOT,
-                    "projection %s is defined in version %d, its tables were filled by version %d:"
-                        + " rebuild it",
-                    projection.name(),
-                    projection.version(),
-                    taken.version()));
-          }
           if (taken != null) {
+            projection.requireVersion(taken.version());
             mend(db, projection);
           }
           return taken;
@@ -97,6 +87,8 @@ final class TableGenerations {
     int last = ProjectionRegistry.generations(db, projection.name()).stream().reduce(0, Math::max);
     var first = new Ownership(projection.name(), last + 1, projection.version(), taken.epoch());
     create(db, projection, first, 1);
+    TableNames.shared(projection.schema())
+        .forEach(name -> context.reporter().shared(projection.name(), name));
     ProjectionRegistry.activate(db, first, projection);
     show(db, projection, first.generation());
     return first;
@@ -129,16 +121,41 @@ final class TableGenerations {
 
   /** The current generation, whoever owns it. */
   Ownership current(Projection projection) throws SQLException {
+    Ownership known = find(projection);
+    if (known == null) {
+      known = takeAnyVersion(projection, "first");
+      release(known);
+    }
+    return known;
+  }
+
+  /** The current generation, whoever owns it; null when there is none yet. */
+  @Nullable Ownership find(Projection projection) throws SQLException {
     prepare();
     Ownership known =
         context
             .database()
             .<@Nullable Ownership>read(db -> ProjectionRegistry.find(db, projection.name()));
-    if (known == null || known.generation() == 0) {
-      known = takeAnyVersion(projection, "first");
-      release(known);
+    return known == null || known.generation() == 0 ? null : known;
+  }
+
+  /** Whether readers find the tables of a generation. In H2 they appear one after the other. */
+  boolean isReadable(Ownership generation) throws SQLException {
+    try {
+      return context
+          .database()
+          .read(db -> {
+            for (String table : Tables.of(db, generation.projection(), generation.generation())) {
+              Dialect.execute(db, "SELECT 1 FROM " + table + " WHERE 1 = 0");
+            }
+            return true;
+          });
+    } catch (SQLException e) {
+      if (Dialect.isTransient(e)) {
+        throw e;
+      }
+      return false;
     }
-    return known;
   }
 
   /** Renews the lease of an owned projection. */
@@ -326,7 +343,26 @@ final class TableGenerations {
     ProjectionRegistry.createCheckpoints(
         db, owner, parts,
         0); // first: if two processes begin it at the same time, one of them fails here
-    Tables.create(db, projection, owner.generation());
+    try {
+      Tables.create(db, projection, owner.generation());
+    } catch (ProjectionException e) {
+      if (context.database().dialect(db).schemaCommits()) {
+        discard(db, owner);
+      }
+      throw ProjectionException.ofSchema(projection.name(), e);
+    }
+  }
+
+  /** Undoes a failed creation in a database that has committed its first statements. */
+  private static void discard(Connection db, Ownership owner) throws SQLException {
+    db.rollback();
+    drop(db, owner.projection(), owner.generation());
+    Database.update(
+        db,
+        "DELETE FROM trimaran_projections WHERE name = ? AND epoch = ? AND generation = 0",
+        owner.projection(),
+        owner.epoch());
+    db.commit();
   }
 
   /** Makes the current generation visible to readers. */

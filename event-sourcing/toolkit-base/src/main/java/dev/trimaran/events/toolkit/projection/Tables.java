@@ -4,9 +4,11 @@ import static dev.trimaran.events.toolkit.projection.Database.query;
 import static dev.trimaran.events.toolkit.projection.Database.update;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The tables of each generation, {@code balances_g2}, and the names for readers, {@code balances}.
@@ -17,6 +19,9 @@ final class Tables {
 
   /** How long a swap in PostgreSQL may make readers wait before it gives up this attempt. */
   private static final Duration SWAP_PATIENCE = Duration.ofMillis(200);
+
+  private static final Pattern NAMED_OBJECT =
+      SqlText.pattern("\\b(?:CONSTRAINT|SEQUENCE|TRIGGER)\\s+\\w++(?!\\{)");
 
   private Tables() {}
 
@@ -35,12 +40,13 @@ final class Tables {
   /**
    * Creates the empty tables of a definition.
    *
-   * @throws ProjectionException when another projection has a table of the same name
+   * @throws ProjectionException when a name is taken, or the database rejects the schema
    */
   static void create(Connection db, Projection projection, int generation) throws SQLException {
     List<String> tables = projection.tables();
     for (String table : tables) {
       requireFree(db, projection, table);
+      requireUsable(db, table);
     }
     for (int i = 0; i < tables.size(); i++) {
       update(
@@ -52,7 +58,45 @@ final class Tables {
           tables.get(i));
     }
     for (String statement : projection.schema()) {
-      Dialect.execute(db, ReadModel.physical(statement, tables, generation));
+      String physical = TableNames.physical(statement, tables, generation);
+      TableNames.requireResolved(physical, tables);
+      String advice =
+          generation > 1 && NAMED_OBJECT.matcher(SqlText.withoutQuotes(statement)).find()
+              ? "; the name of a constraint, sequence or trigger needs its table in braces, as"
+                  + " {balances}_key, because a rebuild creates another"
+              : "";
+      execute(db, physical, "the database rejects the statement " + statement + advice);
+    }
+  }
+
+  /** Runs a statement that only fails for good if the definition is wrong. */
+  private static void execute(Connection db, String sql, String problem) throws SQLException {
+    try {
+      Dialect.execute(db, sql);
+    } catch (SQLException e) {
+      if (Dialect.isTransient(e)) {
+        throw e;
+      }
+      throw new ProjectionException(problem + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Checks that a view with this name can be created, before anything is. */
+  private static void requireUsable(Connection db, String table) throws SQLException {
+    execute(
+        db,
+        "SELECT 1 FROM (SELECT 1 AS one) AS " + table,
+        table + " is a reserved word or no valid name in this database, so rename the table");
+    String[] types = {"TABLE", "BASE TABLE"};
+    try (ResultSet existing = db.getMetaData().getTables(null, db.getSchema(), "%", types)) {
+      while (existing.next()) {
+        if (table.equalsIgnoreCase(existing.getString("TABLE_NAME"))) {
+          throw new ProjectionException(
+              "the database already has a table %s, and the projection needs that name for its view:"
+                      .formatted(table)
+                  + " drop or rename that table, or choose another name");
+        }
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.subscription;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import java.time.Duration;
 
 /**
@@ -22,6 +23,8 @@ public record Backoff(Duration first, Duration longest, int attempts) {
   public Backoff {
     Checks.argument(attempts >= 1, "there is at least one attempt");
     Checks.argument(!first.isNegative() && !longest.isNegative(), "a pause is not negative");
+    first = Timeouts.clamp(first);
+    longest = Timeouts.clamp(longest);
   }
 
   /** Whether to try again after so many failures. */

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import java.time.Duration;
 import java.util.List;
 
@@ -65,7 +66,7 @@ public final class Subscription {
    *     retries; the cursor has not moved
    */
   public Page next(Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     for (int failed = 0; ; ) {
       long left;
       try {

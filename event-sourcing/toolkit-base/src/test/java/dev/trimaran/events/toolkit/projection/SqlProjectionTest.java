@@ -130,7 +130,7 @@ class SqlProjectionTest {
 
   @Test
   void aTableWithoutItsBracesIsTheViewOfOthers() {
-    assertThatThrownBy(() -> ReadModel.physical("DELETE FROM totals", List.of("totals"), 1))
+    assertThatThrownBy(() -> TableNames.physical("DELETE FROM totals", List.of("totals"), 1))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("write {totals} instead of totals");
   }

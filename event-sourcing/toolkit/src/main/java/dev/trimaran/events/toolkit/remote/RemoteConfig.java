@@ -43,6 +43,9 @@ public record RemoteConfig(
       Checks.argument(
           node.matches("(\\[[0-9a-fA-F:.]+]|[^:/\\s]+):\\d{1,5}"),
           "a node is host:port, not '" + node + "'");
+      int port = Integer.parseInt(node.substring(node.lastIndexOf(':') + 1));
+      Checks.argument(
+          port >= 1 && port <= 65_535, "the port of '" + node + "' must be from 1 to 65535");
     }
     Checks.argument(timeout.isPositive(), "the timeout is positive");
     Checks.argument(attemptTimeout.isPositive(), "the attempt timeout is positive");

@@ -21,6 +21,7 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.remote.RetryingCalls.Method;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
@@ -72,9 +73,9 @@ public final class RemoteEventLog implements EventLog {
 
   private RemoteEventLog(NodeChannels nodes, Duration timeout, Duration attemptTimeout) {
     this.nodes = nodes;
-    this.calls = new RetryingCalls(nodes, attemptTimeout);
+    this.calls = new RetryingCalls(nodes, Timeouts.clamp(attemptTimeout));
     this.deletions = new Deletions(calls);
-    this.timeout = timeout;
+    this.timeout = Timeouts.clamp(timeout);
   }
 
   /**
@@ -98,6 +99,8 @@ public final class RemoteEventLog implements EventLog {
    * @param timeout of a call, all attempts together
    */
   public static RemoteEventLog over(List<ManagedChannel> channels, Duration timeout) {
+    Checks.argument(!channels.isEmpty(), "a cluster has at least one node");
+    Checks.argument(timeout.isPositive(), "the timeout is positive");
     return new RemoteEventLog(
         NodeChannels.over(channels), timeout, timeout.dividedBy(channels.size()));
   }
@@ -182,13 +185,13 @@ public final class RemoteEventLog implements EventLog {
   private boolean awaitOnce(long position, Duration poll) throws InterruptedException {
     var request =
         AwaitEventsRequest.newBuilder()
-            .setApplied(position + 2)
+            .setApplied(Math.min(position, Long.MAX_VALUE - 2) + 2)
             .setTimeoutMs((int) poll.toMillis())
             .build();
     try {
       AwaitEventsResponse answer = calls.call(AWAIT, request, poll.plus(timeout));
       seen(answer.getApplied());
-      return answer.getApplied() > position + 1;
+      return answer.getApplied() - 1 > position;
     } catch (EventLogException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for events");

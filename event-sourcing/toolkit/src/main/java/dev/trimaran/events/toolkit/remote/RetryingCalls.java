@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.remote;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventLogException.Kind;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -61,7 +62,7 @@ final class RetryingCalls {
    * @throws EventLogException when no node answers in time, or one refuses
    */
   <Q, R> Answer<R> answer(Method<Q, R> method, Q request, Duration timeout) {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     boolean certain = true;
     for (int attempt = 1; ; attempt++) {
       int node = channels.current();
@@ -89,7 +90,7 @@ final class RetryingCalls {
         if (Thread.currentThread().isInterrupted()) {
           throw new EventLogException(kind, "the thread was interrupted", e);
         }
-        if (System.nanoTime() >= deadline) {
+        if (deadline - System.nanoTime() <= 0) {
           throw new EventLogException(kind, gaveUp(method, attempt, timeout, kind, e), e);
         }
       }

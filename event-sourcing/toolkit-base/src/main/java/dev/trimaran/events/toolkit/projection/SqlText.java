@@ -1,0 +1,77 @@
+package dev.trimaran.events.toolkit.projection;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The lexical structure of SQL that SQLite, H2 and PostgreSQL share. Code that searches SQL for a
+ * keyword, a semicolon or a parameter searches a masked copy, in which comments and literals are
+ * blanked and every other character keeps its index.
+ */
+final class SqlText {
+
+  /** Comments, string literals (plain, with escapes, dollar-quoted) and quoted identifiers. */
+  static final Pattern OPAQUE =
+      Pattern.compile(
+          """
+          --[^\\r\\n]* | /\\*.*?\\*/
+          | (?<!\\w)[Ee]'(?:[^'\\\\]++|\\\\.|'')*+' | '[^']*+'
+          | (?<![\\w:$])(\\$\\w*\\$).*?\\1
+          | "[^"]*+" | `[^`]*+`
+          """,
+          Pattern.COMMENTS | Pattern.DOTALL);
+
+  /** The start of a trigger in SQLite, whose body has semicolons of its own. */
+  private static final Pattern TRIGGER_BODY =
+      pattern("^\\s*CREATE\\s+(?:TEMP\\w*\\s+)?TRIGGER\\b[^;]*\\bBEGIN\\b");
+
+  private static final Pattern TRIGGER_END = pattern(";\\s*END\\s*$");
+
+  private SqlText() {}
+
+  /** Compiles a pattern that ignores case and accepts the letters of every script. */
+  static Pattern pattern(String regex) {
+    return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
+  }
+
+  /** Blanks comments and string literals, and keeps quoted identifiers. */
+  static String withoutLiterals(String sql) {
+    return masked(sql, "\"`");
+  }
+
+  /** Blanks comments, string literals and quoted identifiers. */
+  static String withoutQuotes(String sql) {
+    return masked(sql, "");
+  }
+
+  private static String masked(String sql, String keptQuotes) {
+    var result = new StringBuilder(sql);
+    for (Matcher token = OPAQUE.matcher(sql); token.find(); ) {
+      if (keptQuotes.indexOf(sql.charAt(token.start())) < 0) {
+        result.replace(token.start(), token.end(), " ".repeat(token.end() - token.start()));
+      }
+    }
+    return result.toString();
+  }
+
+  /** Splits a script into its statements, without their semicolons and leading comments. */
+  static List<String> statements(String script) {
+    String code = withoutQuotes(script) + ";";
+    List<String> found = new ArrayList<>();
+    int start = 0;
+    for (int end = code.indexOf(';'); end >= 0; end = code.indexOf(';', end + 1)) {
+      String statement = code.substring(start, end);
+      boolean inTrigger =
+          TRIGGER_BODY.matcher(statement).find() && !TRIGGER_END.matcher(statement).find();
+      if (!inTrigger || end == script.length()) {
+        if (!statement.isBlank()) {
+          found.add(script.substring(end - statement.stripLeading().length(), end).strip());
+        }
+        start = end + 1;
+      }
+    }
+    return found;
+  }
+}

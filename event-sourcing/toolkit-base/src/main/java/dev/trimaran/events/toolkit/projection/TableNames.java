@@ -1,0 +1,140 @@
+package dev.trimaran.events.toolkit.projection;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The table names in a projection's SQL. A name in braces, {@code {balances}}, stands for the table
+ * of the generation that is being written, {@code balances_g2}. Like other identifiers, it ignores
+ * case.
+ */
+final class TableNames {
+
+  /** The maximum length of a name, which leaves room for the generation in PostgreSQL's 63. */
+  static final int MAX_LENGTH = 50;
+
+  private static final String BRACES = "\\{\\s*(?<name>\\w+)\\s*}";
+  private static final String IF_NOT_EXISTS = "IF\\s+NOT\\s+EXISTS\\b\\s*";
+  private static final String CREATE_TABLE =
+      "\\bCREATE\\s+(?:(?:UNLOGGED|MEMORY|CACHED|VIRTUAL)\\s+)?TABLE\\b\\s*+(?:"
+          + IF_NOT_EXISTS
+          + ")?+";
+
+  /** Quotes directly around the braces are dropped, so that all statements name the same table. */
+  private static final Pattern PLACEHOLDER = SqlText.pattern("([\"`]?)" + BRACES + "\\1");
+
+  private static final Pattern CREATED =
+      SqlText.pattern(CREATE_TABLE + "[\"`]?" + BRACES + "(?!\\w)");
+
+  /** A table, or a trigger that a rebuild would silently not create, with a fixed name. */
+  private static final Pattern SHARED =
+      SqlText.pattern(
+          "(?:"
+              + CREATE_TABLE
+              + "|\\bCREATE\\s+TRIGGER\\s+"
+              + IF_NOT_EXISTS
+              + ")([^\\s({]++)(?!\\{)");
+
+  private static final Pattern INDEX =
+      SqlText.pattern(
+          "CREATE\\s+(?:UNIQUE\\s+)?INDEX\\s+(?:" + IF_NOT_EXISTS + ")?+(?!ON\\s)(\\S+)\\s+ON\\b");
+
+  private static final Pattern BARE =
+      SqlText.pattern(
+          "\\b(?:INTO|UPDATE(?:\\s+OR\\s+\\w+)?|(?<!DISTINCT\\s)FROM|JOIN|TRUNCATE(?:\\s+TABLE)?)\\s+"
+              + "(?=(?:(?:public|main)\\.)?[\"`\\[]?(\\w++)(?![.{]))");
+
+  /** The string literals that hold the name of a table or a sequence rather than data. */
+  private static final Pattern NAME_LITERAL =
+      SqlText.pattern(
+          "\\b(?:nextval|currval|setval|pg_get_serial_sequence|to_regclass)\\s*\\(\\s*'[^']*'"
+              + "|'[\\w{}.]*'\\s*::\\s*regclass|[,(]\\s*content\\s*=\\s*'[\\w{}]*'|(\\$\\w*\\$)(?s:.*?)\\1");
+
+  private TableNames() {}
+
+  /** The names in braces of the tables that a schema creates, in order. */
+  static List<String> created(List<String> schema) {
+    return find(CREATED, schema);
+  }
+
+  /** The names without braces that a schema creates. All generations would share these objects. */
+  static List<String> shared(List<String> schema) {
+    return find(SHARED, schema);
+  }
+
+  /** The names of the indexes that a schema creates. */
+  static List<String> indexes(List<String> schema) {
+    return find(INDEX, schema);
+  }
+
+  private static List<String> find(Pattern pattern, List<String> statements) {
+    return statements.stream()
+        .flatMap(statement -> pattern.matcher(SqlText.withoutLiterals(statement)).results())
+        .map(found -> found.group(1))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Replaces table names in braces by those of a generation.
+   *
+   * @throws ProjectionException when the statement uses one of the tables without braces
+   */
+  static String physical(String sql, List<String> tables, int generation) {
+    String code = SqlText.withoutLiterals(sql);
+    for (Matcher bare = BARE.matcher(code); bare.find(); ) {
+      Optional<String> table = among(tables, bare.group(1));
+      if (table.isPresent()) {
+        throw new ProjectionException(
+            "write {%s} instead of %s in: %s; the bare name is the view that others read"
+                .formatted(table.get(), table.get(), sql));
+      }
+    }
+    var searched = new StringBuilder(code);
+    NAME_LITERAL
+        .matcher(sql)
+        .results()
+        .forEach(it -> searched.replace(it.start(), it.end(), it.group()));
+    var result = new StringBuilder(sql);
+    for (MatchResult found : PLACEHOLDER.matcher(searched).results().toList().reversed()) {
+      among(tables, found.group("name"))
+          .ifPresent(
+              table -> result.replace(found.start(), found.end(), table + "_g" + generation));
+    }
+    return result.toString();
+  }
+
+  /**
+   * Checks that {@link #physical} has left no name in braces.
+   *
+   * @throws ProjectionException when it has
+   */
+  static void requireResolved(String physical, List<String> tables) {
+    Matcher left = PLACEHOLDER.matcher(SqlText.withoutQuotes(physical));
+    if (left.find()) {
+      throw new ProjectionException(
+          """
+          %s is not one of the projection's tables %s in: %s; braces are only for permanent tables \
+          that its schema creates with CREATE TABLE {name}, and a new table needs a new version and \
+          a rebuild\
+          """
+              .formatted(left.group(), tables, physical));
+    }
+  }
+
+  /** Whether a name contains one of the tables in braces. */
+  static boolean mentions(String name, List<String> tables) {
+    return PLACEHOLDER
+        .matcher(name)
+        .results()
+        .anyMatch(it -> among(tables, it.group("name")).isPresent());
+  }
+
+  /** The table of this name, as the list spells it. */
+  static Optional<String> among(List<String> tables, String name) {
+    return tables.stream().filter(name::equalsIgnoreCase).findFirst();
+  }
+}
