@@ -50,7 +50,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         cluster.start(node);
       }
       return cluster;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       cluster.close();
       throw e;
     }

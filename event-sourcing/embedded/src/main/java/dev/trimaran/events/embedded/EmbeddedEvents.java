@@ -54,12 +54,16 @@ public final class EmbeddedEvents implements EventLog {
     EmbeddedNode node = EmbeddedNode.start(place);
     try {
       node.ready().join();
+      var channel = InProcessChannelBuilder.forName(name).directExecutor().build();
+      return new EmbeddedEvents(node, RemoteEventLog.over(List.of(channel), TIMEOUT));
     } catch (CompletionException e) {
       node.close();
-      throw new IOException("the event store in " + directory + " does not start", e);
+      throw new IOException(
+          "the event store in " + directory + " does not start: " + e.getCause(), e);
+    } catch (RuntimeException | Error e) {
+      node.close();
+      throw e;
     }
-    var channel = InProcessChannelBuilder.forName(name).directExecutor().build();
-    return new EmbeddedEvents(node, RemoteEventLog.over(List.of(channel), TIMEOUT));
   }
 
   @Override

@@ -98,7 +98,7 @@ final class EmbeddedNode implements AutoCloseable {
           RaftNodeConfig.of(context.self(), EventNodeConfig.EMBEDDED_CLUSTER, context.all());
       node = EventNode.start(groups, world, EventNodeConfig.of(raft));
       return new EmbeddedNode(disk, groups, node, serve(context.name(), node, world));
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       stop(disk, groups, node);
       throw e;
     }
@@ -136,14 +136,13 @@ final class EmbeddedNode implements AutoCloseable {
     return view.self().equals(view.leader());
   }
 
+  @SuppressWarnings("try") // the resources are only closed
   private static void stop(FileDisk disk, @Nullable RaftGroups groups, @Nullable EventNode node) {
-    if (node != null) {
-      node.close();
+    try (disk;
+        groups;
+        node) {
+      // Closes them in reverse order, and unlocks the directory even if another one fails.
     }
-    if (groups != null) {
-      groups.close();
-    }
-    disk.close();
   }
 
   /** Transfers the leadership if there is another node, and stops. */

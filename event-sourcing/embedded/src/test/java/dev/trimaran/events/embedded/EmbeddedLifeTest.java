@@ -11,12 +11,15 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +69,42 @@ class EmbeddedLifeTest {
     assertThatThrownBy(() -> log.append(one()))
         .isInstanceOf(EventLogException.class)
         .hasMessageContaining("the event log was closed");
+    assertNoThreadsBut(before);
+  }
+
+  @Test
+  void aFailedStartLeavesNoThreadAndNoLock() throws Exception {
+    Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
+    try (var log = EmbeddedEvents.start(directory)) {
+      log.append(one());
+    }
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(directory)) {
+      files = all.filter(Files::isRegularFile).toList();
+    }
+    int failures = 0;
+    for (Path file : files) {
+      byte[] intact = Files.readAllBytes(file);
+      Files.delete(file);
+      Files.createDirectory(file); // cannot be opened, whoever runs the test
+      try {
+        EmbeddedEvents.start(directory).close();
+      } catch (IOException e) {
+        assertThat(e).hasMessageNotContaining("in use");
+        failures++;
+      }
+      assertNoThreadsBut(before);
+      Files.deleteIfExists(file);
+      Files.write(file, intact);
+    }
+    assertThat(failures).isGreaterThan(1);
+    try (var log = EmbeddedEvents.start(directory)) {
+      assertThat(log.read(Read.stream("s-1")).events()).hasSize(1);
+      assertThat(log.awaitBeyond(Long.MAX_VALUE, Duration.ZERO)).isFalse();
+    }
+  }
+
+  private static void assertNoThreadsBut(Set<Thread> before) throws InterruptedException {
     for (Thread thread : Thread.getAllStackTraces().keySet()) {
       if (!before.contains(thread) && !isOfTheJvm(thread)) {
         thread.join(TimeUnit.SECONDS.toMillis(10));
