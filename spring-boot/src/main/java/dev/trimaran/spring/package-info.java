@@ -2,7 +2,7 @@
  * Trimaran in applications of Spring Boot: beans that follow from properties.
  *
  * <pre>
- *   trimaran.events.* -> events  EventLog, EventStore, Projector, health, metrics
+ *   trimaran.events.* -> events  EventLog, EventStore, Projector, runs, health, metrics
  *   trimaran.cache.*  -> cache   the CacheManager behind {@code @Cacheable}, metrics
  * </pre>
  *

@@ -15,6 +15,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
@@ -65,8 +67,16 @@ class CacheManagerAutoConfiguration {
             maxBytes(properties.maxSize()),
             checked("time-to-live", properties.timeToLive()),
             times);
-    properties.caches().keySet().forEach(manager::getCache);
-    return manager;
+    try {
+      properties.caches().keySet().forEach(manager::getCache);
+      Binder.get(context.getEnvironment())
+          .bind("spring.cache.cache-names", Bindable.listOf(String.class))
+          .ifBound(names -> names.forEach(manager::getCache));
+      return manager;
+    } catch (RuntimeException e) {
+      manager.close(); // Spring does not close a bean that it never received
+      throw e;
+    }
   }
 
   private static long maxBytes(@Nullable DataSize configured) {

@@ -120,7 +120,7 @@ final class KeyCodec implements Codec<Object> {
     }
   }
 
-  private static Object[] components(Record row) {
+  static Object[] components(Record row) {
     return Arrays.stream(row.getClass().getRecordComponents())
         .map(RecordComponent::getAccessor)
         .peek(ReflectionUtils::makeAccessible)

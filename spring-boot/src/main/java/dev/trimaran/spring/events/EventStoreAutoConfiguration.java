@@ -2,7 +2,11 @@ package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
+import dev.trimaran.events.toolkit.process.ProcessWorker;
+import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
@@ -10,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -22,7 +27,8 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * The event log by the properties; over it and the application's {@link EventSerializer} the event
- * store; over that and the application's database the projector.
+ * store; over that and the application's database the projector. Beans that define projections and
+ * processes run with the application.
  */
 @AutoConfiguration(
     afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
@@ -30,10 +36,16 @@ import org.springframework.context.annotation.Conditional;
 @EnableConfigurationProperties(EventStoreProperties.class)
 class EventStoreAutoConfiguration {
 
+  private static final System.Logger LOG =
+      System.getLogger(EventStoreAutoConfiguration.class.getName());
+
   @Bean
   @ConditionalOnMissingBean
   @Conditional(OnEventLogProperties.class)
   EventLog eventLog(EventStoreProperties properties) {
+    if (properties.inMemory()) {
+      return new MemoryEventLog();
+    }
     Path directory = properties.directory();
     if (directory == null) {
       return EventLogs.Remote.connect(properties);
@@ -43,6 +55,20 @@ class EventStoreAutoConfiguration {
       throw new MutuallyExclusiveConfigurationPropertiesException(both, both);
     }
     return EventLogs.Embedded.start(directory);
+  }
+
+  /** The default of an application that has events, like Spring Boot's embedded database. */
+  @Bean
+  @ConditionalOnMissingBean
+  @ConditionalOnBean(EventSerializer.class)
+  @Conditional(OnEventLogProperties.None.class)
+  EventLog memoryEventLog() {
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "Events are kept in memory and will be lost when the application stops. Set"
+            + " trimaran.events.directory or trimaran.events.endpoints to keep them, or"
+            + " trimaran.events.in-memory=true to confirm this choice.");
+    return new MemoryEventLog();
   }
 
   /** The log is a bean that is closed by itself. */
@@ -70,5 +96,27 @@ class EventStoreAutoConfiguration {
       projector = projector.reportingTo(listener);
     }
     return projector;
+  }
+
+  @Bean
+  static BeanFactoryPostProcessor trimaranProjectorsAfterMigrations() {
+    return new ProjectorsAfterMigrations();
+  }
+
+  @Bean
+  RunningProjections trimaranRunningProjections(
+      ObjectProvider<Projector> projectors,
+      ObjectProvider<Projection> projections,
+      EventStoreProperties properties) {
+    return new RunningProjections(projectors, projections, properties.autoStart());
+  }
+
+  @Bean
+  RunningProcesses trimaranRunningProcesses(
+      ObjectProvider<EventStore> stores,
+      ObjectProvider<ProcessDefinition<?, ?>> definitions,
+      ObjectProvider<ProcessWorker<?, ?>> workers,
+      EventStoreProperties properties) {
+    return new RunningProcesses(stores, definitions, workers, properties.autoStart());
   }
 }

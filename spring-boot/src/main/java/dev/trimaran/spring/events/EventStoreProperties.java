@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where the event store is: in a cluster, or in a directory of this process.
+ * Where the event store is: in a cluster, in a directory of this process, or in memory.
  *
  * @param endpoints Nodes of a cluster, host:port each; not all need be named.
  * @param directory Directory of an event store inside this process, in place of endpoints.
@@ -18,6 +18,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tlsCa File of certificates in PEM that sign those of the nodes; without it, those that the
  *     JVM trusts.
  * @param timeout How long a call to the cluster may take, all attempts together.
+ * @param inMemory Whether to keep events in memory, in a store of this application context alone.
+ *     Overrides endpoints and directory; meant for tests.
+ * @param autoStart Whether to run the beans of type Projection and ProcessDefinition.
  */
 @ConfigurationProperties(prefix = "trimaran.events", ignoreUnknownFields = false)
 record EventStoreProperties(
@@ -27,7 +30,9 @@ record EventStoreProperties(
     @DefaultValue("") String password,
     @DefaultValue("false") boolean tls,
     @Nullable Path tlsCa,
-    @DefaultValue("10s") Duration timeout) {
+    @DefaultValue("10s") Duration timeout,
+    @DefaultValue("false") boolean inMemory,
+    @DefaultValue("true") boolean autoStart) {
 
   @Override
   public String toString() {

@@ -1,5 +1,6 @@
 package dev.trimaran.spring.events;
 
+import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -19,10 +20,29 @@ final class OnEventLogProperties extends SpringBootCondition {
       ConditionContext context, AnnotatedTypeMetadata metadata) {
     Binder binder = Binder.get(context.getEnvironment());
     if (binder.bind("trimaran.events.endpoints", Bindable.listOf(String.class)).isBound()
-        || binder.bind("trimaran.events.directory", Bindable.of(String.class)).isBound()) {
+        || binder.bind("trimaran.events.directory", Bindable.of(String.class)).isBound()
+        || binder.bind("trimaran.events.in-memory", Boolean.class).orElse(false)) {
       return ConditionOutcome.match(MESSAGE.because("properties say where it is"));
     }
     return ConditionOutcome.noMatch(
         MESSAGE.because("neither trimaran.events.endpoints nor trimaran.events.directory is set"));
+  }
+
+  /**
+   * Whether no property asks for a durable store. Credentials without endpoints are a mistake,
+   * which a store in memory would hide, and so is {@code in-memory=false} alone.
+   */
+  static final class None extends SpringBootCondition {
+    @Override
+    public ConditionOutcome getMatchOutcome(
+        ConditionContext context, AnnotatedTypeMetadata metadata) {
+      Binder binder = Binder.get(context.getEnvironment());
+      return Stream.of("username", "password", "tls", "tls-ca", "in-memory")
+          .map(name -> "trimaran.events." + name)
+          .filter(name -> binder.bind(name, String.class).isBound())
+          .findFirst()
+          .map(name -> ConditionOutcome.noMatch(MESSAGE.because(name + " is set")))
+          .orElse(ConditionOutcome.match(MESSAGE.because("no property asks for a durable store")));
+    }
   }
 }

@@ -103,13 +103,37 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void withoutPropertiesThereIsNoStore() {
-    runner.run(context ->
-        assertThat(context)
-            .hasNotFailed()
-            .doesNotHaveBean(EventLog.class)
-            .doesNotHaveBean(EventStore.class)
-            .doesNotHaveBean(Projector.class));
+  void withoutEventsThereIsNoStore() {
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(EventStoreAutoConfiguration.class))
+        .run(context ->
+            assertThat(context)
+                .hasNotFailed()
+                .doesNotHaveBean(EventLog.class)
+                .doesNotHaveBean(EventStore.class)
+                .doesNotHaveBean(Projector.class));
+  }
+
+  @Test
+  void eachContextHasItsOwnStoreInMemoryByDefaultOrOnRequest() {
+    for (var each :
+        List.of(runner, embedded().withPropertyValues("trimaran.events.in-memory=true"))) {
+      each.run(first -> {
+        first
+            .getBean(EventStore.class)
+            .append("a", ExpectedRevision.ANY, List.of(new Deposited(1)));
+        each.run(second -> assertThat(second.getBean(EventStore.class).read("a")).isEmpty());
+      });
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"username=ann", "tls=true", "in-memory=false"})
+  void anIncompleteConfigurationDoesNotFallBackToMemory(String property) {
+    runner
+        .withPropertyValues("trimaran.events." + property)
+        .run(context -> assertThat(context).doesNotHaveBean(EventLog.class));
   }
 
   @ParameterizedTest

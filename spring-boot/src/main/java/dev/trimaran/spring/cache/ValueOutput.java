@@ -1,0 +1,103 @@
+package dev.trimaran.spring.cache;
+
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamException;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Java serialization that also writes plain values that are not {@link Serializable}: records,
+ * optionals, paths, and the JDK's views of collections. Each is replaced by a serializable stand-in
+ * that resolves to an equal value when it is read. The bytes never leave the process.
+ */
+final class ValueOutput extends ObjectOutputStream {
+
+  ValueOutput(OutputStream out) throws IOException {
+    super(out);
+    enableReplaceObject(true);
+  }
+
+  @Override
+  protected Object replaceObject(Object value) {
+    return switch (value) {
+      case Serializable _ -> value;
+      case Record record -> new RecordParts(record.getClass(), KeyCodec.components(record));
+      case Optional<?> optional -> optional(optional.orElse(null));
+      case OptionalInt optional -> {
+        int[] held = optional.stream().toArray();
+        yield new Recipe(() -> Arrays.stream(held).findFirst());
+      }
+      case OptionalLong optional -> {
+        long[] held = optional.stream().toArray();
+        yield new Recipe(() -> Arrays.stream(held).findFirst());
+      }
+      case OptionalDouble optional -> {
+        double[] held = optional.stream().toArray();
+        yield new Recipe(() -> Arrays.stream(held).findFirst());
+      }
+      case Path path when path.getFileSystem().equals(FileSystems.getDefault()) -> {
+        String text = path.toString();
+        yield new Recipe(() -> Path.of(text));
+      }
+      default -> value.getClass().getName().startsWith("java.util.") ? copyOfView(value) : value;
+    };
+  }
+
+  private static Recipe optional(@Nullable Object held) {
+    return new Recipe(() -> Optional.ofNullable(held));
+  }
+
+  /** Copies what {@code subList}, {@code keySet}, {@code values} and {@code entry} return. */
+  private static Object copyOfView(Object view) {
+    return switch (view) {
+      case Set<?> set -> new LinkedHashSet<>(set);
+      case Collection<?> collection -> new ArrayList<>(collection);
+      case Map<?, ?> map -> new LinkedHashMap<>(map);
+      case Map.Entry<?, ?> entry -> new AbstractMap.SimpleImmutableEntry<>(entry);
+      default -> view;
+    };
+  }
+
+  private interface Factory extends Supplier<Object>, Serializable {}
+
+  private record Recipe(Factory factory) implements Serializable {
+    private Object readResolve() {
+      return factory.get();
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // it is never compared
+  private record RecordParts(Class<?> type, Object[] components) implements Serializable {
+    private Object readResolve() throws ObjectStreamException {
+      Class<?>[] types =
+          Arrays.stream(type.getRecordComponents())
+              .map(RecordComponent::getType)
+              .toArray(Class<?>[]::new);
+      try {
+        return ReflectionUtils.accessibleConstructor(type, types).newInstance(components);
+      } catch (ReflectiveOperationException e) {
+        throw new InvalidObjectException("cannot create a " + type.getName(), e);
+      }
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.events.toolkit.projection.Projector;
+import java.util.Arrays;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.StringUtils;
+
+/**
+ * Makes every {@link Projector} bean depend on Flyway, Liquibase and {@code schema.sql}. Flyway
+ * rejects a database that has tables but no migration history, so a projection must not be first.
+ *
+ * <p>This is what {@code @DependsOnDatabaseInitialization} does, extended to the application's own
+ * projectors. It is not ordered, so it runs after Spring Boot has marked the initializers.
+ */
+final class ProjectorsAfterMigrations implements BeanFactoryPostProcessor {
+
+  /** The attribute that Spring Boot sets on the definition of each database initializer. */
+  static final String INITIALIZER =
+      "org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector";
+
+  @Override
+  public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+    String[] initializers =
+        Arrays.stream(beans.getBeanDefinitionNames())
+            .filter(name -> beans.getBeanDefinition(name).hasAttribute(INITIALIZER))
+            .toArray(String[]::new);
+    for (String name : beans.getBeanNamesForType(Projector.class, true, false)) {
+      if (beans.containsBeanDefinition(name)) {
+        BeanDefinition projector = beans.getBeanDefinition(name);
+        String[] all = StringUtils.concatenateStringArrays(projector.getDependsOn(), initializers);
+        if (all != null) {
+          projector.setDependsOn(all);
+        }
+      }
+    }
+  }
+}

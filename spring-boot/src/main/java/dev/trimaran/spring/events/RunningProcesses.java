@@ -1,0 +1,94 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
+import dev.trimaran.events.toolkit.process.ProcessWorker;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs a worker for every {@link ProcessDefinition} bean while the application runs, except for
+ * those that have a {@link ProcessWorker} bean. Inject it to inspect or retry stuck processes.
+ */
+public final class RunningProcesses implements SmartLifecycle {
+
+  private static final System.Logger LOG = System.getLogger(RunningProcesses.class.getName());
+
+  private final ObjectProvider<EventStore> stores;
+  private final ObjectProvider<ProcessDefinition<?, ?>> definitions;
+  private final ObjectProvider<ProcessWorker<?, ?>> workers;
+  private final boolean autoStart;
+  private final Runs<ProcessWorker<?, ?>> runs = new Runs<>("process", ProcessWorker::close);
+
+  RunningProcesses(
+      ObjectProvider<EventStore> stores,
+      ObjectProvider<ProcessDefinition<?, ?>> definitions,
+      ObjectProvider<ProcessWorker<?, ?>> workers,
+      boolean autoStart) {
+    this.stores = stores;
+    this.definitions = definitions;
+    this.workers = workers;
+    this.autoStart = autoStart;
+  }
+
+  /**
+   * The worker of the process definition with this name, until the application stops.
+   *
+   * @throws IllegalStateException when this bean does not run it
+   */
+  public ProcessWorker<?, ?> get(String process) {
+    return runs.get(process);
+  }
+
+  @Override
+  public void start() {
+    for (ProcessWorker<?, ?> worker : workers) {
+      if (!worker.isStarted()) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "The ProcessWorker bean of {0} has not been started. Call start() on it, or define only"
+                + " its ProcessDefinition as a bean.",
+            worker.name());
+      }
+    }
+    List<ProcessDefinition<?, ?>> wanted =
+        definitions.orderedStream().distinct().filter(this::isLeftToStarter).toList();
+    if (!wanted.isEmpty() && stores.getIfUnique() == null) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "The processes {0} are not started, because there is no single EventStore bean. It needs"
+              + " a JsonEvents bean and one EventLog (or a primary one).",
+          wanted.stream().map(ProcessDefinition::name).toList());
+      wanted = List.of();
+    }
+    runs.start(
+        wanted,
+        ProcessDefinition::name,
+        definition -> stores.getObject().worker(definition).start());
+  }
+
+  private boolean isLeftToStarter(ProcessDefinition<?, ?> definition) {
+    return workers.stream().noneMatch(worker -> worker.name().equals(definition.name()));
+  }
+
+  @Override
+  public void stop() {
+    runs.stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return runs.isRunning();
+  }
+
+  @Override
+  public boolean isAutoStartup() {
+    return autoStart;
+  }
+
+  @Override
+  public int getPhase() {
+    return Runs.PHASE;
+  }
+}

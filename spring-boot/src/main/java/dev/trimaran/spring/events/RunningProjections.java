@@ -1,0 +1,90 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.events.toolkit.projection.RunningProjection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs every {@link Projection} bean with {@link Projector#async} while the application runs,
+ * except those that the application has started itself. Inject it to wait for a read model:
+ *
+ * <pre>{@code
+ * projections.get("balances").await(decision.position(), Duration.ofSeconds(2));
+ * }</pre>
+ */
+public final class RunningProjections implements SmartLifecycle {
+
+  private static final System.Logger LOG = System.getLogger(RunningProjections.class.getName());
+
+  private final ObjectProvider<Projector> projectors;
+  private final ObjectProvider<Projection> projections;
+  private final boolean autoStart;
+  private final Runs<RunningProjection> runs = new Runs<>("projection", RunningProjection::close);
+
+  /** The names that this bean has started, which it starts again after a stop. */
+  private final Set<String> managed = new HashSet<>();
+
+  RunningProjections(
+      ObjectProvider<Projector> projectors,
+      ObjectProvider<Projection> projections,
+      boolean autoStart) {
+    this.projectors = projectors;
+    this.projections = projections;
+    this.autoStart = autoStart;
+  }
+
+  /**
+   * The run of the projection with this name, until the application stops.
+   *
+   * @throws IllegalStateException when this bean does not run it
+   */
+  public RunningProjection get(String projection) {
+    return runs.get(projection);
+  }
+
+  @Override
+  public synchronized void start() {
+    List<Projection> wanted =
+        projections.orderedStream().distinct().filter(this::isLeftToStarter).toList();
+    if (!wanted.isEmpty() && projectors.getIfUnique() == null) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "The projections {0} are not started, because there is no single Projector bean. It needs"
+              + " a JsonEvents bean and one DataSource (or a primary one).",
+          wanted.stream().map(Projection::name).toList());
+      wanted = List.of();
+    }
+    wanted.forEach(projection -> managed.add(projection.name()));
+    runs.start(wanted, Projection::name, projection -> projectors.getObject().async(projection));
+  }
+
+  private boolean isLeftToStarter(Projection projection) {
+    return managed.contains(projection.name())
+        || projectors.stream().noneMatch(projector -> projector.hasStarted(projection));
+  }
+
+  @Override
+  public void stop() {
+    runs.stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return runs.isRunning();
+  }
+
+  @Override
+  public boolean isAutoStartup() {
+    return autoStart;
+  }
+
+  @Override
+  public int getPhase() {
+    return Runs.PHASE;
+  }
+}
