@@ -1,0 +1,54 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <!-- Release 0.2.0 added the prefix "trimaran-" to every artifact. Each module here keeps a name of
+       release 0.1.0 and redirects Maven to the current artifact of the same version:
+       https://maven.apache.org/guides/mini/guide-relocation.html
+       "./build libraries" installs them. They are not part of the ordinary build. -->
+  <groupId>dev.trimaran</groupId>
+  <artifactId>trimaran-relocations</artifactId>
+  <version>0.3.0</version>
+  <packaging>pom</packaging>
+  <description>Redirects the artifact names of Trimaran 0.1.0 to the current names</description>
+  <url>https://trimaran.dev</url>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
+
+  <modules>
+    <module>base.xml</module>
+    <module>io.xml</module>
+    <module>simulation.xml</module>
+    <module>raft-core.xml</module>
+    <module>raft-node.xml</module>
+    <module>raft-client.xml</module>
+    <module>raft-kv.xml</module>
+    <module>cache-core.xml</module>
+    <module>cache-node.xml</module>
+    <module>event-sourcing-client.xml</module>
+    <module>event-sourcing-core.xml</module>
+    <module>event-sourcing-node.xml</module>
+    <module>event-sourcing-toolkit.xml</module>
+    <module>event-sourcing-testkit.xml</module>
+    <module>event-sourcing-embedded.xml</module>
+    <module>event-sourcing-examples.xml</module>
+    <module>chaos.xml</module>
+    <module>server.xml</module>
+    <module>cli.xml</module>
+    <module>benchmarks.xml</module>
+    <module>build-rules.xml</module>
+  </modules>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.trimaran</groupId>
+    <artifactId>trimaran-relocations</artifactId>
+    <version>0.3.0</version>
+    <relativePath>pom.xml</relativePath>
+  </parent>
+  <artifactId>raft-core</artifactId>
+  <packaging>pom</packaging>
+  <distributionManagement>
+    <relocation>
+      <artifactId>trimaran-raft-core</artifactId>
+    </relocation>
+  </distributionManagement>
+</project>
