@@ -52,6 +52,7 @@ final class Compatibility {
     Stream.concat(type.getConstructors().stream(), type.getMethods().stream())
         .forEach(method -> method(name, method));
     variants(name, type);
+    components(name, type);
   }
 
   private void method(String type, JApiBehavior method) {
@@ -81,6 +82,31 @@ final class Compatibility {
         .forEach(variant -> breaks.add(name + ": VARIANT_ADDED " + variant));
   }
 
+  /**
+   * A record pattern lists all components, so a further component breaks it even when the old
+   * constructor stays. Patterns are the usual way to read a variant of a sealed type and the
+   * messages of the course. Records of settings may grow.
+   */
+  private void components(String name, JApiClass type) {
+    if (type.getInterfaces().isEmpty() && !name.startsWith("dev.trimaran.learn.")) {
+      return;
+    }
+    List<String> known = components(type.getOldClass());
+    List<String> present = components(type.getNewClass());
+    if (!known.isEmpty() && !known.equals(present)) {
+      breaks.add(name + ": RECORD_COMPONENTS_CHANGED " + present);
+    }
+  }
+
+  private static List<String> components(Optional<CtClass> type) {
+    return type.stream()
+        .flatMap(
+            found -> ClassFile.of().parse(bytes(found)).findAttribute(Attributes.record()).stream())
+        .flatMap(record -> record.components().stream())
+        .map(component -> component.name().stringValue())
+        .toList();
+  }
+
   private static List<String> permitted(Optional<CtClass> type) {
     return type.stream()
         .flatMap(found ->
@@ -95,6 +121,7 @@ final class Compatibility {
 
   private static byte[] bytes(CtClass type) {
     try {
+      type.defrost(); // An earlier call has frozen it.
       return type.toBytecode();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -10,24 +10,66 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs that were written against the last release go on to run, and to compile. */
+/**
+ * Programs that were written against any release still compile and run.
+ *
+ * <p>{@code src/test/resources/released} has the API of each release. Every run writes the current
+ * API to {@code target/released}; to record a release, copy those files under its version number
+ * and add the number to the tests below.
+ */
 class PublicApiTest {
 
-  private static final Path RELEASED = Path.of("src/test/resources/released-api.jar");
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+  private static final Path PRESENT = Path.of("target/released");
 
-  /** The jar that replaces the released one at the next release. */
-  private static final Path PRESENT = Path.of("target/api.jar");
+  private static PublicApi api;
+  private static List<String> properties;
 
-  @Test
-  void nothingThatProgramsUseIsGone() throws IOException {
-    byte[] present = PublicApi.jar(PublicApi.present());
-    Files.write(PRESENT, present);
-    assertThat(Compatibility.breaks(Files.readAllBytes(RELEASED), present)).isEmpty();
+  @BeforeAll
+  static void record() throws IOException {
+    api = PublicApi.present();
+    properties = StarterProperties.of(api.starterClasses());
+    Files.createDirectories(PRESENT);
+    Files.write(PRESENT.resolve("api.jar"), api.jar(Set.of()));
+    Files.write(PRESENT.resolve("starter-properties.txt"), properties);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.1.0", "0.2.0"})
+  void nothingThatProgramsUseIsGone(String release) throws IOException {
+    Path jar = RELEASED.resolve(release).resolve("api.jar");
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      Set<String> released = zip.stream().map(ZipEntry::getName).collect(Collectors.toSet());
+      assertThat(Compatibility.breaks(Files.readAllBytes(jar), api.jar(released)))
+          .containsExactlyInAnyOrderElementsOf(shippedBreaks(release));
+    }
+  }
+
+  /** Breaks that a later release has shipped. Undoing them would break that release's users. */
+  private static List<String> shippedBreaks(String release) throws IOException {
+    Path file = RELEASED.resolve(release).resolve("broken-by-0.2.0.txt");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  /** The starter rejects unknown properties, so losing one stops applications from starting. */
+  @ParameterizedTest
+  @ValueSource(strings = "0.2.0")
+  void theStartersPropertiesKeepTheirNamesTypesAndDefaults(String release) throws IOException {
+    Path released = RELEASED.resolve(release).resolve("starter-properties.txt");
+    assertThat(properties).containsAll(Files.readAllLines(released));
   }
 
   @Test
@@ -38,6 +80,9 @@ class PublicApiTest {
             name + ".names(): METHOD_RETURN_TYPE_GENERICS_CHANGED",
             name + ".forget(): METHOD_REMOVED",
             name + "$First.Before$First(java.lang.String): CONSTRUCTOR_REMOVED",
+            name + "$First: RECORD_COMPONENTS_CHANGED [name, age]",
+            name + "$Exercise.required(): METHOD_ADDED_TO_INTERFACE",
+            name + "$Exercise.optional(): METHOD_NOW_ABSTRACT",
             name + ": VARIANT_ADDED " + name + "$Second");
   }
 

@@ -13,4 +13,9 @@ public sealed interface Before {
 
   /** The only variant. */
   record First(String name) implements Before {}
+
+  /** An interface that other people implement. */
+  interface Exercise {
+    default void optional() {}
+  }
 }

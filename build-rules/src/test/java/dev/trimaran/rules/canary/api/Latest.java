@@ -14,4 +14,13 @@ public sealed interface Latest {
 
   /** A variant that no switch knows. */
   record Second() implements Latest {}
+
+  /** Existing implementations lack the first two methods. A new default method is harmless. */
+  interface Exercise {
+    void optional();
+
+    void required();
+
+    default void harmless() {}
+  }
 }
