@@ -86,7 +86,7 @@ class ReleasedDataTest {
     node.close();
   }
 
-  private static ManagedChannel channel(int port) {
+  static ManagedChannel channel(int port) {
     return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
   }
 
@@ -165,7 +165,7 @@ class ReleasedDataTest {
     }
   }
 
-  private static Jedis client(CacheServer server) {
+  static Jedis client(CacheServer server) {
     var address = server.addresses().getFirst();
     return new Jedis(address.getHostString(), address.getPort(), 60_000);
   }
@@ -225,7 +225,7 @@ class ReleasedDataTest {
     return lines;
   }
 
-  private static KurrentDBClient client(EventServer server) {
+  static KurrentDBClient client(EventServer server) {
     return KurrentDBClient.create(
         KurrentDBConnectionString.parseOrThrow(
             "kurrentdb://" + server.address() + "?tls=false&defaultDeadline=30000"));
@@ -281,7 +281,7 @@ class ReleasedDataTest {
     }
   }
 
-  private static long imported(ManagedChannel channel, Path keys) throws IOException {
+  static long imported(ManagedChannel channel, Path keys) throws IOException {
     CompletableFuture<ImportResp> answer = new CompletableFuture<>();
     StreamObserver<SubjectKey> call =
         SubjectsGrpc.newStub(channel)
@@ -316,9 +316,16 @@ class ReleasedDataTest {
   /** It goes on where it was, and is not made anew. */
   @Test
   void readModel() throws Exception {
+    assertThat(balancesAfterADeposit(released, node.events()))
+        .containsExactly("a0 196", "a1 153", "a2 159", "a3 165", "a4 171", "a5 177", "a6 1183");
+  }
+
+  /** Continues the released read model with 1000 more for account a6, and returns its rows. */
+  static List<String> balancesAfterADeposit(ReleasedData released, EventServer server)
+      throws Exception {
     var database = new JdbcDatabase("jdbc:sqlite:" + released.path("readmodel.db"));
     var balances = SqlProjection.parse(Files.readString(released.path("balances.sql")));
-    try (var log = RemoteEventLog.connect(node.events().address().toString());
+    try (var log = RemoteEventLog.connect(server.address().toString());
         var running = Projector.of(log, JsonEvents.of(), database).async(balances)) {
       var event =
           new ProposedEvent(
@@ -341,7 +348,6 @@ class ReleasedDataTest {
         found.add(rows.getString(1) + " " + rows.getLong(2));
       }
     }
-    assertThat(found)
-        .containsExactly("a0 196", "a1 153", "a2 159", "a3 165", "a4 171", "a5 177", "a6 1183");
+    return found;
   }
 }

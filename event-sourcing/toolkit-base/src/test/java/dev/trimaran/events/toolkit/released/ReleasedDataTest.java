@@ -38,26 +38,28 @@ class ReleasedDataTest {
 
   @TempDir private Path directory = Path.of("");
 
-  /** Lost when it was written: the name of a zone. */
-  private static Event asWritten(Event event) {
-    return event instanceof Event.Zoned
+  /** Release 0.1.0 did not write the name of a zone. */
+  private static Event asWritten(String release, Event event) {
+    return release.equals("94553e1") && event instanceof Event.Zoned
         ? new Event.Zoned(ZonedDateTime.parse("2024-07-01T10:00+02:00"))
         : event;
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "94553e1")
+  @ValueSource(strings = {"94553e1", "6d71989"})
   void eventsAreAsTheyWere(String release) throws Exception {
     List<Object> read =
         EventStore.over(ReleasedData.log(release), JsonEvents.of(Event.class)).read("samples");
     assertThat(read).hasSameSizeAs(Samples.ALL);
     for (int i = 0; i < read.size(); i++) {
-      assertThat(read.get(i)).usingRecursiveComparison().isEqualTo(asWritten(Samples.ALL.get(i)));
+      assertThat(read.get(i))
+          .usingRecursiveComparison()
+          .isEqualTo(asWritten(release, Samples.ALL.get(i)));
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "94553e1")
+  @ValueSource(strings = {"94553e1", "6d71989"})
   void eventsGoThroughNewSteps(String release) throws Exception {
     JsonEvents json = JsonEvents.of(Event.class);
     for (Event event : Samples.ALL) {
@@ -65,14 +67,16 @@ class ReleasedDataTest {
     }
     List<Object> read = EventStore.over(ReleasedData.log(release), json).read("samples");
     for (int i = 0; i < read.size(); i++) {
-      assertThat(read.get(i)).usingRecursiveComparison().isEqualTo(asWritten(Samples.ALL.get(i)));
+      assertThat(read.get(i))
+          .usingRecursiveComparison()
+          .isEqualTo(asWritten(release, Samples.ALL.get(i)));
     }
   }
 
   // ---- snapshots
 
   @ParameterizedTest
-  @ValueSource(strings = "94553e1")
+  @ValueSource(strings = {"94553e1", "6d71989"})
   void aSnapshotIsUsedAndOneThatHasChangedAmountsIsNot(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     EventStore store = History.store(log);
@@ -93,7 +97,7 @@ class ReleasedDataTest {
   // ---- processes
 
   @ParameterizedTest
-  @ValueSource(strings = "94553e1")
+  @ValueSource(strings = {"94553e1", "6d71989"})
   void aDeadlineThatWasSetExpires(String release) throws Exception {
     EventStore store = History.store(ReleasedData.log(release));
     var clock = new ManualClock(Instant.parse("2100-01-01T00:00:00Z"));
@@ -108,7 +112,7 @@ class ReleasedDataTest {
   // ---- read models
 
   @ParameterizedTest
-  @ValueSource(strings = "94553e1")
+  @ValueSource(strings = {"94553e1", "6d71989"})
   void aReadModelGoesOn(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("readmodel.db"));

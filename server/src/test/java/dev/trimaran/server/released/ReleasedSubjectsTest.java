@@ -1,0 +1,71 @@
+package dev.trimaran.server.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.node.EventRestore;
+import dev.trimaran.server.node.EventServer;
+import dev.trimaran.server.node.RaftHost;
+import io.grpc.ManagedChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The formats of release 0.2.0 that {@link ReleasedClusterTest} does not cover: keys of subjects,
+ * their export, a backup and the tables of a read model. One node of that release wrote them, in
+ * the layout of {@link ReleasedData}. It had seven accounts, and the subjects ann and bob; bob's
+ * key was then erased.
+ */
+@Timeout(120)
+class ReleasedSubjectsTest {
+
+  private static final String ARCHIVE = "6d71989-subjects.zip";
+
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  void keysOfSubjectsAndAReadModel() throws Exception {
+    ReleasedData released = ReleasedData.unpack(ARCHIVE, directory);
+    ServerConfig config = AllRoles.config(released, released.path("data"));
+    try (RaftHost host = RaftHost.open(config);
+        EventServer server = EventServer.start(host, config, List.of())) {
+      server.ready().orTimeout(60, TimeUnit.SECONDS).join();
+      assertOnlyAnnIsReadable(server);
+      assertThat(ReleasedDataTest.balancesAfterADeposit(released, server))
+          .containsExactly("a0 10", "a1 11", "a2 12", "a3 13", "a4 14", "a5 15", "a6 1016");
+    }
+  }
+
+  @Test
+  void backupAndExportedKeys() throws Exception {
+    ReleasedData released = ReleasedData.unpack(ARCHIVE, directory);
+    ServerConfig config = AllRoles.config(released, directory.resolve("restored"));
+    EventRestore.run(config, released.path("backup"));
+    try (RaftHost host = RaftHost.open(config);
+        EventServer server = EventServer.start(host, config, List.of())) {
+      server.ready().orTimeout(60, TimeUnit.SECONDS).join();
+      ManagedChannel channel = ReleasedDataTest.channel(server.address().port());
+      assertThat(ReleasedDataTest.imported(channel, released.path("keys.bin"))).isEqualTo(1);
+      channel.shutdownNow();
+      assertOnlyAnnIsReadable(server);
+    }
+  }
+
+  private static void assertOnlyAnnIsReadable(EventServer server) {
+    try (var log = RemoteEventLog.connect(server.address().toString())) {
+      assertThat(log.read(Read.matching(EventQuery.ALL).upToDate()).events())
+          .map(event -> event.stream() + " " + new String(event.event().data(), UTF_8))
+          .hasSize(16)
+          .startsWith("account-0 {\"account\":\"a0\"}")
+          .endsWith("person-ann {\"name\":\"ann\"}", "person-bob ");
+    }
+  }
+}
