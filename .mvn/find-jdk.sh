@@ -1,5 +1,6 @@
 # Sourced by ./build and ./trimaran. find_jdk prints the home of a JDK 25 or newer. It reads the
-# JDK's `release` file and starts no JVM, so it costs a few milliseconds.
+# JDK's `release` file and starts no JVM, so it costs a few milliseconds. Only a shim on the PATH has to
+# be run.
 #
 # TRIMARAN_JDK_ROOTS, a colon-separated list of directories that hold JDKs, replaces the usual
 # places of the operating system.
@@ -31,8 +32,19 @@ jdk_roots() {
     printf '%s' "$TRIMARAN_JDK_ROOTS"
   else
     printf '%s' "/usr/lib/jvm:${HOME:-}/.sdkman/candidates/java:${HOME:-}/.jdks:/opt"
-    printf '%s' ":/Library/Java/JavaVirtualMachines"
+    printf '%s' ":/Library/Java/JavaVirtualMachines:${HOME:-}/Library/Java/JavaVirtualMachines"
+    printf '%s' ":${HOME:-}/.asdf/installs/java:${HOME:-}/.local/share/mise/installs/java"
   fi
+}
+
+# The stubs in /usr/bin on macOS and the shims of asdf, mise and jenv are not links into a JDK, so
+# only running one shows which JDK it selects.
+shim_home() {
+  java -XshowSettings:properties -version </dev/null 2>&1 | while IFS= read -r line; do
+    case $line in
+      *' java.home = '*) printf '%s' "${line#* java.home = }" ;;
+    esac
+  done
 }
 
 find_jdk() {
@@ -47,16 +59,17 @@ find_jdk() {
   if [ -n "$on_path" ]; then
     on_path=$(readlink -f "$on_path" 2>/dev/null || printf '%s' "$on_path")
     home=${on_path%"/bin/$jdk_program"}
-    if is_new_enough "$home"; then
+    [ -f "$home/release" ] || home=$(shim_home) || home=
+    if [ -n "$home" ] && is_new_enough "$home"; then
       printf '%s\n' "$home"
       return 0
     fi
   fi
   saved_ifs=$IFS
   IFS=:
-  for root in $(jdk_roots); do
+  for jdk_root in $(jdk_roots); do
     IFS=$saved_ifs
-    for home in "$root"/* "$root"/*/Contents/Home; do
+    for home in "$jdk_root"/* "$jdk_root"/*/Contents/Home; do
       if is_new_enough "$home"; then
         printf '%s\n' "$home"
         return 0
