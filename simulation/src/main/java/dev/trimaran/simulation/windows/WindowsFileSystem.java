@@ -1,0 +1,151 @@
+package dev.trimaran.simulation.windows;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.nio.file.WatchService;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.spi.FileSystemProvider;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A view of the real file system that rejects what the JDK rejects on Windows:
+ *
+ * <ul>
+ *   <li>opening a directory, and POSIX permissions;
+ *   <li>renaming a file onto one that is open;
+ *   <li>using the name of a deleted file while that file is still open (newer versions of Windows
+ *       release the name at once on NTFS).
+ * </ul>
+ *
+ * <pre>{@code
+ * var windows = new WindowsFileSystem();
+ * var disk = FileDisk.open(windows.view(temporaryDirectory), "node");
+ * }</pre>
+ *
+ * <p>The syntax of paths is that of the real platform, and power loss is not simulated.
+ */
+public final class WindowsFileSystem extends FileSystem {
+
+  private final FileSystem real = FileSystems.getDefault();
+  private final WindowsProvider provider = new WindowsProvider(this);
+
+  /** The path of this file system for a real file or directory. */
+  public Path view(Path path) {
+    Class<?>[] types = {Path.class};
+    return (Path) Proxy.newProxyInstance(getClass().getClassLoader(), types, new View(this, path));
+  }
+
+  /**
+   * Makes the next renames or deletions of a file fail, as a virus scanner that has it open does.
+   */
+  public void hold(Path file, int attempts) {
+    provider.hold(real(file), attempts);
+  }
+
+  /** Denies access to a file, or to the content of a directory, as if another user owned it. */
+  public void deny(Path path) {
+    provider.deny(real(path));
+  }
+
+  /** The real paths of the files that are open now. */
+  public List<Path> openFiles() {
+    return provider.openFiles();
+  }
+
+  static Path real(Path path) {
+    return Proxy.isProxyClass(path.getClass())
+        ? ((View) Proxy.getInvocationHandler(path)).path()
+        : path;
+  }
+
+  /** Passes the calls of a {@link Path} to the real one, and wraps the paths that it returns. */
+  private record View(WindowsFileSystem system, Path path) implements InvocationHandler {
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+        throws Throwable {
+      if (method.getName().equals("getFileSystem")) {
+        return system;
+      }
+      Object[] unwrapped = arguments == null ? new Object[0] : arguments.clone();
+      for (int i = 0; i < unwrapped.length; i++) {
+        unwrapped[i] = unwrapped[i] instanceof Path other ? real(other) : unwrapped[i];
+      }
+      try {
+        Object result = method.invoke(path, unwrapped);
+        return result instanceof Path returned ? system.view(returned) : result;
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }
+  }
+
+  @Override
+  public FileSystemProvider provider() {
+    return provider;
+  }
+
+  @Override
+  public Set<String> supportedFileAttributeViews() {
+    return Set.of("basic", "owner");
+  }
+
+  @Override
+  public Path getPath(String first, String... more) {
+    return view(real.getPath(first, more));
+  }
+
+  @Override
+  public PathMatcher getPathMatcher(String syntaxAndPattern) {
+    PathMatcher matcher = real.getPathMatcher(syntaxAndPattern);
+    return path -> matcher.matches(real(path));
+  }
+
+  @Override
+  public String getSeparator() {
+    return real.getSeparator();
+  }
+
+  @Override
+  public Iterable<Path> getRootDirectories() {
+    return List.of(getPath(getSeparator()));
+  }
+
+  @Override
+  public Iterable<FileStore> getFileStores() {
+    return real.getFileStores();
+  }
+
+  @Override
+  public UserPrincipalLookupService getUserPrincipalLookupService() {
+    return real.getUserPrincipalLookupService();
+  }
+
+  @Override
+  public WatchService newWatchService() throws IOException {
+    throw new UnsupportedOperationException("directories cannot be watched");
+  }
+
+  @Override
+  public boolean isOpen() {
+    return true;
+  }
+
+  @Override
+  public boolean isReadOnly() {
+    return false;
+  }
+
+  @Override
+  public void close() {}
+}
