@@ -33,16 +33,18 @@ public final class RealWorld implements Closeable {
   }
 
   /**
-   * Locks the data directory and binds the listening address.
+   * Locks the data directory and binds the listening address. A failure leaves neither behind, nor
+   * any thread.
    *
    * @throws IOException when the directory is in use by another process or cannot be made, or the
    *     address cannot be bound
    */
   public static RealWorld open(RealWorldConfig config) throws IOException {
     FileDisk disk = FileDisk.open(config.directory(), config.self().toString());
+    TcpNetwork network = null;
     try {
       SystemRandomness randomness = new SystemRandomness();
-      TcpNetwork network =
+      network =
           TcpNetwork.bind(
               config.self(), config.clusterId(), config.listen(), config.limits(), randomness);
       config.peers().forEach(network::peer);
@@ -50,6 +52,9 @@ public final class RealWorld implements Closeable {
       disk.runLogInline(config.peers().isEmpty()); // a node without peers may wait for the disk
       return real;
     } catch (IOException | RuntimeException e) {
+      if (network != null) {
+        network.close();
+      }
       disk.close();
       throw e;
     }

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Network;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.io.net.NetworkLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,5 +37,51 @@ class RealWorldTest {
     InetSocketAddress foreign = new InetSocketAddress("192.0.2.1", 1);
     assertThatThrownBy(() -> RealWorld.open(config(foreign))).isInstanceOf(IOException.class);
     FileDisk.open(directory, "later").close();
+  }
+
+  @Test
+  void leavesNoPortBehindWhenItsPeersAreInvalid() throws IOException {
+    InetSocketAddress listen;
+    try (var real =
+        RealWorld.open(config(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
+      listen = real.address();
+    }
+    NodeId self = new NodeId(1);
+    var withItself = new RealWorldConfig(self, 7, directory, listen, Map.of(self, listen));
+    assertThatThrownBy(() -> RealWorld.open(withItself)).hasMessageContaining("not its own peer");
+    RealWorld.open(config(listen)).close();
+  }
+
+  @Test
+  void nodesWithoutTimeoutsConnect() throws IOException {
+    Duration forever = ChronoUnit.FOREVER.getDuration();
+    var limits = new NetworkLimits(1024, 1024, forever, forever, forever, forever);
+    var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    NodeId one = new NodeId(1);
+    NodeId two = new NodeId(2);
+    try (var first =
+            RealWorld.open(
+                new RealWorldConfig(one, 7, directory.resolve("1"), any, Map.of(), limits));
+        var second =
+            RealWorld.open(
+                new RealWorldConfig(two, 7, directory.resolve("2"), any, Map.of(), limits))) {
+      var received = new AtomicBoolean();
+      Network.Receiver receiver =
+          new Network.Receiver() {
+            @Override
+            public void received(NodeId from, ByteBuffer frame) {
+              received.set(true);
+            }
+
+            @Override
+            public void unreachable(NodeId peer) {}
+          };
+      first.world().network().open(receiver);
+      second.world().network().open(receiver);
+      first.peer(two, second.address());
+      second.peer(one, first.address());
+      Waiting.until(
+          () -> first.world().network().send(two, ByteBuffer.allocate(1)) && received.get());
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.simulation;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.port.World;
@@ -186,7 +187,7 @@ public final class Simulation {
           action.run();
           return true;
         };
-    scheduler.schedule(delay.toNanos(), event, events);
+    scheduler.schedule(Durations.nanos(delay), event, events);
   }
 
   /** Runs {@code newHook} after every event, in place of the one before it; it may throw. */
@@ -205,7 +206,7 @@ public final class Simulation {
 
   /** Runs {@code duration} of virtual time. */
   public void run(Duration duration) {
-    long end = scheduler.now() + duration.toNanos();
+    long end = scheduler.now() + Durations.nanos(duration);
     while (stepUntil(end)) {}
     scheduler.advanceTo(end);
   }
@@ -216,7 +217,7 @@ public final class Simulation {
    * @return false when it did not within {@code limit}
    */
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
-    long end = scheduler.now() + limit.toNanos();
+    long end = scheduler.now() + Durations.nanos(limit);
     while (!condition.getAsBoolean()) {
       if (!stepUntil(end)) {
         scheduler.advanceTo(end);

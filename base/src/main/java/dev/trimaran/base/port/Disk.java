@@ -53,6 +53,12 @@ public interface Disk {
     return ".";
   }
 
+  /** The full name of a file or directory of this disk, for messages to operators. */
+  default String describe(String path) {
+    String full = place() + "/" + path;
+    return full.startsWith("./") ? full.substring(2) : full;
+  }
+
   /** Bytes that can still be written. Blocks briefly. */
   long usableBytes() throws IOException;
 }

@@ -59,6 +59,12 @@ final class DirectoryLock implements Closeable {
     } catch (OverlappingFileLockException e) {
       channel.close();
       throw inUse(directory, e);
+    } catch (IOException e) {
+      channel.close();
+      throw new IOException(
+          "cannot lock %s: %s. The file system must support file locks"
+              .formatted(directory.resolve(NAME), e.getMessage()),
+          e);
     }
     channel.close();
     throw inUse(directory, null);
@@ -68,7 +74,8 @@ final class DirectoryLock implements Closeable {
     return new IOException(
         "the data directory is in use: "
             + directory
-            + " is locked by another node; stop that node, or give this one a directory of its own",
+            + " is locked by another node. If this node is already running, stop it first. If this"
+            + " is a different node, give it a directory of its own",
         cause);
   }
 

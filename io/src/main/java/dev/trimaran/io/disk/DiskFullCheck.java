@@ -25,6 +25,7 @@ final class DiskFullCheck {
     String words = String.valueOf(failure.getMessage());
     boolean full =
         words.contains("No space left on device")
+            || words.contains("not enough space on the disk") // Windows
             || words.contains("quota exceeded")
             || usable(directory) < wanted;
     return full ? new DiskFullException(path, failure) : failure;

@@ -1,6 +1,7 @@
 package dev.trimaran.io.disk;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.file.Directories;
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
@@ -8,18 +9,23 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A directory of the file system, locked against other nodes, readable by its owner only. */
 public final class FileDisk implements Disk, Closeable {
@@ -29,12 +35,14 @@ public final class FileDisk implements Disk, Closeable {
 
   private final Path root;
   private final DirectoryLock directoryLock;
-  private final Map<Path, FileChannel> directories = new HashMap<>();
+  private final FileNames names;
+  private final Set<OpenFile> openFiles = ConcurrentHashMap.newKeySet();
   private final IoQueueThread[] queues = new IoQueueThread[Disk.IoQueue.values().length];
 
-  private FileDisk(Path root, DirectoryLock directoryLock, String owner) {
+  private FileDisk(Path root, DirectoryLock directoryLock, FileNames names, String owner) {
     this.root = root;
     this.directoryLock = directoryLock;
+    this.names = names;
     for (Disk.IoQueue queue : Disk.IoQueue.values()) {
       String name = queue == Disk.IoQueue.LOG ? "log" : "bulk";
       queues[queue.ordinal()] = new IoQueueThread(owner + "-disk-" + name);
@@ -49,12 +57,29 @@ public final class FileDisk implements Disk, Closeable {
    */
   public static FileDisk open(Path directory, String owner) throws IOException {
     Path root = directory.toAbsolutePath().normalize();
-    makeDirectories(root);
-    FileDisk disk = new FileDisk(root, DirectoryLock.take(root), owner);
+    FileDisk disk;
+    try {
+      makeDirectories(root);
+      disk = locked(root, owner);
+    } catch (IOException e) {
+      throw AccessErrors.explained(e, root);
+    }
     for (IoQueueThread queue : disk.queues) {
       queue.start();
     }
     return disk;
+  }
+
+  private static FileDisk locked(Path root, String owner) throws IOException {
+    DirectoryLock lock = DirectoryLock.take(root);
+    try {
+      FileNames names =
+          Directories.hasWindowsRules(root) ? WindowsFileNames.recover(root) : new PosixFileNames();
+      return new FileDisk(root, lock, names, owner);
+    } catch (IOException | RuntimeException e) {
+      lock.close();
+      throw e;
+    }
   }
 
   /**
@@ -73,36 +98,70 @@ public final class FileDisk implements Disk, Closeable {
   @Override
   public List<String> list(String directory) throws IOException {
     Path path = directory.isEmpty() ? root : resolve(directory);
-    if (!Files.isDirectory(path)) {
+    return lookUp(() -> filesIn(path));
+  }
+
+  private static List<String> filesIn(Path directory) throws IOException {
+    List<String> found = new ArrayList<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+      for (Path entry : entries) {
+        String name = String.valueOf(entry.getFileName());
+        if (!name.equals(DirectoryLock.NAME) && isFile(entry)) {
+          found.add(name);
+        }
+      }
+    } catch (NoSuchFileException | NotDirectoryException _) {
       return List.of();
+    } catch (DirectoryIteratorException e) {
+      throw new IOException("cannot list " + directory, e);
     }
-    try (Stream<Path> entries = Files.list(path)) {
-      return entries
-          .filter(Files::isRegularFile)
-          .map(entry -> String.valueOf(entry.getFileName()))
-          .filter(name -> !name.equals(DirectoryLock.NAME))
-          .sorted()
-          .toList();
-    } catch (UncheckedIOException e) {
-      throw new IOException("cannot list " + path, e);
+    return found.stream().sorted().toList();
+  }
+
+  /** Unlike {@link Files#isRegularFile}, this does not report an inaccessible file as absent. */
+  private static boolean isFile(Path path) throws IOException {
+    try {
+      return Files.readAttributes(path, BasicFileAttributes.class).isRegularFile();
+    } catch (NoSuchFileException _) {
+      return false;
     }
   }
 
   @Override
-  public boolean exists(String path) {
-    return Files.isRegularFile(resolve(path));
+  public boolean exists(String path) throws IOException {
+    Path file = resolve(path);
+    return lookUp(() -> isFile(file));
   }
 
   @Override
   public DiskFile open(String path, Disk.IoQueue queue) throws IOException {
     Path file = resolve(path);
-    makeDirectories(parent(file));
     try {
-      held(parent(file));
-      FileChannel channel = FileChannel.open(file, READ_AND_WRITE, ownerOnly(file, "rw-------"));
-      return new OpenFile(path, file, queue(queue), channel);
+      FileChannel channel = lookUp(() -> channelOf(file));
+      OpenFile opened = new OpenFile(path, file, queue(queue), channel, openFiles::remove);
+      openFiles.add(opened);
+      return opened;
+    } catch (AccessDeniedException e) {
+      throw e; // an inaccessible directory may also look full
     } catch (IOException e) {
       throw DiskFullCheck.named(e, path, parent(file), 1);
+    }
+  }
+
+  private FileChannel channelOf(Path file) throws IOException {
+    Path directory = parent(file);
+    makeDirectories(directory);
+    // Fail at the start of a node, not hours later when it needs its next file in this directory.
+    directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
+    names.prepare(directory);
+    return FileChannel.open(file, READ_AND_WRITE, ownerOnly(file, "rw-------"));
+  }
+
+  private <T> T lookUp(FileNames.Lookup<T> lookup) throws IOException {
+    try {
+      return names.lookUp(lookup);
+    } catch (IOException e) {
+      throw AccessErrors.explained(e, root);
     }
   }
 
@@ -114,7 +173,7 @@ public final class FileDisk implements Disk, Closeable {
         queue,
         () -> {
           makeDirectories(parent(target));
-          Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+          names.rename(source, target);
         },
         completion);
   }
@@ -122,28 +181,13 @@ public final class FileDisk implements Disk, Closeable {
   @Override
   public void delete(String path, Disk.IoQueue queue, Completion completion) {
     Path file = resolve(path);
-    named(queue, () -> Files.deleteIfExists(file), completion);
+    named(queue, () -> names.delete(file), completion);
   }
 
   @Override
   public void syncDirectory(String directory, Disk.IoQueue queue, Completion completion) {
     Path path = directory.isEmpty() ? root : resolve(directory);
-    named(queue, () -> held(path).force(true), completion);
-  }
-
-  /**
-   * An open directory. It is opened with its first file, so that renames in it can be synced even
-   * when no more files can be opened.
-   */
-  private FileChannel held(Path directory) throws IOException {
-    synchronized (directories) {
-      FileChannel channel = directories.get(directory);
-      if (channel == null || !channel.isOpen()) { // an interrupt closes it
-        channel = FileChannel.open(directory, StandardOpenOption.READ);
-        directories.put(directory, channel);
-      }
-      return channel;
-    }
+    named(queue, () -> names.sync(path), completion);
   }
 
   @Override
@@ -151,19 +195,15 @@ public final class FileDisk implements Disk, Closeable {
     return root.toFile().getUsableSpace(); // quicker than a FileStore, which reads all mounts first
   }
 
-  /** Closes after all submitted operations; later operations fail. */
+  /** Closes after all submitted operations, with any files that are open; later operations fail. */
   @Override
   public void close() {
     for (IoQueueThread queue : queues) {
       queue.close();
     }
-    try {
-      synchronized (directories) {
-        for (FileChannel directory : directories.values()) {
-          directory.close();
-        }
-      }
-      directoryLock.close();
+    try (directoryLock) {
+      openFiles.forEach(OpenFile::closeWithDisk);
+      names.close();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot release the lock of " + root, e);
     }
@@ -206,11 +246,17 @@ public final class FileDisk implements Disk, Closeable {
       Files.createDirectory(directory, ownerOnly(directory, "rwx------"));
     } catch (FileAlreadyExistsException e) {
       if (!Files.isDirectory(directory)) {
-        throw new IOException("not a directory: " + directory, e);
+        throw new IOException(
+            "not a directory: "
+                + directory
+                + (Files.isSymbolicLink(directory)
+                    ? " is a link that leads to no directory; check that its target is mounted"
+                    : " is a file; check the path of the data directory"),
+            e);
       }
     }
     if (above != null) {
-      forceDirectory(above);
+      Directories.sync(above);
     }
   }
 
@@ -221,11 +267,5 @@ public final class FileDisk implements Disk, Closeable {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
         }
         : new FileAttribute<?>[0];
-  }
-
-  private static void forceDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ final class OpenFile implements DiskFile {
   private final Path file;
   private final IoQueueThread queue;
   private final FileChannel writer;
+  private final Consumer<OpenFile> onClosed;
   private final Object readerLock = new Object();
   private @Nullable FileChannel reader;
   private volatile boolean closed;
@@ -39,11 +41,17 @@ final class OpenFile implements DiskFile {
    */
   private @Nullable IOException failure;
 
-  OpenFile(String path, Path file, IoQueueThread queue, FileChannel writer) {
+  OpenFile(
+      String path,
+      Path file,
+      IoQueueThread queue,
+      FileChannel writer,
+      Consumer<OpenFile> onClosed) {
     this.path = path;
     this.file = file;
     this.queue = queue;
     this.writer = writer;
+    this.onClosed = onClosed;
   }
 
   @Override
@@ -109,6 +117,12 @@ final class OpenFile implements DiskFile {
       closed = true;
       queue.submit(new Operation.Close(this, failed -> {}));
     }
+  }
+
+  /** Closes a file that its user has left open; the queue has already stopped. */
+  void closeWithDisk() {
+    closed = true;
+    var unused = closeChannels(); // everything that was acknowledged has been synced
   }
 
   private void submit(Operation operation) {
@@ -196,6 +210,7 @@ final class OpenFile implements DiskFile {
   }
 
   @Nullable IOException closeChannels() {
+    onClosed.accept(this);
     try {
       writer.close();
       synchronized (readerLock) {

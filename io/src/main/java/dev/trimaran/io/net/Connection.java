@@ -1,5 +1,6 @@
 package dev.trimaran.io.net;
 
+import dev.trimaran.base.Durations;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -33,7 +34,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (dialled != null) {
       send(context, network.hello(dialled.id, ""));
     }
-    long limit = network.limits().connectTimeout().toNanos();
+    long limit = Durations.nanos(network.limits().connectTimeout());
     context
         .executor()
         .schedule(

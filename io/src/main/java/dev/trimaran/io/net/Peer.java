@@ -1,5 +1,6 @@
 package dev.trimaran.io.net;
 
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
@@ -92,7 +93,7 @@ final class Peer {
       before.close();
     }
     if (lifeCheck == null) {
-      long period = network.limits().stallTimeout().toNanos() / CHECKS;
+      long period = Math.max(1, Durations.nanos(network.limits().stallTimeout()) / CHECKS);
       lifeCheck =
           network
               .loop()
@@ -154,8 +155,9 @@ final class Peer {
 
   private long backoffNanos() {
     NetworkLimits limits = network.limits();
-    long doubled = limits.firstRetry().toNanos() << Math.min(attempts++, 20);
-    long longest = Math.min(doubled, limits.maxRetry().toNanos());
+    double doubled =
+        Math.scalb((double) Durations.nanos(limits.firstRetry()), Math.min(attempts++, 20));
+    double longest = Math.min(doubled, (double) Durations.nanos(limits.maxRetry()));
     return (long) (longest * (0.5 + network.randomness().nextDouble() / 2));
   }
 

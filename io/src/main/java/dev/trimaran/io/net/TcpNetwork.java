@@ -1,6 +1,7 @@
 package dev.trimaran.io.net;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
@@ -13,8 +14,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -80,6 +83,10 @@ public final class TcpNetwork implements Network, Closeable {
       NetworkLimits limits,
       Randomness randomness)
       throws IOException {
+    if (listen.isUnresolved()) {
+      throw new UnknownHostException(
+          "cannot listen for peers on %s: the host name is not resolved".formatted(listen));
+    }
     TcpNetwork network = new TcpNetwork(self, clusterId, limits, randomness);
     ChannelFuture bound =
         new ServerBootstrap()
@@ -94,9 +101,11 @@ public final class TcpNetwork implements Network, Closeable {
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       network.close();
-      throw new IOException(
-          "cannot listen for peers on " + listen + ": " + bound.cause().getMessage(),
-          bound.cause());
+      var failure =
+          new BindException(
+              "cannot listen for peers on " + listen + ": " + bound.cause().getMessage());
+      failure.initCause(bound.cause());
+      throw failure;
     }
     network.server = bound.channel();
     return network;
@@ -119,7 +128,8 @@ public final class TcpNetwork implements Network, Closeable {
    * @param address with a name that is not resolved, that is looked up for each connection
    */
   public void peer(NodeId id, InetSocketAddress address) {
-    Checks.argument(!id.equals(self), "a node is not its own peer");
+    Checks.argument(
+        !id.equals(self), "a node is not its own peer: leave " + self + " out of the peers");
     Peer peer = peers.computeIfAbsent(id, key -> new Peer(key, this));
     loop.execute(() -> peer.address(address));
   }
@@ -174,7 +184,8 @@ public final class TcpNetwork implements Network, Closeable {
   // The following methods are for the connections of this network.
 
   ChannelFuture connect(Peer peer, InetSocketAddress address) {
-    int timeoutMillis = (int) Math.min(Integer.MAX_VALUE, limits.connectTimeout().toMillis());
+    int timeoutMillis =
+        Math.clamp(Durations.nanos(limits.connectTimeout()) / 1_000_000, 1, Integer.MAX_VALUE);
     return new Bootstrap()
         .group(loop)
         .channel(transport.client())
@@ -225,9 +236,9 @@ public final class TcpNetwork implements Network, Closeable {
   void refused(String reason) {
     String essence = reason.substring(reason.indexOf(' ') + 1);
     if (essence.equals(lastRefusal)) {
-      LOG.debug("{}", reason);
+      LOG.debug("node {}: {}", self, reason);
     } else {
-      LOG.warn("{}", reason);
+      LOG.warn("node {}: {}", self, reason);
       lastRefusal = essence;
     }
   }

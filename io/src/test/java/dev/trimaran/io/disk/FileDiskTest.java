@@ -182,14 +182,15 @@ class FileDiskTest {
     Path broken = Files.createFile(directory.resolve("broken"));
     FileChannel channel = FileChannel.open(broken, StandardOpenOption.WRITE);
     IoQueueThread queue = new IoQueueThread("lane");
-    OpenFile file = new OpenFile("broken", broken, queue, channel);
+    OpenFile file = new OpenFile("broken", broken, queue, channel, _ -> {});
     OpenFile sound =
         new OpenFile(
             "sound",
             directory.resolve("sound"),
             queue,
             FileChannel.open(
-                directory.resolve("sound"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+                directory.resolve("sound"), StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+            _ -> {});
     channel.close();
     List<String> reasons = Collections.synchronizedList(new ArrayList<>());
     ArrayDeque<Operation> first = new ArrayDeque<>();

@@ -1,11 +1,10 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.base.file.Directories;
 import dev.trimaran.io.disk.FileDisk;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +18,8 @@ final class DataDirectory {
 
   private static final String MARK = "restore.unfinished";
 
-  /** What an empty directory may have: the lock, and what a file system puts into its root. */
-  private static final Set<String> NO_DATA = Set.of(".lock", "lost+found");
+  /** What an empty directory may have: the files of the disk port and of the file system itself. */
+  private static final Set<String> NO_DATA = Set.of(".lock", ".trash", "lost+found");
 
   private DataDirectory() {}
 
@@ -41,8 +40,8 @@ final class DataDirectory {
       throw new IOException(
           "the data directory "
               + directory
-              + " was not restored to the end; run the same with --restore-events again, which"
-              + " begins anew, or empty the directory");
+              + " was not restored to the end, so it holds only a part of the backup. Run the same"
+              + " command with --restore-events BACKUP again; the restore starts over");
     }
   }
 
@@ -62,7 +61,7 @@ final class DataDirectory {
     try (FileDisk _ = FileDisk.open(directory, "restore")) {
       requireRestorable(directory);
       Files.write(directory.resolve(MARK), new byte[0]);
-      force(directory);
+      Directories.sync(directory);
       for (Path file : content(directory)) {
         if (!file.endsWith(MARK)) {
           delete(file);
@@ -73,9 +72,9 @@ final class DataDirectory {
 
   /** All is written and durable: servers may start on it. */
   static void endRestore(Path directory) throws IOException {
-    force(directory);
+    Directories.sync(directory);
     Files.delete(directory.resolve(MARK));
-    force(directory);
+    Directories.sync(directory);
   }
 
   private static List<Path> content(Path directory) throws IOException {
@@ -92,12 +91,6 @@ final class DataDirectory {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
-    }
-  }
-
-  private static void force(Path directory) throws IOException {
-    try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-      names.force(true);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.client.archive;
 
+import dev.trimaran.base.file.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -47,9 +48,7 @@ public final class PrivateFiles {
 
   /** Forces the names in a directory to the disk. */
   public static void force(Path directory) throws IOException {
-    try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-      names.force(true);
-    }
+    Directories.sync(directory);
   }
 
   private static FileAttribute<?>[] permissions(Path path, String permissions) {

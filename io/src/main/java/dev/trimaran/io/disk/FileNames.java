@@ -1,0 +1,36 @@
+package dev.trimaran.io.disk;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Changes the names of files with the semantics of POSIX, on every platform: a file can be replaced
+ * or deleted while it is open, its open channels keep the old content, and its name can be used
+ * again at once.
+ */
+sealed interface FileNames extends Closeable permits PosixFileNames, WindowsFileNames {
+
+  /** An operation that finds files by their names. */
+  @FunctionalInterface
+  interface Lookup<T> {
+    T run() throws IOException;
+  }
+
+  /** Runs a lookup so that it sees each rename either completely or not at all. */
+  <T> T lookUp(Lookup<T> lookup) throws IOException;
+
+  /**
+   * Acquires what {@link #sync} will need for a directory; called before a file in it is opened.
+   */
+  void prepare(Path directory) throws IOException;
+
+  /** Renames a file, replacing the target. After a crash the target is the old or the new file. */
+  void rename(Path source, Path target) throws IOException;
+
+  /** Deletes a file if it exists. */
+  void delete(Path file) throws IOException;
+
+  /** Makes the names in a directory durable. */
+  void sync(Path directory) throws IOException;
+}

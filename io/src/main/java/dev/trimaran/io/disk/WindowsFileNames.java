@@ -1,0 +1,165 @@
+package dev.trimaran.io.disk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * File names on Windows, which differs from POSIX in four ways:
+ *
+ * <ul>
+ *   <li>A directory cannot be opened, so it cannot be synced. NTFS journals changes of names in
+ *       their order, and a renamed file is synced under its new name, as PostgreSQL does.
+ *   <li>A deleted file may keep its name until its last channel is closed. So a file is first moved
+ *       into the trash directory, which Windows allows for files that a {@code FileChannel} has
+ *       open.
+ *   <li>An open file cannot be replaced. It is then moved into the trash under a name that records
+ *       its path. If the process crashes before the new file has taken its place, the next start
+ *       moves it back.
+ *   <li>A virus scanner may hold a file for a moment, which blocks renames. They are retried.
+ * </ul>
+ */
+final class WindowsFileNames implements FileNames {
+
+  static final String TRASH = ".trash";
+
+  /** The prefix of a file in the trash whose replacement may not be in place yet. */
+  static final String REPLACED = "replaced-";
+
+  private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
+
+  /** The pause between attempts doubles from 1 ms, so all pauses together take about 2 s. */
+  private static final int MAX_RETRIES = 11;
+
+  private final Path root;
+  private final Path trash;
+
+  private WindowsFileNames(Path root) {
+    this.root = root;
+    this.trash = root.resolve(TRASH);
+  }
+
+  /**
+   * Undoes an interrupted replacement and empties the trash. The caller holds the directory lock.
+   */
+  static WindowsFileNames recover(Path root) throws IOException {
+    WindowsFileNames names = new WindowsFileNames(root);
+    Files.createDirectories(names.trash);
+    try (Stream<Path> files = Files.list(names.trash)) {
+      for (Path file : files.toList()) {
+        names.restoreOrDiscard(file);
+      }
+    }
+    return names;
+  }
+
+  private void restoreOrDiscard(Path file) throws IOException {
+    String name = String.valueOf(file.getFileName());
+    if (!name.startsWith(REPLACED)) {
+      purge(file);
+      return;
+    }
+    Path original = root.resolve(URLDecoder.decode(name.substring(REPLACED.length()), UTF_8));
+    if (Files.notExists(original)) {
+      move(file, original);
+    } else {
+      delete(file);
+    }
+  }
+
+  @Override
+  public synchronized <T> T lookUp(Lookup<T> lookup) throws IOException {
+    return lookup.run();
+  }
+
+  @Override
+  public void prepare(Path directory) {}
+
+  @Override
+  public void rename(Path source, Path target) throws IOException {
+    replace(source, target);
+    try (FileChannel renamed = FileChannel.open(target, StandardOpenOption.WRITE)) {
+      renamed.force(true);
+    }
+  }
+
+  private synchronized void replace(Path source, Path target) throws IOException {
+    try {
+      Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (NoSuchFileException e) {
+      throw e;
+    } catch (FileSystemException _) {
+      if (Files.exists(target)) {
+        replaceOpenFile(source, target);
+      } else {
+        move(source, target);
+      }
+    }
+  }
+
+  private void replaceOpenFile(Path source, Path target) throws IOException {
+    String path = root.relativize(target).toString();
+    Path old = trash.resolve(REPLACED + URLEncoder.encode(path, UTF_8));
+    move(target, old);
+    try {
+      move(source, target);
+    } catch (IOException e) {
+      move(old, target);
+      throw e;
+    }
+    delete(old);
+  }
+
+  @Override
+  public synchronized void delete(Path file) throws IOException {
+    if (!Files.notExists(file)) {
+      Path discarded = trash.resolve(UUID.randomUUID().toString());
+      move(file, discarded);
+      purge(discarded);
+    }
+  }
+
+  private static void purge(Path discarded) {
+    try {
+      Files.deleteIfExists(discarded);
+    } catch (IOException e) {
+      LOG.warn(
+          "{} could not be deleted, which the next start retries: {}", discarded, e.toString());
+    }
+  }
+
+  private static void move(Path source, Path target) throws IOException {
+    for (int retries = 0; ; retries++) {
+      try {
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        return;
+      } catch (FileSystemException e) {
+        if (e instanceof NoSuchFileException || retries == MAX_RETRIES) {
+          throw e;
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1L << retries));
+      }
+    }
+  }
+
+  @Override
+  public void sync(Path directory) {}
+
+  @Override
+  public void close() {}
+}
