@@ -14,8 +14,8 @@ import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Row 25: a wiped voter that comes back under its old identity helps to elect a leader without what
@@ -259,27 +259,44 @@ class WipedVoterTest {
         });
   }
 
-  /** The others must not learn of a directory whose number a crash can still take. */
+  /**
+   * The others must not learn of a directory whose number a crash can still take. Each sync takes a
+   * second, and the power fails half a second after the member file has got the given name.
+   */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aFirstStartThatLosesPowerIsNoLostDirectory(boolean asks) {
-    for (int millis = 100; millis <= 2_000; millis += 100) {
-      SimulatedCluster cluster = new SimulatedCluster(millis, 3);
-      NodeId slow = cluster.ids.getFirst();
-      cluster.simulation.disk(slow).settings(DiskSettings.HEALTHY.slower(1_000));
-      cluster.startAll();
-      if (asks) {
-        var unused =
-            cluster.node(slow).ask(other(cluster, slow), new byte[1], Duration.ofSeconds(9));
-      }
-      cluster.simulation.run(Duration.ofMillis(millis));
-      cluster.crash(slow);
-      cluster.simulation.disk(slow).settings(DiskSettings.HEALTHY);
+  @CsvSource({
+    "member/writing.tmp, false",
+    "member/writing.tmp, true",
+    "member/known, false",
+    "member/known, true"
+  })
+  void aFirstStartThatLosesPowerIsNoLostDirectory(String unsynced, boolean asks) {
+    long second = Duration.ofSeconds(1).toNanos();
+    SeedRunner.run(
+        1,
+        3,
+        (Simulation simulation) -> {
+          SimulatedCluster cluster = new SimulatedCluster(simulation, 3);
+          NodeId slow = cluster.ids.getFirst();
+          var disk = simulation.disk(slow);
+          disk.settings(new DiskSettings(0, 0, second, second, 0, 0, 0, Long.MAX_VALUE));
+          cluster.startAll();
+          if (asks) {
+            var unused =
+                cluster.node(slow).ask(other(cluster, slow), new byte[1], Duration.ofSeconds(9));
+          }
+          cluster.await(() -> disk.copy().containsKey(unsynced));
+          simulation.run(Duration.ofMillis(500));
+          cluster.crash(slow);
+          assertThat(disk.copy())
+              .as("the crash has taken the number")
+              .doesNotContainKey("member/known");
+          disk.settings(DiskSettings.HEALTHY);
 
-      RunningNode again = cluster.start(slow);
-      cluster.simulation.run(Duration.ofSeconds(3));
-      isAMember(cluster, slow, again);
-    }
+          RunningNode again = cluster.start(slow);
+          simulation.run(Duration.ofSeconds(3));
+          isAMember(cluster, slow, again);
+        });
   }
 
   /** As a group that an earlier release began while all nodes had the option to rejoin. */

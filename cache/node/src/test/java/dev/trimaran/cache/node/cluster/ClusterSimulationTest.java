@@ -9,6 +9,7 @@ import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,10 +64,37 @@ final class ClusterSimulationTest {
         FIRST_SEED, Integer.getInteger("sim.seeds", 3), simulation -> run(simulation, Set.of()));
   }
 
-  /** In this run the only member of a set dies, starts again, and is removed before it recovers. */
+  /** The only replica of a key crashes, restarts, and is removed while it still reads its files. */
   @Test
   void aNodeIsNotForgottenWhileItsDiskMayHaveTheOnlyCopy() {
-    run(new Simulation(100_869), Set.of());
+    SeedRunner.run(
+        1,
+        2,
+        simulation -> {
+          var shape = new SimulatedCluster.Shape(16, 1, true, 0, RingRules.USUAL);
+          SimulatedCluster cluster = new SimulatedCluster(simulation, shape, 4);
+          simulation.run(Duration.ofSeconds(2));
+          cluster.settle();
+          String key =
+              IntStream.range(0, 100)
+                  .mapToObj(number -> "k" + number)
+                  .filter(candidate -> cluster.row(candidate).primary().node().equals("n4"))
+                  .findFirst()
+                  .orElseThrow();
+          SimulatedClient client = cluster.connect("n1");
+          assertThat(cluster.ask(client, "SET " + key + " kept")).isEqualTo("OK");
+
+          cluster.kill("n4");
+          cluster.start("n4", 6000);
+          simulation.run(Duration.ofSeconds(2));
+          assertThat(cluster.ask(client, "RING REMOVE n4")).isEqualTo("OK");
+          simulation.run(Duration.ofSeconds(2));
+          assertThat(cluster.table.now.nodes()).as("while n4 reads its files").containsKey("n4");
+
+          simulation.runUntil(() -> !cluster.running.containsKey("n4"), Duration.ofMinutes(1));
+          assertThat(cluster.table.now.nodes()).doesNotContainKey("n4");
+          assertThat(cluster.ask(client, "GET " + key)).isEqualTo("kept");
+        });
   }
 
   @Test
