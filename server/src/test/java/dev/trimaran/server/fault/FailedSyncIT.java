@@ -2,7 +2,7 @@ package dev.trimaran.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.KVGrpc;
@@ -29,7 +29,19 @@ class FailedSyncIT {
 
   @BeforeAll
   static void onLinux() {
-    assumeTrue(System.getProperty("os.name", "").equals("Linux"), "seccomp is Linux's");
+    require(System.getProperty("os.name", "").equals("Linux"), "seccomp needs Linux");
+  }
+
+  /**
+   * Skips the test with a printed reason when the fault cannot be armed. In CI it fails instead.
+   */
+  private static void require(boolean armed, String reason) {
+    if (!armed && System.getenv("CI") == null) {
+      String skipped = "Failing fsyncs were not tested: " + reason;
+      System.out.println(skipped);
+      abort(skipped);
+    }
+    assertThat(armed).as("the fault is armed (%s)", reason).isTrue();
   }
 
   private static TestProgram program() {
@@ -56,7 +68,7 @@ class FailedSyncIT {
   private static void failSyncs(RunningCluster cluster, int node) throws IOException {
     cluster.tell(node, "fail");
     String said = cluster.awaitLine(node, "syncs ");
-    assumeTrue(said.contains(FailingSyncs.ARMED), said);
+    require(said.contains(FailingSyncs.ARMED), said);
   }
 
   /** The first node may have led: what it had taken then ends without an outcome. */
