@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.member.MemberState;
@@ -20,8 +21,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether this node may take part, and whether a frame comes from the directory that its
@@ -53,8 +52,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Admission {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-
   /** Ticks between greetings. */
   private static final int GREETING_TICKS = 5;
 
@@ -67,6 +64,7 @@ final class Admission {
 
   private final NodeId self;
   private final Set<NodeId> others;
+  private final GroupLog logger;
   private final int patience;
   private final MemberFile file;
   private final Context context;
@@ -95,6 +93,7 @@ final class Admission {
    */
   Admission(RaftNodeConfig config, MemberRecord found, View log, MemberFile file, Context context) {
     this.self = config.self();
+    this.logger = config.logger();
     this.others = new TreeSet<>(config.voters());
     others.remove(self);
     this.patience = config.raft().electionTicks();
@@ -226,10 +225,8 @@ final class Admission {
       return; // the answer is for an earlier directory
     }
     if (welcome.refused() && olderCopyCheck != null) {
-      LOG.warn(
-          "node {} has lost its file of members: node {} knows another directory of it",
-          self,
-          from);
+      logger.warn(
+          "this node has lost its file of members: node {} knows another directory of it", from);
       rejoin();
       return;
     }
@@ -262,10 +259,9 @@ final class Admission {
       return;
     }
     if (more) {
-      LOG.warn(
-          "node {} started with an older copy of its data: node {} has newer promises of it. It"
+      logger.warn(
+          "this node started with an older copy of its data: node {} has newer promises of it. It"
               + " catches up, and does not vote until it holds again what it may have promised",
-          self,
           from);
       rejoin();
     } else if (check.isOver()) {
@@ -363,7 +359,7 @@ final class Admission {
     file.save(
         content,
         () -> {
-          LOG.info("node {} is {}; it was {}", self, next, memberState);
+          logger.info("this node is {}; it was {}", next, memberState);
           memberState = next;
           promoting = false;
         });

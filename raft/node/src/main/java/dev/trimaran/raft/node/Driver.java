@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Poller;
 import dev.trimaran.raft.core.model.Consensus;
@@ -17,10 +18,7 @@ import dev.trimaran.raft.node.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The node's main loop: drains the inbox, steps the core, and executes the effects in order. In a
@@ -50,8 +48,6 @@ final class Driver implements Poller {
       PeerRequests peerRequests,
       Admission admission) {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-
   private static final int SPACE_CHECK_TICKS = 50;
 
   /**
@@ -64,7 +60,7 @@ final class Driver implements Poller {
   private final Components components;
   private final GracefulShutdown shutdown;
   private final StartupSync startupSync;
-  private final List<RaftNode.RoleListener> listeners = new CopyOnWriteArrayList<>();
+  private final List<RaftNode.RoleListener> listeners = new ArrayList<>();
   private final List<Entry> toApply = new ArrayList<>();
   private final long tickNanos;
   private final int maxApplyLag;
@@ -92,7 +88,7 @@ final class Driver implements Poller {
     this.components = components;
     this.shutdown = shutdown;
     this.startupSync = startupSync;
-    this.tickNanos = context.config().tick().toNanos();
+    this.tickNanos = Durations.nanos(context.config().tick());
     this.maxApplyLag = context.config().limits().maxApplyLag();
     this.nextTick = context.world().clock().nanoTime() + tickNanos;
     this.reportedApplied = components.applier().applied();
@@ -107,8 +103,12 @@ final class Driver implements Poller {
     return lowOnSpace;
   }
 
+  /** Adds a listener and reports the current view to it. Called on this loop. */
   void listen(RaftNode.RoleListener listener) {
-    listeners.add(listener);
+    if (!shutdown.isStopped()) {
+      listeners.add(listener);
+      listener.changed(view);
+    }
   }
 
   @Override
@@ -270,8 +270,7 @@ final class Driver implements Poller {
       components.snapshots().checkSpace();
       boolean low = components.wal().lowOnSpace();
       if (low != lowOnSpace) {
-        LOG.warn(
-            "node {}: the disk is {}", context.config().self(), low ? "nearly full" : "usable");
+        context.config().logger().warn("the disk is {}", low ? "nearly full" : "usable");
       }
       lowOnSpace = low;
       if (low) {
@@ -364,12 +363,14 @@ final class Driver implements Poller {
   }
 
   private void roleChanged(Effect.RoleChanged change) {
-    LOG.info(
-        "node {} is {} in term {}, leader {}",
-        context.config().self(),
-        change.role(),
-        change.term(),
-        change.leader());
+    context
+        .config()
+        .logger()
+        .info(
+            "this node is {} in term {}, leader {}",
+            change.role(),
+            change.term(),
+            Objects.toString(change.leader(), "unknown"));
     roleChanged = true;
     boolean newLeader =
         change.leader() != null

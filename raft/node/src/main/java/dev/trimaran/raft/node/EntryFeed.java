@@ -11,16 +11,12 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads stored entries for followers that are far behind. Runs on the loop of the snapshot files,
  * which may wait for the disk.
  */
 final class EntryFeed {
-
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
   private final @Nullable KeptLogReader reader;
   private final Executor loop;
@@ -63,7 +59,8 @@ final class EntryFeed {
     } catch (IOException e) {
       if (!complaint.equals(e.getMessage())) {
         complaint = String.valueOf(e.getMessage());
-        LOG.error("node {} lacks entry {}, which cannot be read here", wanted.to(), from, e);
+        log.logger()
+            .error("node {} lacks entry {}, which cannot be read here", wanted.to(), from, e);
       }
       return new Input.EntriesUnreadable(wanted.to(), from);
     }

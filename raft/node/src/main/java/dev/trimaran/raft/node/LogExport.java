@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
+import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.wal.KeptLog;
 import dev.trimaran.raft.node.wal.KeptLogReader;
 import dev.trimaran.raft.node.wal.Recovery;
@@ -32,16 +33,24 @@ final class LogExport implements EntrySource {
    */
   LogExport(Disk disk, RaftNodeConfig config) throws IOException {
     Checks.argument(config.voters().size() == 1, "the node is the only voter");
+    KeptLog log;
+    try {
+      log = read(disk, config);
+    } catch (DamagedFileException e) {
+      throw e.on(disk);
+    }
+    reader = new KeptLogReader(disk, config.identity(), log);
+    last = log.lastIndex();
+  }
+
+  private static KeptLog read(Disk disk, RaftNodeConfig config) throws IOException {
     MemberRecord members = MemberFile.read(disk, config.identity());
     if (members != null && !members.known().keySet().stream().allMatch(config.self()::equals)) {
       throw new IOException(
           disk.place() + " is of a node with peers, which may know more: back up the cluster");
     }
-    KeptLog log =
-        Objects.requireNonNull(
-            Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(), "a kept log");
-    reader = new KeptLogReader(disk, config.identity(), log);
-    last = log.lastIndex();
+    return Objects.requireNonNull(
+        Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(), "a kept log");
   }
 
   @Override

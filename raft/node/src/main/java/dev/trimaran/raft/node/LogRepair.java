@@ -21,8 +21,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Repairs a kept log. When entries of a full segment are unreadable, it asks the other nodes for
@@ -38,8 +36,6 @@ final class LogRepair {
 
   /** The parts of the node that a repair uses. */
   record Context(Clock clock, Network network, FrameCodec codec, Supplier<View> view) {}
-
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
   /** How long to wait for an answer. */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
@@ -113,11 +109,14 @@ final class LogRepair {
       end(); // repaired meanwhile, or still being written
       return;
     }
-    LOG.warn(
-        "{} entries of segment {} of the log are unreadable, first entry {}: asking the other nodes",
-        lost.size(),
-        segment,
-        lost.getFirst());
+    stored
+        .reader()
+        .logger()
+        .warn(
+            "{} entries of segment {} of the log are unreadable, first entry {}: asking the other nodes",
+            lost.size(),
+            segment,
+            lost.getFirst());
     Search begun = new Search(segment, lost, peers);
     search = begun;
     ask(begun);
@@ -205,10 +204,13 @@ final class LogRepair {
       giveUp(open.segment, failure.getMessage());
       return;
     }
-    LOG.info(
-        "segment {} of the log is whole again, with {} entries of other nodes",
-        open.segment,
-        open.found.size());
+    stored
+        .reader()
+        .logger()
+        .info(
+            "segment {} of the log is whole again, with {} entries of other nodes",
+            open.segment,
+            open.found.size());
     end();
   }
 
@@ -230,7 +232,10 @@ final class LogRepair {
   }
 
   private void giveUp(long segment, @Nullable String why) {
-    LOG.warn("segment {} of the log stays damaged until it is read again: {}", segment, why);
+    stored
+        .reader()
+        .logger()
+        .warn("segment {} of the log stays damaged until it is read again: {}", segment, why);
     end();
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.raft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.node.RaftException.Reason;
@@ -25,7 +26,7 @@ final class PeerRequests {
       NodeId peer, byte[] question, long timeoutNanos, CompletableFuture<byte[]> answer) {
 
     static Question of(NodeId peer, byte[] question, Duration timeout) {
-      return new Question(peer, question, timeout.toNanos(), new CompletableFuture<>());
+      return new Question(peer, question, Durations.nanos(timeout), new CompletableFuture<>());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
@@ -88,7 +89,7 @@ final class Proposals {
       return;
     }
     pending.sequence = nextSequence++;
-    pending.deadlineNanos = clock.nanoTime() + limits.proposalTimeout().toNanos();
+    pending.deadlineNanos = clock.nanoTime() + Durations.nanos(limits.proposalTimeout());
     byte[] data = CommandCodec.encode(session, pending.sequence, lowest, pending.command);
     pending.proposal = new Proposal(pending.sequence, data);
     slots.set(slot(pending.sequence), pending);

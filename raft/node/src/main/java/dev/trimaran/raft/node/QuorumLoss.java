@@ -6,16 +6,12 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects that a group can never elect a leader again by itself: so many voters wait to rejoin that
  * the others are no majority, and a voter needs a leader to rejoin. Runs on the driver's loop.
  */
 final class QuorumLoss {
-
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
   /**
    * In election timeouts. A voter that takes part stands for election sooner, and its peers hear of
@@ -27,7 +23,7 @@ final class QuorumLoss {
   private static final int REMINDER = 6;
 
   private final RaftNodeConfig config;
-  private final int patience;
+  private final long patience;
 
   /**
    * When peers last greeted as voters that rejoin, and when they last sent what only a member
@@ -42,7 +38,7 @@ final class QuorumLoss {
 
   QuorumLoss(RaftNodeConfig config) {
     this.config = config;
-    this.patience = PATIENCE * config.raft().electionTicks();
+    this.patience = (long) PATIENCE * config.raft().electionTicks();
   }
 
   /** A peer greets as one that rejoins. It may take part already. */
@@ -74,9 +70,9 @@ final class QuorumLoss {
     if (leaderKnown || voters - waiting > voters / 2) {
       since = ticks;
       why = null;
-    } else if ((ticks - since) % ((long) REMINDER * patience) == patience) {
+    } else if ((ticks - since) % (REMINDER * patience) == patience) {
       why = text(waiting, voters);
-      LOG.error("node {}: {}", config.self(), why);
+      config.logger().error("{}", why);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.World;
@@ -70,7 +71,7 @@ public final class RaftGroups implements AutoCloseable {
    */
   public static RaftGroups open(World world, Duration interval) {
     Checks.argument(interval.isPositive(), "interval is positive");
-    SharedNetwork network = new SharedNetwork(world.network(), interval.toNanos());
+    SharedNetwork network = new SharedNetwork(world.network(), Durations.nanos(interval));
     Loops.Loop loop =
         world
             .loops()
@@ -81,7 +82,12 @@ public final class RaftGroups implements AutoCloseable {
                   LOG.error("the network of all groups stops because of a fault", cause);
                   network.close();
                 });
-    network.open(loop);
+    try {
+      network.open(loop);
+    } catch (RuntimeException e) {
+      loop.stop();
+      throw e;
+    }
     return new RaftGroups(world, network, loop);
   }
 

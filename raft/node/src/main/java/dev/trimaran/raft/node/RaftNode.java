@@ -115,8 +115,10 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Adds a listener for changes of role, term and leader. It is called in order, on the node's
-   * thread.
+   * Adds a listener for role, term and leader. It is called once with the current view, however
+   * late it is added, and then after every change. The calls are made in order on the node's
+   * thread, so they must be short; an exception stops the node. There is no call when the node
+   * stops: use {@link #stopped} for that.
    */
   void onRoleChange(RoleListener listener);
 

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
+import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.model.StorageIdentity;
@@ -69,6 +70,11 @@ public record RaftNodeConfig(
   /** The identity that every file of this node has. */
   StorageIdentity identity() {
     return new StorageIdentity(clusterId, group, self);
+  }
+
+  /** The log of this node's member of the group. */
+  GroupLog logger() {
+    return new GroupLog(identity());
   }
 
   /** This configuration for another node. */

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.node.RaftException.Reason;
 import dev.trimaran.raft.node.model.Counter;
@@ -50,7 +51,7 @@ final class Reads {
   }
 
   void add(Call call) {
-    call.deadlineNanos = clock.nanoTime() + limits.proposalTimeout().toNanos();
+    call.deadlineNanos = clock.nanoTime() + Durations.nanos(limits.proposalTimeout());
     accepted.add(1);
     gathered.add(call);
   }

@@ -14,24 +14,49 @@ final class Remedy {
 
   /** The same damage, with the whole path of the file and the steps to take. */
   static DamagedFileException of(DamagedFileException damage, RaftNodeConfig config, Disk disk) {
+    return damage.on(disk).withRemedy(steps(config, disk));
+  }
+
+  /**
+   * As {@link #of}, for the only voter of a group whose log ends earlier than {@code wal/end} says.
+   * This is the only damage that the node can be made to ignore.
+   */
+  static DamagedFileException ofLostEnd(
+      DamagedFileException damage, RaftNodeConfig config, Disk disk) {
+    return damage
+        .on(disk)
+        .withRemedy(
+            steps(config, disk)
+                + ". As a last resort, the node can start without the acknowledged writes from the"
+                + " damaged place on, which may be all of them: save a copy of the directory, then"
+                + " delete "
+                + quoted(disk.describe("wal/end")));
+  }
+
+  private static String steps(RaftNodeConfig config, Disk disk) {
     String directory = dataDirectory(config, disk);
-    String found = "Nothing was changed in " + disk.place() + ". ";
-    if (config.voters().size() == 1) {
-      return damage.withRemedy(
+    String found = "Nothing was changed in " + directory + ". ";
+    String restore =
+        "keep the directory. Put an undamaged copy of the whole directory in its place, or restore"
+            + " a backup into a new one";
+    return switch (config.voters().size()) {
+      case 1 -> found + "No other node has this data, so " + restore;
+      case 2 ->
           found
-              + "No other node has this data, so keep the directory. Put an undamaged copy of the"
-              + " whole directory in its place, or restore a backup into a new one. If only the end"
-              + " of the log is unreadable, the node can go on without that: copy the directory,"
-              + " then delete wal/end in it");
-    }
-    return damage.withRemedy(
-        found
-            + "The other nodes have the same data. Move the directory of this one away: mv "
-            + quoted(directory)
-            + " "
-            + quoted(directory + ".damaged")
-            + " and start it again with the option to rejoin: --initial-cluster-state rejoin, or"
-            + " RaftNodeConfig.withRejoin in Java");
+              + "This node cannot rejoin, because the only other voter cannot elect a leader alone."
+              + " So "
+              + restore;
+      default ->
+          found
+              + "The other nodes have the same data. Check that they are running and have a leader."
+              + " Then move this node's directory away (mv "
+              + quoted(directory)
+              + " "
+              + quoted(directory + ".damaged")
+              + "; if it is a mount point, move its contents) and start the node again with the"
+              + " option to rejoin: --initial-cluster-state rejoin, or RaftNodeConfig.withRejoin in"
+              + " Java";
+    };
   }
 
   /** The directory of all groups of the node: it rejoins with all of them. */

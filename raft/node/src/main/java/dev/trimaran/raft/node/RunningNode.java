@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Role;
@@ -132,7 +133,7 @@ final class RunningNode implements RaftNode {
 
   @Override
   public void onRoleChange(RoleListener listener) {
-    runtime.driver().listen(listener);
+    context.inbox().execute(() -> runtime.driver().listen(listener));
   }
 
   @Override
@@ -185,7 +186,7 @@ final class RunningNode implements RaftNode {
   @Override
   public void close() {
     shutdown();
-    long patience = limits.closeTimeout().plusSeconds(5).toNanos();
+    long patience = Durations.nanos(limits.closeTimeout()) + TimeUnit.SECONDS.toNanos(5);
     try {
       runtime.stopped().get(patience, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Poller;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.model.Counter;
 import dev.trimaran.raft.node.snapshot.SnapshotStore;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The loop that reads and writes the snapshot files for the driver. */
 final class SnapshotLoop implements Poller, SnapshotStore.Listener {
@@ -39,11 +38,10 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     void renew(CompletableFuture<Long> call);
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-
   private final Inbox<Runnable> inbox = new Inbox<>(Integer.MAX_VALUE);
   private final SnapshotStore store;
   private final Listener listener;
+  private final GroupLog logger;
 
   /** Requests of followers for a snapshot that is unreadable; they wait until there is another. */
   private final Map<NodeId, Effect.ReadSnapshotChunk> unanswered = new TreeMap<>();
@@ -54,6 +52,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
 
   SnapshotLoop(NodeContext context, SnapshotStore.@Nullable Stored latest, Listener listener) {
     this.listener = listener;
+    this.logger = context.config().logger();
     this.store =
         new SnapshotStore(context.world().disk(), context.config().identity(), latest, inbox, this);
   }
@@ -155,7 +154,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
             to, chunk.meta(), wanted.offset(), chunk.data(), chunk.last());
       }
     } catch (IOException e) {
-      LOG.error("a snapshot is unreadable and cannot be sent: taking another", e);
+      logger.error("a snapshot is unreadable and cannot be sent: taking another", e);
       renew();
       return null;
     }

@@ -9,8 +9,6 @@ import dev.trimaran.raft.node.model.DamagedFileException;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The member state with which a node starts.
@@ -19,8 +17,6 @@ import org.slf4j.LoggerFactory;
  * @param now the same, or the state of a new file
  */
 record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
-
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
   /**
    * Reads the file, and replaces a damaged one. The file has the number of this node's directory,
@@ -31,7 +27,10 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
       throws IOException {
     boolean votes = config.voters().contains(config.self()) && config.voters().size() > 1;
     Checks.argument(
-        !config.rejoin() || votes, "only one of several voters can rejoin: there is no one to ask");
+        !config.rejoin() || votes,
+        "only one of several voters can rejoin, and this node has no other voter to get its data"
+            + " from. Start it without the option to rejoin, on its old directory or on a restored"
+            + " backup");
     long drawn = world.randomness().nextLong() | 1;
     try {
       MemberRecord found = MemberFile.read(world.disk(), config.identity());
@@ -39,18 +38,27 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
         return new StartingMember(null, begin(config, stored.isEmpty() && votes, drawn));
       }
       if (!votes && stored.isEmpty()) {
-        LOG.warn("{} was used before, and has no log: this node has no data", world.disk().place());
+        config
+            .logger()
+            .warn(
+                "{} was used before, and has no log: this node has no data", world.disk().place());
       }
       DamagedFileException shorter = stored.log().shorter();
       if (shorter != null && votes) {
-        LOG.warn("{} The other nodes have it: this one catches up", shorter.getMessage());
+        config
+            .logger()
+            .warn(
+                "{} The other nodes have it: this one catches up",
+                shorter.on(world.disk()).getMessage());
         MemberRecord anew = new MemberRecord(drawn, MemberState.REJOINING, found.known());
         return new StartingMember(found, anew);
       }
       boolean lost = found.state() == MemberState.NEWBORN && config.rejoin();
       return new StartingMember(found, lost ? found.with(MemberState.REJOINING) : found);
     } catch (DamagedFileException e) {
-      LOG.warn("{} It is made anew; the data is not touched", e.getMessage());
+      config
+          .logger()
+          .warn("{} It is made anew; the data is not touched", e.on(world.disk()).getMessage());
       MemberState anew = votes ? MemberState.REJOINING : MemberState.MEMBER;
       return new StartingMember(null, new MemberRecord(drawn, anew, Map.of()));
     }

@@ -18,8 +18,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state on the disk at start: a snapshot, and the log that continues it.
@@ -39,25 +37,33 @@ record StoredState(
     Restored restored,
     @Nullable SnapshotMeta resetTo) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-
   static StoredState read(World world, RaftNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {
+    StoredState stored;
+    FoundSnapshot found;
     try {
-      FoundSnapshot found = FoundSnapshot.read(world.disk(), config.identity());
-      StoredState stored =
+      found = FoundSnapshot.read(world.disk(), config.identity());
+      stored =
           switch (config.retention()) {
             case COMPACT -> compacted(world, config.identity(), found, bugs);
             case KEEP -> kept(world, config, found);
           };
-      DamagedFileException shorter = stored.log().shorter();
-      if (shorter != null && config.voters().size() == 1) {
-        throw shorter;
-      }
-      return stored;
     } catch (DamagedFileException e) {
       throw Remedy.of(e, config, world.disk());
     }
+    DamagedFileException shorter = stored.log().shorter();
+    if (shorter != null && config.voters().size() == 1) {
+      throw Remedy.ofLostEnd(shorter, config, world.disk());
+    }
+    FoundSnapshot.Damaged damaged = found.damaged();
+    if (damaged != null) {
+      config
+          .logger()
+          .warn(
+              "{} It was only a checkpoint: the log has all that was in it, and is applied again",
+              damaged.cause().on(world.disk()).getMessage());
+    }
+    return stored;
   }
 
   /**
@@ -88,17 +94,8 @@ record StoredState(
       throw new DamagedFileException(
           "wal", 0, "entry " + from + ", to which the latest snapshot goes, is not in the log");
     }
-    if (damaged != null) {
-      passOver(damaged);
-    }
     Restored restored = new Restored(log.hardState(), meta, entries, Retention.KEEP);
     return new StoredState(snapshot, sound, log, restored, null);
-  }
-
-  private static void passOver(FoundSnapshot.Damaged damaged) {
-    LOG.warn(
-        "{} It was only a checkpoint: the log has all that was in it, and is applied again",
-        damaged.cause().getMessage());
   }
 
   private static StoredState compacted(
@@ -137,9 +134,7 @@ record StoredState(
     long end = meta == null ? 0 : meta.index();
     long first = entries.isEmpty() ? log.base() + 1 : entries.getFirst().index();
     boolean whole = first <= end + 1;
-    if (damaged != null && whole && !entries.isEmpty()) {
-      passOver(damaged);
-    } else if (damaged != null) {
+    if (damaged != null && (!whole || entries.isEmpty())) {
       throw damaged.cause();
     } else if (!whole) {
       throw new DamagedFileException(

@@ -31,7 +31,8 @@ public record RaftLimits(
 
   public RaftLimits {
     Checks.argument(heartbeatTicks > 0, "heartbeatTicks must be positive");
-    Checks.argument(electionTicks > 2 * heartbeatTicks, "electionTicks must exceed two heartbeats");
+    Checks.argument(
+        electionTicks > 2L * heartbeatTicks, "electionTicks must exceed two heartbeats");
     Checks.argument(maxBatchBytes > 0 && maxBatchEntries > 0, "batch limits must be positive");
     Checks.argument(
         maxInflightMessages > 0 && maxInflightBytes > 0, "in-flight limits must be positive");

@@ -39,7 +39,7 @@ public final class Replication {
         transfer.urgeAgain();
       }
     }
-    int patience = 4 * state.limits().heartbeatTicks();
+    int patience = (int) Math.min(4L * state.limits().heartbeatTicks(), Integer.MAX_VALUE);
     leader
         .followers()
         .forEach((id, progress) -> {

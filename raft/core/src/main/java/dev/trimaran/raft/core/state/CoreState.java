@@ -143,7 +143,8 @@ public final class CoreState {
 
   /** A timeout from {@code [electionTicks, 2 * electionTicks)} (section 5.2). */
   public int randomTimeout() {
-    return limits.electionTicks() + randomness.nextInt(limits.electionTicks());
+    long ticks = (long) limits.electionTicks() + randomness.nextInt(limits.electionTicks());
+    return (int) Math.min(ticks, Integer.MAX_VALUE);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -82,7 +83,7 @@ public final class MemberFile {
       } catch (IOException e) {
         throw damaged("it cannot be read: " + e.getMessage());
       }
-      return decode(bytes.flip(), identity);
+      return decode(bytes.flip(), identity, disk.describe(PATH));
     } finally {
       file.close();
     }
@@ -120,6 +121,8 @@ public final class MemberFile {
       file.truncate(0, this::checked);
       file.write(
           0, encode(save.content()), failure -> loop.execute(() -> written(file, save, failure)));
+    } catch (AccessDeniedException e) {
+      onFailure.accept(e);
     } catch (IOException e) {
       writing = false; // too many files are open: checkSpace tries again
     }
@@ -195,7 +198,7 @@ public final class MemberFile {
     return bytes.putInt(12, crc(bytes));
   }
 
-  private static MemberRecord decode(ByteBuffer bytes, StorageIdentity identity)
+  private static MemberRecord decode(ByteBuffer bytes, StorageIdentity identity, String file)
       throws IOException {
     if (bytes.remaining() < FIXED_BYTES || bytes.getLong(0) != MAGIC) {
       throw damaged("it does not begin as a file of members does");
@@ -206,7 +209,7 @@ public final class MemberFile {
       throw damaged("its checksum does not fit");
     }
     if (bytes.getInt(8) != VERSION) {
-      throw new OtherReleaseException(PATH, bytes.getInt(8), VERSION);
+      throw new OtherReleaseException(file, bytes.getInt(8), VERSION);
     }
     long state = bytes.getLong(48);
     long count = bytes.getLong(56);
@@ -220,7 +223,7 @@ public final class MemberFile {
     var owner =
         new StorageIdentity(bytes.getLong(16), bytes.getLong(24), new NodeId(bytes.getLong(32)));
     if (!owner.equals(identity)) {
-      throw new WrongDirectoryException(PATH, owner, identity);
+      throw new WrongDirectoryException(file, owner, identity);
     }
     Map<NodeId, Long> known = new TreeMap<>();
     bytes.position(FIXED_BYTES);

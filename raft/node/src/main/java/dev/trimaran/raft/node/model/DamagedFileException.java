@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node.model;
 
+import dev.trimaran.base.port.Disk;
 import java.io.IOException;
 
 /** A stored file is damaged, and cutting it would lose acknowledged data. */
@@ -10,6 +11,10 @@ public final class DamagedFileException extends IOException {
   private final String file;
   private final long offset;
   private final String what;
+  private final String remedy;
+
+  /** The file as the message names it. */
+  private final String fullName;
 
   /** Damage for which the caller knows a remedy, see {@link #withRemedy}. */
   public DamagedFileException(String file, long offset, String what) {
@@ -20,20 +25,38 @@ public final class DamagedFileException extends IOException {
    * @param remedy the steps for the operator
    */
   public DamagedFileException(String file, long offset, String what, String remedy) {
-    super((file + " is damaged at offset " + offset + ": " + what + ". " + remedy).strip());
+    this(file, file, offset, what, remedy);
+  }
+
+  private DamagedFileException(
+      String file, String fullName, long offset, String what, String remedy) {
+    super((fullName + " is damaged at offset " + offset + ": " + what + ". " + remedy).strip());
+    this.fullName = fullName;
+    this.remedy = remedy;
     this.file = file;
     this.offset = offset;
     this.what = what;
   }
 
   /** The same, with the steps for the operator. */
-  public DamagedFileException withRemedy(String remedy) {
-    DamagedFileException advised = new DamagedFileException(file, offset, what, remedy);
-    advised.initCause(this);
-    return advised;
+  public DamagedFileException withRemedy(String newRemedy) {
+    return causing(new DamagedFileException(file, fullName, offset, what, newRemedy));
   }
 
-  /** The damaged file, relative to the node's directory. */
+  /**
+   * The same, with the full path of the file in its message. Every Raft group of a node has files
+   * of the same names, so the relative path would point an operator to the wrong file.
+   */
+  public DamagedFileException on(Disk disk) {
+    return causing(new DamagedFileException(file, disk.describe(file), offset, what, remedy));
+  }
+
+  private DamagedFileException causing(DamagedFileException improved) {
+    improved.initCause(this);
+    return improved;
+  }
+
+  /** The damaged file, relative to the directory of its Raft group. */
   public String file() {
     return file;
   }

@@ -10,9 +10,9 @@ public final class WrongDirectoryException extends IOException {
 
   public WrongDirectoryException(String file, StorageIdentity found, StorageIdentity expected) {
     super(
-        "%s belongs to %s, but this is %s. Point the data directory of this node at its own files,"
+        "%s belongs to %s, but this is %s. Nothing was changed. Point the data directory of this node"
                 .formatted(file, text(found), text(expected))
-            + " or start it with an empty directory as a new node.");
+            + " at its own files or, if these are its files, start it with the identity that it had.");
   }
 
   /**
@@ -27,8 +27,9 @@ public final class WrongDirectoryException extends IOException {
                 ? " is of a log that is kept for ever, but this group drops what its snapshots"
                     + " hold."
                 : " is of a log that drops what its snapshots hold, but this group keeps all.")
-            + " Start it with the retention it was made with, or with an empty directory as a new"
-            + " node.");
+            + " Nothing was changed. Start the group with Retention."
+            + (kept ? "KEEP" : "COMPACT")
+            + ", which it was created with.");
   }
 
   private static String text(StorageIdentity identity) {

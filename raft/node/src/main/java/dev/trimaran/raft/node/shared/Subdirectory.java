@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** A directory of a disk as a disk of its own. */
@@ -39,7 +40,7 @@ public final class Subdirectory implements Disk {
 
   @Override
   public DiskFile open(String path, IoQueue queue) throws IOException {
-    return disk.open(prefix + path, queue);
+    return new SubdirectoryFile(path, disk.open(prefix + path, queue));
   }
 
   @Override
@@ -60,5 +61,49 @@ public final class Subdirectory implements Disk {
   @Override
   public long usableBytes() throws IOException {
     return disk.usableBytes();
+  }
+
+  /** A file that reports its path relative to the subdirectory, as it was opened. */
+  private record SubdirectoryFile(String path, DiskFile file) implements DiskFile {
+
+    @Override
+    public long size() throws IOException {
+      return file.size();
+    }
+
+    @Override
+    public int read(long position, ByteBuffer into) throws IOException {
+      return file.read(position, into);
+    }
+
+    @Override
+    public void write(long position, ByteBuffer data, Completion completion) {
+      file.write(position, data, completion);
+    }
+
+    @Override
+    public void writeZeros(long position, int length, Completion completion) {
+      file.writeZeros(position, length, completion);
+    }
+
+    @Override
+    public void writeAgain(long position, long length, Completion completion) {
+      file.writeAgain(position, length, completion);
+    }
+
+    @Override
+    public void sync(Completion completion) {
+      file.sync(completion);
+    }
+
+    @Override
+    public void truncate(long size, Completion completion) {
+      file.truncate(size, completion);
+    }
+
+    @Override
+    public void close() {
+      file.close();
+    }
   }
 }

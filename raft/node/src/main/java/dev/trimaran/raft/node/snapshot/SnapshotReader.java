@@ -30,10 +30,11 @@ public final class SnapshotReader implements Closeable {
   private long chunks;
   private boolean ended;
 
-  private SnapshotReader(DiskFile file, StorageIdentity identity) throws IOException {
+  private SnapshotReader(DiskFile file, String fullName, StorageIdentity identity)
+      throws IOException {
     this.file = file;
     this.size = file.size();
-    this.meta = header(identity);
+    this.meta = header(fullName, identity);
     byte[] first = chunk(Format.SESSIONS);
     if (first == null) {
       throw damage("it has no session table");
@@ -50,7 +51,7 @@ public final class SnapshotReader implements Closeable {
       throws IOException {
     DiskFile file = disk.open(path, Disk.IoQueue.BULK);
     try {
-      return new SnapshotReader(file, identity);
+      return new SnapshotReader(file, disk.describe(path), identity);
     } catch (IOException e) {
       file.close();
       throw e;
@@ -86,7 +87,7 @@ public final class SnapshotReader implements Closeable {
     file.close();
   }
 
-  private SnapshotMeta header(StorageIdentity identity) throws IOException {
+  private SnapshotMeta header(String fullName, StorageIdentity identity) throws IOException {
     ByteBuffer head = ByteBuffer.wrap(take(Format.HEADER_BYTES));
     if (head.getLong() != Format.MAGIC) {
       throw damage("it does not begin as a snapshot does");
@@ -105,10 +106,10 @@ public final class SnapshotReader implements Closeable {
       throw damage("the checksum of its header does not fit");
     }
     if (version != Format.VERSION) {
-      throw new OtherReleaseException(file.path(), version, Format.VERSION);
+      throw new OtherReleaseException(fullName, version, Format.VERSION);
     }
     if (!found.equals(identity)) {
-      throw new WrongDirectoryException(file.path(), found, identity);
+      throw new WrongDirectoryException(fullName, found, identity);
     }
     try {
       return FrameCodec.decodeMeta(encoded);

@@ -3,6 +3,7 @@ package dev.trimaran.raft.node.wal;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import java.io.IOException;
@@ -26,14 +27,23 @@ public final class KeptLogReader {
   /** An interrupted thread closes the channel for all its readers, which then try again. */
   private static final int ATTEMPTS = 5;
 
+  private final Disk disk;
+  private final GroupLog logger;
   private final KeptLog log;
   private final SegmentFiles files;
   private final ArrayBlockingQueue<byte[]> windows = new ArrayBlockingQueue<>(KEPT_WINDOWS);
   private volatile LongConsumer onDamage = segment -> {};
 
   public KeptLogReader(Disk disk, StorageIdentity identity, KeptLog log) {
+    this.disk = disk;
+    this.logger = new GroupLog(identity);
     this.log = log;
     this.files = new SegmentFiles(disk, identity, log);
+  }
+
+  /** Where the users of this reader log what they cannot read. */
+  public GroupLog logger() {
+    return logger;
   }
 
   /** Sets the listener that gets the number of a segment with damaged entries. */
@@ -58,7 +68,8 @@ public final class KeptLogReader {
         KeptLog.Place place = log.locate(index);
         if (place == null) {
           throw new DamagedFileException(
-              Layout.DIRECTORY, 0, "entry " + index + " is in no segment", FrameCursor.REMEDY);
+                  Layout.DIRECTORY, 0, "entry " + index + " is in no segment", FrameCursor.REMEDY)
+              .on(disk);
         }
         read(reading, place, index, page);
       }
@@ -101,7 +112,7 @@ public final class KeptLogReader {
         return;
       } catch (DamagedFileException e) {
         onDamage.accept(place.number());
-        throw e;
+        throw e.on(disk);
       } catch (ClosedChannelException e) {
         reading.renew();
         if (Thread.currentThread().isInterrupted()) {

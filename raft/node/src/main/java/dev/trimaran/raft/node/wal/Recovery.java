@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.wal;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
+import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.OtherReleaseException;
 import dev.trimaran.raft.node.model.StorageIdentity;
@@ -15,13 +16,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads the log at start: cuts a torn tail, refuses damage. Blocks. */
 public final class Recovery {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
   private record Used(SegmentHeader header, String path) {}
 
@@ -265,14 +262,14 @@ public final class Recovery {
         case SOUND -> {
           if (SegmentHeader.version(sector) > Layout.REWRITTEN_VERSION) {
             throw new OtherReleaseException(
-                path, SegmentHeader.version(sector), Layout.REWRITTEN_VERSION);
+                disk.describe(path), SegmentHeader.version(sector), Layout.REWRITTEN_VERSION);
           }
           SegmentHeader header = SegmentHeader.decode(sector);
           if (!header.identity().equals(identity)) {
-            throw new WrongDirectoryException(path, header.identity(), identity);
+            throw new WrongDirectoryException(disk.describe(path), header.identity(), identity);
           }
           if (header.kept() != (kept != null)) {
-            throw new WrongDirectoryException(path, header.kept());
+            throw new WrongDirectoryException(disk.describe(path), header.kept());
           }
           yield header;
         }
@@ -336,7 +333,7 @@ public final class Recovery {
       }
       String wrong = replay.batch(batch.frames(), batch.end());
       if (wrong != null && replay.isLater()) {
-        throw new OtherReleaseException(segment.path(), wrong);
+        throw new OtherReleaseException(disk.describe(segment.path()), wrong);
       }
       if (wrong != null) {
         throw damage(segment.path(), position, wrong);
@@ -370,12 +367,13 @@ public final class Recovery {
           "a batch is unreadable, and one at offset " + later + " was written after it was safe");
     }
     if (reader.begins(position, segment.header().salt())) {
-      LOG.warn(
-          "{} ends at offset {} with an incomplete batch, and is cut there. The node ended while it"
-              + " wrote this batch, so no client got an answer that depends on it; unless the disk has"
-              + " damaged the batch since",
-          segment.path(),
-          position);
+      new GroupLog(identity)
+          .warn(
+              "{} ends at offset {} with an incomplete batch, and is cut there. The node ended while it"
+                  + " wrote this batch, so no client got an answer that depends on it; unless the disk has"
+                  + " damaged the batch since",
+              disk.describe(segment.path()),
+              position);
     }
   }
 

@@ -1,0 +1,32 @@
+package dev.trimaran.raft.node.logging;
+
+import dev.trimaran.raft.node.model.StorageIdentity;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the log lines of one member of a Raft group. A process may run several groups and several
+ * nodes, so each line begins with both: {@code node 6d73, group 2: ...}. Formats and arguments are
+ * those of SLF4J.
+ */
+public record GroupLog(StorageIdentity member) {
+
+  private static final Logger LOG = LoggerFactory.getLogger("dev.trimaran.raft.node.RaftNode");
+
+  public void info(String format, @Nullable Object... arguments) {
+    LOG.info(prefixed(format), arguments);
+  }
+
+  public void warn(String format, @Nullable Object... arguments) {
+    LOG.warn(prefixed(format), arguments);
+  }
+
+  public void error(String format, @Nullable Object... arguments) {
+    LOG.error(prefixed(format), arguments);
+  }
+
+  private String prefixed(String format) {
+    return "node " + member.node() + ", group " + member.group() + ": " + format;
+  }
+}
