@@ -18,6 +18,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 public final class Logging extends ContextAwareBase implements Configurator {
 
   private static final String LEVEL = "trimaran.log.level";
+  private static final String NODE = "trimaran.log.node";
   private static final String FORMAT = "trimaran.log.format";
 
   /** gRPC logs by the JDK's logger: what clients do wrong is no news there. Held, or it is lost. */
@@ -36,11 +37,17 @@ public final class Logging extends ContextAwareBase implements Configurator {
     System.setProperty(FORMAT, json ? "json" : "text");
   }
 
+  /** Sets the node name that every line shows; call it before the first logger is created. */
+  public static void nameNode(String name) {
+    System.setProperty(NODE, name);
+  }
+
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     if (System.getProperty("logback.configurationFile") != null) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
+    context.putProperty("node", System.getProperty(NODE, "-"));
     ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
     appender.setContext(context);
     appender.setName("stderr");
@@ -59,7 +66,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static Encoder<ILoggingEvent> text(LoggerContext context) {
     PatternLayoutEncoder encoder = new PatternLayoutEncoder();
     encoder.setContext(context);
-    encoder.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{20} %msg%n");
+    encoder.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%property{node}] %logger{20} %msg%n");
     encoder.start();
     return encoder;
   }
@@ -70,7 +77,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     encoder.setWithFormattedMessage(true);
     encoder.setWithMessage(false);
     encoder.setWithArguments(false);
-    encoder.setWithContext(false);
+    encoder.setWithContext(true);
     encoder.setWithSequenceNumber(false);
     encoder.start();
     return encoder;

@@ -14,10 +14,13 @@ import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.metrics.PeerMetrics;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the Raft groups of a server have in common: the data directory, the connections to the other
@@ -26,7 +29,9 @@ import java.util.function.Consumer;
  */
 public final class RaftHost implements AutoCloseable {
 
-  /** As traces call them. */
+  private static final Logger LOG = LoggerFactory.getLogger("trimaran");
+
+  /** The names of the groups in traces. */
   private static final List<String> GROUPS = List.of("kv", "events", "subjects", "ring");
 
   /** Routine lines of a group's trace: enough for every message of a gentle load. */
@@ -57,6 +62,11 @@ public final class RaftHost implements AutoCloseable {
     this.peers = new PeerMetrics(with(instruments.faults()), topology.peers().keySet());
     World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
+    LOG.info(
+        "{} is node {}; its Raft groups are 1 (key-value store), 2 (event store), 3 (keys of"
+            + " subjects) and 4 (cache cluster), as far as its roles need them",
+        topology.name(topology.self()),
+        topology.self());
     groups.decorate((group, usual) -> {
       ConsensusFactory chosen = group == 1 && own != null ? own : usual;
       Consumer<String> lines = instruments.trace();
@@ -106,30 +116,52 @@ public final class RaftHost implements AutoCloseable {
 
   /** As the others, also while the directory is being restored. */
   static RaftHost openUnfinished(ServerConfig config, Instruments instruments) throws IOException {
-    Topology topology = Topology.of(config);
+    return open(Topology.of(config), config, instruments);
+  }
+
+  /** Takes the members' identities and addresses from {@code topology} instead of the config. */
+  static RaftHost open(Topology topology, ServerConfig config, Instruments instruments)
+      throws IOException {
     Path directory = config.member().dataDir();
     if (config.cluster().start() == ServerConfig.Start.EXISTING
         && DataDirectory.isEmptyBut(config.cache().directory(), directory)) {
       throw new IOException(
           "the data directory "
               + directory
-              + " is empty, and the cluster is said to exist already; joining one is not supported"
-              + " yet: start with the old directory, say that the cluster is new, or rejoin where"
-              + " this member has lost its directory");
+              + " is empty, and the cluster is said to exist already. Check --data-dir, and that its"
+              + " volume is mounted. If this member has lost its data and the other members are"
+              + " running, start it with --initial-cluster-state rejoin. Use"
+              + " --initial-cluster-state new only to create a cluster without any data; members"
+              + " cannot be added to an existing cluster");
     }
-    RealWorld world =
-        RealWorld.open(
-            new RealWorldConfig(
-                topology.self(),
-                topology.clusterId(),
-                directory,
-                config.member().peerListen().resolve(),
-                topology.peers()));
+    RealWorld world = openWorld(config, topology);
     try {
       return new RaftHost(topology, world, config, instruments);
     } catch (IOException | RuntimeException e) {
       world.close();
       throw e;
+    }
+  }
+
+  private static RealWorld openWorld(ServerConfig config, Topology topology) throws IOException {
+    try {
+      return RealWorld.open(
+          new RealWorldConfig(
+              topology.self(),
+              topology.clusterId(),
+              config.member().dataDir(),
+              config.member().peerListen().resolve(),
+              topology.peers()));
+    } catch (BindException e) {
+      // The member id follows from the advertised address, which defaults to this one.
+      throw new IOException(
+          e.getMessage()
+              + "; is another server running there? Free the port, or choose another by"
+              + " --listen-peer. A node that already has data must keep its advertised peer address"
+              + " (--advertise-peer "
+              + topology.own().peers().getFirst()
+              + ")",
+          e);
     }
   }
 

@@ -124,8 +124,14 @@ final class TextFiles {
     engine.close(client);
     if (answer.startsWith("-")) {
       throw new IOException(
-          "%s/%s is not as it was written: %s; mend the line, or move the file away"
-              .formatted(disk.place(), where, answer.substring(1)));
+          "%s/%s is not as it was written: %s; mend the line. Moving the file away drops %s"
+              .formatted(
+                  disk.place(),
+                  where,
+                  answer.substring(1),
+                  where.equals(Users.FILE)
+                      ? "the users and passwords in it"
+                      : "the settings in it"));
     }
   }
 }

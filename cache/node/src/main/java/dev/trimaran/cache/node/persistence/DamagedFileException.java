@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.persistence;
 
+import dev.trimaran.base.port.Disk;
 import java.io.IOException;
 
 /**
@@ -10,14 +11,22 @@ public final class DamagedFileException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private static final String REMEDY =
-      "Changes that were acknowledged may be lost if it were cut. Restore the file from a copy, or"
-          + " move the directory away to start with an empty cache";
+      "Changes that were acknowledged may be lost if it were cut. Restore the file from a copy. To"
+          + " start with an empty cache instead, move the files cache-* and any dump.rdb out of ";
 
   private final String file;
   private final long offset;
 
-  DamagedFileException(String file, long offset, String what) {
-    super(file + " is damaged at offset " + offset + ": " + what + ". " + REMEDY);
+  DamagedFileException(Disk disk, String file, long offset, String what) {
+    super(
+        disk.describe(file)
+            + " is damaged at offset "
+            + offset
+            + ": "
+            + what
+            + ". "
+            + REMEDY
+            + disk.place());
     this.file = file;
     this.offset = offset;
   }

@@ -91,7 +91,7 @@ final class Recovery {
       snapshot = snapshot(Layout.snapshot(snapshots.lastKey()));
       if (snapshot.generation() != snapshots.lastKey()) {
         throw new DamagedFileException(
-            Layout.snapshot(snapshots.lastKey()), 0, "it is of another generation");
+            disk, Layout.snapshot(snapshots.lastKey()), 0, "it is of another generation");
       }
       obsolete.addAll(snapshots.headMap(snapshot.generation()).values());
       obsolete.addAll(logs.headMap(snapshot.generation()).values());
@@ -136,13 +136,13 @@ final class Recovery {
       FrameReader reader = new FrameReader(file);
       FileHeader header = reader.header();
       if (header == null || header.kind() != Layout.SNAPSHOT) {
-        throw new DamagedFileException(name, 0, "its header is unreadable");
+        throw new DamagedFileException(disk, name, 0, "its header is unreadable");
       }
       checkVersion(name, header);
       long before = requests;
       Log read = frames(name, header.generation(), reader);
       if (!read.sealed()) {
-        throw new DamagedFileException(name, read.end(), "a frame is unreadable");
+        throw new DamagedFileException(disk, name, read.end(), "a frame is unreadable");
       }
       requests = before;
       return new Snapshot(header.generation(), read.end());
@@ -167,7 +167,7 @@ final class Recovery {
           continue;
         }
         if (header == null) {
-          throw new DamagedFileException(name, 0, "its header is unreadable");
+          throw new DamagedFileException(disk, name, 0, "its header is unreadable");
         }
         checkVersion(name, header);
         if (!continues(header, from, last)) {
@@ -176,6 +176,7 @@ final class Recovery {
         }
         if (last != null && !last.sealed()) {
           throw new DamagedFileException(
+              disk,
               Layout.log(last.generation()),
               last.end(),
               "a frame is unreadable, and a log follows");
@@ -193,8 +194,7 @@ final class Recovery {
   }
 
   /** Whether a log is to be replayed after those before it. */
-  private static boolean continues(FileHeader header, long from, @Nullable Log last)
-      throws IOException {
+  private boolean continues(FileHeader header, long from, @Nullable Log last) throws IOException {
     long generation = header.generation();
     if (last == null && generation == from) {
       return true;
@@ -210,18 +210,18 @@ final class Recovery {
     boolean follows = header.continued() == expected;
     if (!follows) {
       throw new DamagedFileException(
-          Layout.log(generation), 0, "the log that it goes on from is missing");
+          disk, Layout.log(generation), 0, "the log that it goes on from is missing");
     }
     return true;
   }
 
-  private static void checkVersion(String name, FileHeader header) throws IOException {
+  private void checkVersion(String name, FileHeader header) throws IOException {
     if (header.version() != Layout.VERSION) {
       throw new IOException(
           String.format(
               Locale.ROOT,
               "%s has format version %d, this release reads %d; start the release that wrote it",
-              name,
+              disk.describe(name),
               header.version(),
               Layout.VERSION));
     }
@@ -246,16 +246,17 @@ final class Recovery {
             target.replay(time, database, request);
           };
       if (!FrameReader.replay(frame, scratch, counting)) {
-        throw new DamagedFileException(name, position, "its requests are malformed");
+        throw new DamagedFileException(disk, name, position, "its requests are malformed");
       }
       position = frame.end();
     }
   }
 
-  private static void tail(String name, long end, FrameReader reader) throws IOException {
+  private void tail(String name, long end, FrameReader reader) throws IOException {
     long later = reader.laterDurableFrame(end);
     if (later >= 0) {
       throw new DamagedFileException(
+          disk,
           name,
           end,
           "a frame is unreadable, and one at offset " + later + " was written when it was safe");

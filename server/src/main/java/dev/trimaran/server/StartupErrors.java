@@ -1,0 +1,31 @@
+package dev.trimaran.server;
+
+import dev.trimaran.raft.node.model.WrongDirectoryException;
+import dev.trimaran.server.config.ServerConfig;
+import java.nio.file.FileSystemException;
+
+/**
+ * Explains why a server cannot start. No advice here may lead an operator away from existing data:
+ * a node that is pointed at another directory starts empty and accepts writes.
+ */
+final class StartupErrors {
+
+  private StartupErrors() {}
+
+  /** The message of the failure, with the settings of the server that bear on it. */
+  static String explain(ServerConfig config, Exception failure) {
+    return switch (failure) {
+      case WrongDirectoryException wrong ->
+          wrong.getMessage()
+              + " The identity of a server follows from --initial-cluster, --initial-cluster-token"
+              + " and its advertised peer address (--advertise-peer, by default --listen-peer):"
+              + " set them as they were when "
+              + config.member().dataDir()
+              + " was created.";
+      // Without a reason, the message of such an exception is only a path.
+      case FileSystemException bare when bare.getReason() == null ->
+          "a file cannot be used (" + bare + "); check that path and its permissions";
+      default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    };
+  }
+}

@@ -1,0 +1,93 @@
+package dev.trimaran.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.server.config.ConfigReader;
+import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** What a server logs when it starts, and where the advice of its start-up errors leads. */
+class StartupErrorsTest {
+
+  @TempDir Path directory;
+
+  private ServerConfig config(String... more) {
+    List<String> words =
+        new ArrayList<>(
+            List.of("--name=n1", "--data-dir=" + directory, "--listen-client=127.0.0.1:0"));
+    words.addAll(List.of(more));
+    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+  }
+
+  private static String errorOf(ServerConfig config) {
+    return StartupErrors.explain(config, catchException(() -> RunningRoles.start(config).close()));
+  }
+
+  private static void startAndStop(ServerConfig config) throws IOException {
+    try (RunningRoles node = RunningRoles.start(config)) {
+      node.ready().join();
+    }
+  }
+
+  @Test
+  void aNodeWhosePeerPortIsTakenKeepsItsDataByFollowingTheAdvice() throws IOException {
+    String anyPort = "--listen-peer=127.0.0.1:0";
+    try (var other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      String taken = "127.0.0.1:" + other.getLocalPort();
+      ServerConfig advised = config(anyPort, "--advertise-peer=" + taken);
+      startAndStop(advised);
+
+      assertThat(errorOf(config("--listen-peer=" + taken)))
+          .contains("--listen-peer", "--advertise-peer " + taken);
+      assertThat(errorOf(config(anyPort)))
+          .contains(directory + "/", "belongs to node", "--advertise-peer")
+          .doesNotContain("empty");
+      startAndStop(advised);
+    }
+  }
+
+  @Test
+  void electionsNameTheirNodeAndGroup() throws IOException {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            lines.add(event.getFormattedMessage());
+          }
+        };
+    appender.start();
+    Logger raft = (Logger) LoggerFactory.getLogger(RaftNode.class);
+    Level before = raft.getLevel();
+    raft.setLevel(Level.INFO);
+    raft.addAppender(appender);
+    try {
+      startAndStop(
+          config("--listen-peer=127.0.0.1:0", "--roles=kv,events", "--events-listen=127.0.0.1:0"));
+    } finally {
+      raft.detachAppender(appender);
+      raft.setLevel(before);
+    }
+    assertThat(lines)
+        .anyMatch(line -> line.matches("node \\p{XDigit}+, group 1: this node is LEADER .*"))
+        .anyMatch(line -> line.matches("node \\p{XDigit}+, group 2: this node is LEADER .*"));
+  }
+}
