@@ -44,11 +44,16 @@ final class CacheClusterCommand implements Callable<Integer> {
   @Option(names = "--rounds", defaultValue = "3", description = "Pairs (default: 3).")
   int rounds;
 
-  @Option(names = "--seconds", defaultValue = "2", description = "Of each cell (default: 2).")
+  @Option(
+      names = "--seconds",
+      converter = Durations.Seconds.class,
+      defaultValue = "2",
+      description = "Of each cell (default: 2).")
   double seconds;
 
   @Option(
       names = "--warm-up",
+      converter = Durations.Seconds.class,
       defaultValue = "30",
       description = "Seconds of load on a new cluster (default: 30; quick: a fifth).")
   double warmUp;

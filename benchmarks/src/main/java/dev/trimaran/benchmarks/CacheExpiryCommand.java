@@ -43,12 +43,14 @@ final class CacheExpiryCommand implements Callable<Integer> {
 
   @Option(
       names = "--spread",
+      converter = Durations.Seconds.class,
       defaultValue = "5",
       description = "Seconds in which their deadlines lie (default: 5).")
   double spread;
 
   @Option(
       names = "--window",
+      converter = Durations.Seconds.class,
       description = "Seconds to wait after the last deadline (default: 30, quick 10).")
   @Nullable Double window;
 

@@ -42,6 +42,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
 
   @Option(
       names = "--rest",
+      converter = Durations.WholeSeconds.class,
       defaultValue = "15",
       description = "Seconds that a loaded server is left alone before B/entry (default: 15).")
   int rest;

@@ -43,12 +43,14 @@ final class CacheThroughputCommand implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
+      converter = Durations.Seconds.class,
       defaultValue = "2",
       description = "That each cell lasts at least (default: 2).")
   double seconds;
 
   @Option(
       names = "--warm-up",
+      converter = Durations.Seconds.class,
       description = "Seconds of its own load before each cell (default: 1, quick 0.5).")
   @Nullable Double warmUp;
 

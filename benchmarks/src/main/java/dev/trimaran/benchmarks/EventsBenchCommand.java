@@ -24,8 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
     name = "events",
     mixinStandardHelpOptions = true,
     description = {
-      "Appends with an expected revision, reads of streams and of the log, of the event store, of",
-      "PostgreSQL and of Kafka (appends), in turn. All write durably before they answer."
+      "Compares the event store with PostgreSQL and Kafka.",
+      "Measures appends with an expected revision, and reads of streams and of the log (Kafka: only",
+      "appends). All write durably before they answer."
     })
 final class EventsBenchCommand implements Callable<Integer> {
 
@@ -41,11 +42,16 @@ final class EventsBenchCommand implements Callable<Integer> {
   @Option(names = "--rounds", defaultValue = "3", description = "Of every row (default: 3).")
   int rounds;
 
-  @Option(names = "--seconds", defaultValue = "4", description = "Of each cell (default: 4).")
+  @Option(
+      names = "--seconds",
+      converter = Durations.Seconds.class,
+      defaultValue = "4",
+      description = "Of each cell (default: 4).")
   double seconds;
 
   @Option(
       names = "--settle",
+      converter = Durations.Seconds.class,
       defaultValue = "4",
       description = {
         "Seconds of each row's load, for each rival, before the first row is measured",
@@ -55,6 +61,7 @@ final class EventsBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
+      converter = Durations.Seconds.class,
       defaultValue = "2",
       description = "Seconds of its own load before each cell (default: 2).")
   double warmUp;

@@ -34,11 +34,16 @@ final class KvBenchCommand implements Callable<Integer> {
   @Option(names = "--rounds", defaultValue = "3", description = "Pairs (default: 3).")
   int rounds;
 
-  @Option(names = "--seconds", defaultValue = "5", description = "Of each cell (default: 5).")
+  @Option(
+      names = "--seconds",
+      converter = Durations.WholeSeconds.class,
+      defaultValue = "5",
+      description = "Of each cell (default: 5).")
   int seconds;
 
   @Option(
       names = "--warm-up",
+      converter = Durations.WholeSeconds.class,
       defaultValue = "10",
       description = "Seconds of load before the ranges and before the puts (default: 10).")
   int warmUp;

@@ -17,8 +17,8 @@ import picocli.CommandLine.Spec;
     name = "projections",
     mixinStandardHelpOptions = true,
     description = {
-      "Events a second into a read model of one row for each account, by the toolkit's projections",
-      "and by a loop that commits each event. The events are generated as they are read."
+      "Measures the throughput of projections into a read model with one row for each account.",
+      "The baseline is a loop that commits each event. The events are generated as they are read."
     })
 public final class ProjectionsCommand implements Callable<Integer> {
 

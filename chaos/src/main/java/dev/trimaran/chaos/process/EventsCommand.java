@@ -26,10 +26,11 @@ final class EventsCommand implements Callable<Integer> {
 
   @Option(
       names = "--pause",
+      converter = Durations.Millis.class,
       paramLabel = "MS",
       defaultValue = "10",
       description = "Milliseconds between a writer's appends (default: ${DEFAULT-VALUE}).")
-  private int pause;
+  private Duration pause = Duration.ZERO;
 
   @Option(names = "--keep", description = "Leave logs and data even when nothing is wrong.")
   private boolean keep;
@@ -43,7 +44,7 @@ final class EventsCommand implements Callable<Integer> {
             Program.server(options.launcher),
             options.length(),
             options.every(),
-            Duration.ofMillis(pause),
+            pause,
             options.seed,
             keep,
             options.directory);

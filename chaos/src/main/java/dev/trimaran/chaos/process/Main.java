@@ -72,17 +72,19 @@ public final class Main {
 
     @Option(
         names = "--down",
+        converter = Durations.Seconds.class,
         paramLabel = "S",
         defaultValue = "2",
         description = "Seconds until a killed node is started again (default: ${DEFAULT-VALUE}).")
-    private int down;
+    private Duration down = Duration.ZERO;
 
     @Option(
         names = "--pace",
+        converter = Durations.Millis.class,
         paramLabel = "MS",
         defaultValue = "20",
         description = "Milliseconds between puts of new keys (default: ${DEFAULT-VALUE}).")
-    private int pace;
+    private Duration pace = Duration.ZERO;
 
     @Option(
         names = "--wipe",
@@ -109,7 +111,7 @@ public final class Main {
             case ETCD -> Program.etcd();
           };
       return RunPlan.of(scenario, program.with(flags), nodes, common.length(), common.directory)
-          .withTimes(common.every(), Duration.ofSeconds(down), Duration.ofMillis(pace))
+          .withTimes(common.every(), down, pace)
           .withSeed(common.seed)
           .withWipe(wipe)
           .withKeep(keep);

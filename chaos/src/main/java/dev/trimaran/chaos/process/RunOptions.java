@@ -9,17 +9,19 @@ final class RunOptions {
 
   @Option(
       names = "--seconds",
+      converter = Durations.Seconds.class,
       paramLabel = "S",
       defaultValue = "60",
       description = "How long nodes are hit (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+  private Duration length = Duration.ZERO;
 
   @Option(
       names = "--every",
+      converter = Durations.Seconds.class,
       paramLabel = "S",
       defaultValue = "5",
       description = "Seconds from one hit to the next, at least (default: ${DEFAULT-VALUE}).")
-  private int every;
+  private Duration every = Duration.ZERO;
 
   @Option(
       names = "--seed",
@@ -43,10 +45,10 @@ final class RunOptions {
   Path directory = Path.of("");
 
   Duration length() {
-    return Duration.ofSeconds(seconds);
+    return length;
   }
 
   Duration every() {
-    return Duration.ofSeconds(every);
+    return every;
   }
 }

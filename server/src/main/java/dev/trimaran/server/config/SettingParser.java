@@ -1,24 +1,21 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.file.DurationText;
 import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads settings of the common kinds; what is wrong with one is told by its name and its value. */
 final class SettingParser {
 
   private static final List<String> UNITS = List.of("k", "m", "g", "t");
-
-  /** One part of a duration: a number, and its unit. */
-  private static final Pattern PART = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
 
   private final ResolvedSettings from;
 
@@ -44,24 +41,32 @@ final class SettingParser {
         .toList();
   }
 
+  /** A setting whose flag ends in a unit of time also accepts a duration, such as {@code 2s}. */
   long number(Setting setting, long least, long most) {
     String text = from.text(setting);
+    boolean isMillis = setting.flag().endsWith("-ms");
+    boolean isTime = isMillis || setting.flag().endsWith("-seconds");
     try {
-      long number = Long.parseLong(text);
+      long number =
+          isTime
+              ? DurationText.count(text, isMillis ? ChronoUnit.MILLIS : ChronoUnit.SECONDS)
+              : Long.parseLong(text);
       if (number >= least && number <= most) {
         return number;
       }
-    } catch (NumberFormatException _) {
+    } catch (IllegalArgumentException _) {
       // reported below with the range
     }
+    String unit = isMillis ? "milliseconds" : "seconds";
     throw new ConfigException(
         String.format(
             Locale.ROOT,
-            "%s is '%s'; it is a number from %d to %d",
+            "%s is '%s'; it is a number from %d to %d%s",
             from.named(setting),
             text,
             least,
-            most));
+            most,
+            isTime ? " (whole " + unit + "), or a duration in that range, such as 2s" : ""));
   }
 
   String oneOf(Setting setting, Set<String> allowed) {
@@ -108,26 +113,13 @@ final class SettingParser {
   /** A time as Go writes it: {@code 500ms}, {@code 10s}, {@code 1h30m}; 0 needs no unit. */
   Duration duration(Setting setting) {
     String text = from.text(setting);
-    Duration sum = Duration.ZERO;
-    Matcher part = PART.matcher(text);
-    int end = text.equals("0") ? 1 : 0;
-    while (end < text.length() && part.find(end) && part.start() == end) {
-      long millis =
-          switch (part.group(2)) {
-            case "ms" -> 1;
-            case "s" -> 1_000;
-            case "m" -> 60_000;
-            default -> 3_600_000;
-          };
-      sum = sum.plusMillis(Math.round(Double.parseDouble(part.group(1)) * millis));
-      end = part.end();
-    }
-    if (end == 0 || end < text.length()) {
+    try {
+      return DurationText.parse(text);
+    } catch (IllegalArgumentException _) {
       throw new ConfigException(
           "%s is '%s'; it is a duration, such as 500ms, 10s or 1h30m"
               .formatted(from.named(setting), text));
     }
-    return sum;
   }
 
   /**
