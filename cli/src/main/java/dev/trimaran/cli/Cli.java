@@ -11,6 +11,7 @@ import dev.trimaran.cli.demo.DemoCommand;
 import dev.trimaran.cli.kv.KvVerbs;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.model.Verb;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -22,7 +23,9 @@ import dev.trimaran.cli.status.MemberListCommand;
 import dev.trimaran.cli.status.StatusCommand;
 import dev.trimaran.cli.stream.StreamVerbs;
 import dev.trimaran.cli.stream.SubscriptionVerbs;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,11 +70,26 @@ final class Cli {
 
   /** Runs the command; returns its exit code. */
   int run(String... words) {
-    String[] args = withHelp(words);
-    Output output = new Output(console, format(args));
+    Output output = new Output(console, format(words));
+    String[] args;
+    try {
+      if (words.length > 1
+          && words[0].equals("help")
+          && Subcommands.OF_LAUNCHER.contains(words[1])) {
+        return helpOfLauncher(words);
+      }
+      args = resolved(words);
+    } catch (CliError e) {
+      output.error(e);
+      return e.exit().number();
+    }
     CommandLine command =
         configure(command(RootCommand::new, verbs, Set.copyOf(Arrays.asList(args))));
     command.setExecutionExceptionHandler((failure, _, _) -> {
+      if (failure instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+        return ExitCode.INTERRUPTED.number();
+      }
       CliError error = failure instanceof CliError known ? known : unexpected(failure);
       output.error(error);
       return error.exit().number();
@@ -83,15 +101,51 @@ final class Cli {
     return command.execute(args);
   }
 
-  /** {@code help kv put} is {@code kv put --help}; without a word, all is explained. */
-  private static String[] withHelp(String... words) {
-    if (words.length > 0 && !words[0].equals("help")) {
-      return words;
+  /**
+   * Checks the subcommands at the start of the line. {@code help kv put} and {@code kv help put}
+   * become {@code kv put --help}, and an empty line asks for help too.
+   */
+  private String[] resolved(String... words) {
+    List<String> path = new ArrayList<>();
+    List<Verb> next = verbs;
+    boolean isHelp = words.length == 0;
+    int i = 0;
+    for (; i < words.length && !next.isEmpty() && !words[i].startsWith("-"); i++) {
+      String word = words[i];
+      if (word.equals("help")) {
+        isHelp = true;
+        continue;
+      }
+      List<Verb> known = next;
+      next =
+          known.stream()
+              .filter(verb -> verb.name().equals(word))
+              .findFirst()
+              .orElseThrow(() -> Subcommands.unknown(path, word, known))
+              .verbs();
+      path.add(word);
     }
-    List<String> asked =
-        new ArrayList<>(Arrays.asList(words).subList(Math.min(1, words.length), words.length));
-    asked.add("--help");
-    return asked.toArray(String[]::new);
+    List<String> args = new ArrayList<>(path);
+    args.addAll(isHelp ? List.of("--help") : Arrays.asList(words).subList(i, words.length));
+    return args.toArray(String[]::new);
+  }
+
+  /** Turns {@code help bench kv} into {@code bench kv --help}, which only the launcher can run. */
+  private int helpOfLauncher(String... words) {
+    List<String> command = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
+    command.add("--help");
+    CliError failed =
+        new CliError(
+            ExitCode.USAGE,
+            "USAGE",
+            words[1] + " has a help page of its own",
+            "trimaran " + String.join(" ", command));
+    command.addFirst(System.getProperty("trimaran.launcher", ""));
+    try {
+      return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue();
+    } catch (IOException _) {
+      throw failed;
+    }
   }
 
   private CommandLine configure(CommandLine command) {
@@ -100,6 +154,7 @@ final class Cli {
     boolean plain = System.getenv("NO_COLOR") != null || !console.terminal();
     command.setColorScheme(CommandLine.Help.defaultColorScheme(plain ? Ansi.OFF : Ansi.AUTO));
     command.setUsageHelpAutoWidth(true);
+    command.setCaseInsensitiveEnumValuesAllowed(true);
     return command;
   }
 
@@ -139,6 +194,10 @@ final class Cli {
     }
     String help = command.getCommandSpec().qualifiedName() + " --help";
     String hint = near.isEmpty() ? help : "did you mean " + String.join(" or ", near) + "? " + help;
+    if (failure instanceof CommandLine.UnmatchedArgumentException
+        && !command.getSubcommands().isEmpty()) {
+      hint = "options follow the last subcommand; " + help;
+    }
     return new CliError(ExitCode.USAGE, "USAGE", message, hint);
   }
 
@@ -155,10 +214,11 @@ final class Cli {
     if (System.getenv("TRIMARAN_DEBUG") != null) {
       failure.printStackTrace(console.err());
     }
+    Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
     return new CliError(
         ExitCode.FAILED,
         "FAILED",
-        failure.toString(),
+        cause instanceof IOException io ? Failures.ofFile(io) : failure.toString(),
         "TRIMARAN_DEBUG=1 in the environment shows where it happened");
   }
 

@@ -43,9 +43,22 @@ public final class Main {
       System.setProperty("java.util.logging.config.class", Silence.class.getName());
     }
     int exit = run(args, new Console(System.in, out, err, terminal));
-    out.flush();
+    if (out.checkError() && exit == 0 && isOutputAFile()) {
+      err.println("trimaran: cannot write to standard output, so the output is incomplete");
+      err.println("  next: check the free space; the command itself has been executed");
+      exit = ExitCode.FAILED.number();
+    }
     err.flush();
     return exit;
+  }
+
+  /** A reader that closes its pipe, as {@code head} does, has lost nothing that it wanted. */
+  private static boolean isOutputAFile() {
+    try {
+      return new FileOutputStream(FileDescriptor.out).getChannel().position() >= 0;
+    } catch (IOException _) {
+      return false; // A pipe has no position.
+    }
   }
 
   private static int run(String[] args, Console console) {

@@ -2,10 +2,15 @@ package dev.trimaran.cli.cache;
 
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.transport.Authorities;
+import dev.trimaran.cli.transport.Endpoints;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.TransportErrors;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,7 +38,7 @@ public final class CacheOptions {
   private static final String HERE = "127.0.0.1:6379";
 
   @Option(
-      names = "--endpoint",
+      names = {"--endpoint", "--endpoints"},
       paramLabel = "HOST:PORT",
       description = {
         "Where the cache serves, several with commas (default: $TRIMARAN_CACHE_ENDPOINT, else the",
@@ -51,7 +56,7 @@ public final class CacheOptions {
       names = {"-n", "--database"},
       paramLabel = "N",
       description = "Number of the database (default: 0).")
-  int database;
+  @Nullable Integer database;
 
   @Option(
       names = "--user",
@@ -74,10 +79,11 @@ public final class CacheOptions {
 
   @Option(
       names = "--timeout",
+      converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "5",
       description = "How long a request may take (default: 5).")
-  double timeoutSeconds = 5;
+  Duration timeout = Duration.ofSeconds(5);
 
   private List<String> fallbacks = List.of();
 
@@ -99,10 +105,10 @@ public final class CacheOptions {
     fallbacks = others;
   }
 
-  private List<String> endpoints() {
+  private Endpoints endpoints() {
     Optional<String> named = named();
     if (named.isPresent()) {
-      return Stream.of(named.get().split(",", -1)).map(String::strip).toList();
+      return Endpoints.parse(Service.CACHE, named.get());
     }
     List<String> local = LocalCluster.cacheEndpoints(localDirectory().orElseThrow());
     if (local.isEmpty() && directory != null) {
@@ -112,18 +118,19 @@ public final class CacheOptions {
           "no local cluster with a cache lives in " + directory,
           "start one with: trimaran up --dir " + directory);
     }
-    return local.isEmpty() ? List.of(HERE) : local;
+    return Endpoints.of(local.isEmpty() ? List.of(HERE) : local);
   }
 
   /** Connects, has {@code work} done, and turns what fails into the error to report. */
   public <T extends @Nullable Object> T ask(Function<Connection, T> work) {
-    List<String> all = Stream.concat(endpoints().stream(), fallbacks.stream()).distinct().toList();
-    all.forEach(CacheOptions::parse);
+    Endpoints named = endpoints();
+    List<String> all =
+        Stream.concat(named.addresses().stream(), fallbacks.stream()).distinct().toList();
     for (int i = 0; ; i++) {
       String address = all.get(i);
       Connection connection;
       try {
-        connection = reported(address, () -> connect(address));
+        connection = reported(address, () -> connect(address, named));
       } catch (CliError e) {
         if (e.exit() != ExitCode.UNREACHABLE || i == all.size() - 1) {
           throw e;
@@ -135,6 +142,8 @@ public final class CacheOptions {
           () -> {
             try (connection) {
               return work.apply(connection);
+            } catch (JedisConnectionException e) {
+              throw lost(address, e);
             }
           });
     }
@@ -156,38 +165,34 @@ public final class CacheOptions {
     }
   }
 
-  private Connection connect(String address) {
-    int millis = (int) Math.clamp(Math.round(timeoutSeconds * 1000), 1L, 86_400_000L);
+  private Connection connect(String address, Endpoints named) {
+
     DefaultJedisClientConfig.Builder config =
         DefaultJedisClientConfig.builder()
             .resp2()
-            .timeoutMillis(millis)
-            .database(database)
+            .timeoutMillis((int) timeout.toMillis())
+            .database(database == null ? named.database().orElse(0) : database)
             .clientName("trimaran-cli")
-            .ssl(tls || authority != null);
+            .ssl(tls || named.isEncrypted() || authority != null);
     if (authority != null) {
       config.sslSocketFactory(Authorities.context(authority).getSocketFactory());
     }
-    String password = System.getenv(PASSWORD);
+    String password = named.password().isEmpty() ? System.getenv(PASSWORD) : named.password();
     if (password != null && !password.isEmpty()) {
       config.password(password);
     }
-    if (user != null) {
-      config.user(user);
+    String name = user == null ? named.user() : user;
+    if (!name.isEmpty()) {
+      if (password == null || password.isEmpty()) {
+        throw new CliError(
+            ExitCode.USAGE,
+            "NO_PASSWORD",
+            "the user " + name + " needs a password",
+            "set " + PASSWORD);
+      }
+      config.user(name);
     }
-    return new Connection(parse(address), config.build());
-  }
-
-  private static HostAndPort parse(String address) {
-    try {
-      return HostAndPort.from(address);
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "BAD_ENDPOINT",
-          "'" + address + "' is not host:port",
-          "--endpoint " + HERE);
-    }
+    return new Connection(HostAndPort.from(address), config.build());
   }
 
   private static CliError refused(String text) {
@@ -203,12 +208,32 @@ public final class CacheOptions {
         : new CliError(ExitCode.FAILED, "REFUSED", text, "");
   }
 
+  /** The request was sent, so the cache may have executed it. */
+  private static CliError lost(String address, JedisConnectionException failure) {
+    return new CliError(
+        ExitCode.INDEFINITE,
+        "INDEFINITE",
+        "no reply from the cache at "
+            + address
+            + " ("
+            + Failures.reason(failure)
+            + "); a write may or may not have happened",
+        "read before you repeat a write; a blocking command needs a longer --timeout");
+  }
+
   private static CliError unreachable(String address, JedisConnectionException failure) {
+    if (String.valueOf(failure.getMessage()).startsWith("Unknown reply")) {
+      return Service.CACHE.notAt(address);
+    }
+    // Jedis reports the failure to connect to each address of the host as a suppressed exception.
+    Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;
     return new CliError(
         ExitCode.UNREACHABLE,
         "UNREACHABLE",
-        "cannot speak to a cache at " + address + ": " + TransportErrors.root(failure).getMessage(),
-        "see what runs with trimaran ps, start a cluster with trimaran up, or name another with"
-            + " --endpoint");
+        "cannot speak to a cache at " + address + ": " + Failures.reason(cause),
+        TransportErrors.isHangUp(cause)
+            ? Service.CACHE.portHint() + "; if it uses TLS, add --tls or --tls-ca FILE"
+            : "see what runs with trimaran ps, start a cluster with trimaran up, or name another with"
+                + " --endpoint");
   }
 }

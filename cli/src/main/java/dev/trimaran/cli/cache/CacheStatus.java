@@ -1,5 +1,6 @@
 package dev.trimaran.cli.cache;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,10 +54,10 @@ public record CacheStatus(
    *
    * @throws dev.trimaran.cli.model.CliError when it cannot be asked
    */
-  public static CacheStatus ask(String endpoint, double timeoutSeconds) {
+  public static CacheStatus ask(String endpoint, Duration timeout) {
     CacheOptions options = new CacheOptions();
     options.endpoint = endpoint;
-    options.timeoutSeconds = timeoutSeconds;
+    options.timeout = timeout;
     Object text = options.ask(open -> RedisReply.of(open, "INFO", List.of("everything")));
     return of(endpoint, InfoFields.of(String.valueOf(text)));
   }
@@ -72,7 +73,7 @@ public record CacheStatus(
         endpoint,
         keys,
         number(info, "used_memory"),
-        number(info, "maxmemory"),
+        number(info, info.containsKey("maxmemory_effective") ? "maxmemory_effective" : "maxmemory"),
         number(info, "connected_clients"),
         number(info, "instantaneous_ops_per_sec"),
         number(info, "keyspace_hits"),

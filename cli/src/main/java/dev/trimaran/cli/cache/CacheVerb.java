@@ -1,11 +1,17 @@
 package dev.trimaran.cli.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +20,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import redis.clients.jedis.Protocol;
 
 /** The verbs that are one request. */
 abstract sealed class CacheVerb implements Runnable {
 
   private final Console console;
 
-  @Mixin private final CacheOptions connection = new CacheOptions();
+  @Mixin final CacheOptions connection = new CacheOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
   CacheVerb(Console console) {
@@ -60,11 +67,24 @@ abstract sealed class CacheVerb implements Runnable {
 
     @Override
     public void run() {
-      Object value = ask("GET", List.of(key));
+      byte[] value =
+          connection.ask(open -> {
+            open.sendCommand(Protocol.Command.GET, key.getBytes(UTF_8));
+            return open.getBinaryBulkReply();
+          });
       if (value == null) {
         throw absent(key);
       }
-      answer("value", value);
+      String text = new String(value, UTF_8);
+      answers()
+          .answer(
+              Arrays.equals(text.getBytes(UTF_8), value)
+                  ? Map.of("value", text)
+                  : Map.of("value_base64", Base64.getEncoder().encodeToString(value)),
+              out -> {
+                out.writeBytes(value);
+                out.println();
+              });
     }
   }
 
@@ -78,8 +98,12 @@ abstract sealed class CacheVerb implements Runnable {
     @Parameters(paramLabel = "VALUE", index = "1")
     String value = "";
 
-    @Option(names = "--ttl", paramLabel = "SECONDS", description = "It expires after so long.")
-    @Nullable Double ttlSeconds;
+    @Option(
+        names = "--ttl",
+        converter = Converters.Seconds.class,
+        paramLabel = "SECONDS",
+        description = "It expires after so long.")
+    @Nullable Duration ttl;
 
     @Option(names = "--if-absent", description = "Only where the key does not exist.")
     boolean ifAbsent;
@@ -94,8 +118,8 @@ abstract sealed class CacheVerb implements Runnable {
     @Override
     public void run() {
       List<String> arguments = new ArrayList<>(List.of(key, value));
-      if (ttlSeconds != null) {
-        arguments.addAll(List.of("PX", Long.toString(Math.round(ttlSeconds * 1000))));
+      if (ttl != null) {
+        arguments.addAll(List.of("PX", Long.toString(ttl.toMillis())));
       }
       if (ifAbsent) {
         arguments.add("NX");
@@ -166,8 +190,8 @@ abstract sealed class CacheVerb implements Runnable {
     @Parameters(paramLabel = "KEY", index = "0")
     String key = "";
 
-    @Parameters(paramLabel = "SECONDS", index = "1")
-    double seconds;
+    @Parameters(paramLabel = "SECONDS", index = "1", converter = Converters.Seconds.class)
+    Duration ttl = Duration.ZERO;
 
     Expire(Console console) {
       super(console);
@@ -175,11 +199,15 @@ abstract sealed class CacheVerb implements Runnable {
 
     @Override
     public void run() {
-      Object done = ask("PEXPIRE", List.of(key, Long.toString(Math.round(seconds * 1000))));
+      Object done = ask("PEXPIRE", List.of(key, Long.toString(ttl.toMillis())));
       if (!Long.valueOf(1).equals(done)) {
         throw absent(key);
       }
-      answer("expires_in_seconds", seconds);
+      if (ttl.toMillis() > 0) {
+        answer("expires_in_seconds", ttl.toMillis() / 1000.0);
+      } else {
+        answers().answer(Map.of("expires_in_seconds", 0.0, "deleted", true), "deleted " + key);
+      }
     }
   }
 
@@ -200,6 +228,13 @@ abstract sealed class CacheVerb implements Runnable {
     @Override
     public void run() {
       String text = String.valueOf(ask("INFO", sections));
+      if (text.isBlank()) {
+        throw new CliError(
+            ExitCode.NOT_FOUND,
+            "NOT_FOUND",
+            "the cache has no section " + String.join(" or ", sections),
+            "trimaran cache info everything prints all sections");
+      }
       Map<String, String> fields = InfoFields.of(text);
       answers().answer(fields, out -> text.lines().forEach(out::println));
     }
@@ -208,7 +243,7 @@ abstract sealed class CacheVerb implements Runnable {
   /** {@code trimaran cache do}. */
   @Command(
       name = "do",
-      description = "Any command of the protocol: trimaran cache do HSET user:1 name Ada",
+      description = {"Sends any Redis command.", "Example: trimaran cache do HSET user:1 name Ada"},
       mixinStandardHelpOptions = true)
   static final class Do extends CacheVerb {
 

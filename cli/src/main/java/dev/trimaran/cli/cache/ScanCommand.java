@@ -1,5 +1,7 @@
 package dev.trimaran.cli.cache;
 
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import java.util.ArrayList;
@@ -38,6 +40,14 @@ final class ScanCommand implements Runnable {
   @Override
   public void run() {
     List<String> keys = List.copyOf(connection.ask(this::scan));
+    // Modules of Redis add types, so an unknown type is an error only if no key has it.
+    if (keys.isEmpty() && type != null && !type.matches("(?i)string|hash|list|set|zset|stream")) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "USAGE",
+          "'" + type + "' is not a type of key",
+          "--type string, hash, list, set, zset or stream");
+    }
     output.on(console).answer(Map.of("keys", keys), out -> keys.forEach(out::println));
   }
 

@@ -10,9 +10,12 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -50,6 +53,7 @@ final class ClusterDirectory {
   private static final int RING_VERSION = 2;
 
   private static final int SECRET_BYTES = 32;
+  private static final int MAX_DELETE_ATTEMPTS = 100;
   private static final String FORMAT = "format";
   private static final String NODES = "nodes";
   private static final String HOST = "host";
@@ -214,6 +218,23 @@ final class ClusterDirectory {
     return lock;
   }
 
+  /**
+   * Waits until no other command injects or ends a fault. The end of a kill starts a node, which
+   * must not happen while the cluster is being stopped.
+   */
+  FileChannel lockFaults() throws IOException {
+    FileChannel lock =
+        FileChannel.open(
+            path.resolve("fault-lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      lock.lock();
+      return lock;
+    } catch (IOException e) {
+      lock.close();
+      throw e;
+    }
+  }
+
   private Properties properties() {
     Properties properties = new Properties();
     try {
@@ -306,13 +327,17 @@ final class ClusterDirectory {
     clear(data(member));
   }
 
+  /** Deletes a tree, and starts again if a process that is ending adds or removes a file in it. */
   static void clear(Path data) throws IOException {
-    if (!Files.exists(data)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(data)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
+    for (int attempt = 1; Files.exists(data); attempt++) {
+      try (Stream<Path> files = Files.walk(data)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.deleteIfExists(file);
+        }
+      } catch (UncheckedIOException | NoSuchFileException | DirectoryNotEmptyException e) {
+        if (attempt == MAX_DELETE_ATTEMPTS) {
+          throw e;
+        }
       }
     }
   }

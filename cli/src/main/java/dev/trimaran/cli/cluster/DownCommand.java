@@ -2,16 +2,19 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.channels.FileChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +29,9 @@ public final class DownCommand implements Callable<Integer> {
   /** How often the processes are looked at while they stop. */
   private static final long POLL_MILLIS = 20;
 
+  /** How long a killed process may take to exit, however short {@code --timeout} is. */
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
+
   private final Console console;
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
@@ -33,10 +39,11 @@ public final class DownCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
+      converter = Converters.Wait.class,
       paramLabel = "SECONDS",
       defaultValue = "30",
       description = "How long to wait for a graceful stop (default: 30).")
-  int timeoutSeconds = 30;
+  Duration timeout = Duration.ofSeconds(30);
 
   @Option(names = "--force", description = "Kill the nodes that have not stopped by then.")
   boolean force;
@@ -49,8 +56,13 @@ public final class DownCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     ClusterDirectory cluster = directory.open();
     Map<Member, ProcessHandle> running = new LinkedHashMap<>();
-    for (Member member : cluster.existing().members()) {
-      ProcessFaults.end(cluster, member);
+    List<Member> members = cluster.existing().members();
+    try (FileChannel _ = cluster.lockFaults()) {
+      for (Member member : members) {
+        ProcessFaults.end(cluster, member);
+      }
+    }
+    for (Member member : members) {
       NodeProcess process = cluster.process(member);
       process.running().ifPresent(handle -> running.put(member, handle));
       if (process.state() == NodeProcess.State.DEAD) {
@@ -58,10 +70,10 @@ public final class DownCommand implements Callable<Integer> {
       }
     }
     running.values().forEach(ProcessHandle::destroy);
-    Map<Member, ProcessHandle> stubborn = await(cluster, running);
+    Map<Member, ProcessHandle> stubborn = await(cluster, running, timeout);
     if (force && !stubborn.isEmpty()) {
       stubborn.values().forEach(ProcessHandle::destroyForcibly);
-      stubborn = await(cluster, running);
+      stubborn = await(cluster, running, KILL_TIMEOUT);
     }
     List<String> stopped = new ArrayList<>();
     for (Member member : running.keySet()) {
@@ -75,7 +87,10 @@ public final class DownCommand implements Callable<Integer> {
       throw new CliError(
           ExitCode.FAILED,
           "STILL_RUNNING",
-          names + " did not stop within " + timeoutSeconds + " s",
+          names
+              + " did not stop within "
+              + BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString()
+              + " s",
           "trimaran down --force kills what does not stop");
     }
     String line =
@@ -88,8 +103,9 @@ public final class DownCommand implements Callable<Integer> {
 
   /** Waits until all have stopped, up to the time limit; returns those that have not. */
   private Map<Member, ProcessHandle> await(
-      ClusterDirectory cluster, Map<Member, ProcessHandle> running) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+      ClusterDirectory cluster, Map<Member, ProcessHandle> running, Duration limit)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
     Map<Member, ProcessHandle> left = new LinkedHashMap<>(running);
     while (true) {
       left.entrySet()

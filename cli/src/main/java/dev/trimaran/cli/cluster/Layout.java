@@ -28,7 +28,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
 
   static final int STRIDE = 10;
   static final int DEFAULT_PORT_BASE = 2379;
-  private static final int LAST_PORT = 65_535;
+  static final int LAST_PORT = 65_535;
 
   /** The highest port of node 1 that leaves room for all other nodes. */
   private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MOST_WITH_ADDED;
@@ -69,6 +69,9 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     int all = ring.added().isEmpty() ? nodes : ring.added().getLast();
     if (eventsPort != 0) {
       requirePorts("--events-port", eventsPort, STRIDE * (nodes - 1));
+    }
+    if (cachePort != 0) {
+      requirePorts("--cache-port", cachePort, 0);
     }
     requirePorts("--port-base", portBase, STRIDE * (all - 1) + 1);
     if (ring.vnodes() != 0) {
@@ -119,8 +122,13 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return new CliError(ExitCode.USAGE, "USAGE", message, hint);
   }
 
+  /** The port of the dashboard on node 1. */
+  static int dashboardPort(int portBase) {
+    return above(portBase, DASHBOARD_DISTANCE, 8);
+  }
+
   int dashboardPort(Member member) {
-    return above(portBase, DASHBOARD_DISTANCE, 8) + member.clientPort() - portBase;
+    return dashboardPort(portBase) + member.clientPort() - portBase;
   }
 
   /** On loopback, wherever the other ports are: it has no password. */

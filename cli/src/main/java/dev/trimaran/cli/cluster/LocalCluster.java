@@ -5,6 +5,7 @@ import dev.trimaran.cli.etcd.EndpointStatus;
 import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,10 +73,13 @@ public final class LocalCluster {
 
   /** The node that says that it leads the key-value store; of several, that of the latest term. */
   public static Optional<String> leader(Path directory) {
+    return leader(directory, Duration.ofMillis(500));
+  }
+
+  static Optional<String> leader(Path directory, Duration timeout) {
     List<Member> founders = new ClusterDirectory(directory).existing().founders();
     KvClientConfig all = KvClientConfig.of(founders.stream().map(Member::client).toList());
-    Map<String, EndpointStatus> statuses =
-        EndpointStatus.ofEach(all.withTimeout(Duration.ofMillis(500)));
+    Map<String, EndpointStatus> statuses = EndpointStatus.ofEach(all.withTimeout(timeout));
     TreeMap<Long, String> leaders = new TreeMap<>();
     for (Member member : founders) {
       if (statuses.get(member.client()) instanceof EndpointStatus.Answer own && own.isLeader()) {
@@ -88,11 +92,14 @@ public final class LocalCluster {
   /** Kills all processes of a cluster, and deletes its directory with all in it. */
   public static void destroy(Path directory) throws IOException {
     ClusterDirectory cluster = new ClusterDirectory(directory);
-    for (Member member : cluster.layout().map(Layout::members).orElse(List.of())) {
-      ProcessFaults.stopTimer(cluster.timer(member));
-      NodeProcess process = cluster.process(member);
-      process.running().ifPresent(ProcessHandle::destroyForcibly);
-      while (process.state() == NodeProcess.State.RUNNING) {
+    try (FileChannel _ = cluster.lockFaults()) {
+      List<Member> members = cluster.layout().map(Layout::members).orElse(List.of());
+      cluster.forgetLayout(); // A fault that waits for the lock then finds no cluster.
+      for (Member member : members) {
+        ProcessFaults.stopTimer(cluster.timer(member));
+        cluster.process(member).running().ifPresent(ProcessHandle::destroyForcibly);
+      }
+      while (members.stream().anyMatch(member -> cluster.process(member).running().isPresent())) {
         LockSupport.parkNanos(5_000_000);
       }
     }

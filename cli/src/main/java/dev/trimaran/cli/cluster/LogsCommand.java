@@ -1,6 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
@@ -38,11 +39,12 @@ public final class LogsCommand implements Callable<Integer> {
   boolean follow;
 
   @Option(
-      names = {"-n", "--lines"},
+      names = {"-n", "--lines", "--tail"},
+      converter = Converters.Count.class,
       paramLabel = "N",
       defaultValue = "100",
       description = "Start N lines before the end; 0 for all (default: 100).")
-  int lines = 100;
+  long lines = 100;
 
   @Parameters(paramLabel = "NODE", description = "n1, n2, ...")
   String node = "";

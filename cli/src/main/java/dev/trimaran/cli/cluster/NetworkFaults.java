@@ -21,7 +21,7 @@ record NetworkFaults(ClusterDirectory cluster) {
   private static final int PATIENCE_MS = 2_000;
 
   /** The fault of one direction; each node ends it by itself. */
-  record Link(int lossPercent, int delayMs, int seconds) {}
+  record Link(int lossPercent, long delayMs, long seconds) {}
 
   void from(Member victim, List<Member> others, Link link) {
     if (!tell(victim, others, link)) {

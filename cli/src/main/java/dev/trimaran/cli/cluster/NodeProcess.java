@@ -3,6 +3,7 @@ package dev.trimaran.cli.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,10 +67,9 @@ final class NodeProcess {
   Optional<ProcessHandle> running() {
     List<String> lines;
     try {
-      if (!Files.exists(file)) {
-        return Optional.empty();
-      }
       lines = Files.readAllLines(file);
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -67,6 +67,13 @@ final class PortCheck {
     members.forEach(member -> ports(member).forEach(port -> requireFree(layout, port)));
   }
 
+  /** Network faults are injected through the dashboards, so {@code --chaos} needs their ports. */
+  static void requireDashboards(Layout layout, List<Member> members) {
+    for (Member member : members) {
+      requireFree(layout, new Port(member, layout.dashboardPort(member), "dashboard", ""));
+    }
+  }
+
   /** Whether a port of 127.0.0.1 can be opened. */
   static boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket()) {

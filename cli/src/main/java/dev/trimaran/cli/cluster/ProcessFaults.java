@@ -33,13 +33,13 @@ final class ProcessFaults {
                     "if its data does not matter: trimaran down, then trimaran up --chaos"));
   }
 
-  void kill(Member member, int seconds) throws IOException, InterruptedException {
+  void kill(Member member, long seconds) throws IOException, InterruptedException {
     ProcessHandle process = running(member);
     resumeAfter(member, seconds);
     process.destroyForcibly();
   }
 
-  void pause(Member member, int seconds) throws IOException, InterruptedException {
+  void pause(Member member, long seconds) throws IOException, InterruptedException {
     ProcessHandle process = running(member);
     resumeAfter(member, seconds);
     signal(process, "STOP");
@@ -89,10 +89,10 @@ final class ProcessFaults {
     return isSet;
   }
 
-  private void resumeAfter(Member member, int seconds) throws IOException {
+  private void resumeAfter(Member member, long seconds) throws IOException {
     stopTimer(cluster.timer(member));
     List<String> words = new ArrayList<>(Spawner.ownSession());
-    words.addAll(List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Integer.toString(seconds)));
+    words.addAll(List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Long.toString(seconds)));
     words.addAll(List.of(Spawner.launcher(), "fault", "resume", member.name()));
     words.addAll(List.of("--dir", cluster.path().toAbsolutePath().toString()));
     cluster.timer(member).record(Spawner.detached(words, cluster.log(member)).toHandle());

@@ -9,6 +9,7 @@ import dev.trimaran.cli.etcd.EtcdClient;
 import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.transport.EventHttpClient;
 import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.cli.transport.TransportErrors;
@@ -116,7 +117,7 @@ final class Readiness {
           why =
               pages.address(path)
                   + ": "
-                  + e
+                  + Failures.reason(e)
                   + (path.equals(READY) && isEncrypted(e) ? ENCRYPTED : "");
         }
         pause(member, why, deadline);

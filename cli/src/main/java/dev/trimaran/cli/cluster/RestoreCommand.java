@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Makes a new local cluster whose event store is that of a backup, or of an application that",
-      "had it inside and is stopped; trimaran up starts it.",
+      "Creates a local cluster from a backup, or from a closed embedded event store.",
+      "Start the cluster with trimaran up.",
       "A server elsewhere does the same with: trimaran server --restore-events BACKUP ..."
     },
     mixinStandardHelpOptions = true)

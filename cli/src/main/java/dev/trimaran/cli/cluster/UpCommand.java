@@ -2,6 +2,7 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -107,10 +108,11 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
+      converter = Converters.Wait.class,
       paramLabel = "SECONDS",
       defaultValue = "60",
       description = "How long to wait until every node serves (default: 60).")
-  int timeoutSeconds = 60;
+  Duration timeout = Duration.ofSeconds(60);
 
   @Parameters(
       paramLabel = "SERVER_FLAG",
@@ -128,6 +130,13 @@ public final class UpCommand implements Callable<Integer> {
     Spawner.requireFlags(
         serverFlags, "trimaran up --nodes 3 starts three nodes; flags for the servers follow --");
     ring.check(serverFlags);
+    if ((noCache && cachePort != null) || (noEvents && eventsPort != null)) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "USAGE",
+          "a port is given for a service that --no-cache or --no-events turns off",
+          "leave out one of the two options");
+    }
     Output answers = output.on(console);
     ClusterDirectory cluster = directory.open();
     cluster.requireRestored();
@@ -147,6 +156,14 @@ public final class UpCommand implements Callable<Integer> {
     List<Member> absent =
         layout.members().stream().filter(member -> !runs(cluster, member)).toList();
     PortCheck.requireFree(layout, absent);
+    if (chaos) {
+      PortCheck.requireDashboards(layout, absent);
+    }
+    if (absent.isEmpty() && !serverFlags.isEmpty()) {
+      answers.note(
+          "trimaran: all nodes are already running, so the flags after -- were not applied;"
+              + " run trimaran down first");
+    }
     Transport events = events(cluster, isDown);
     List<Member> fresh =
         layout.members().stream()
@@ -171,10 +188,10 @@ public final class UpCommand implements Callable<Integer> {
       answers.progress("starting " + member.name() + " ...");
       started.put(member, spawner.start(member));
     }
-    Duration limit = Duration.ofSeconds(timeoutSeconds);
+
     Readiness.Leader leader;
     try {
-      leader = new Readiness(cluster, layout, started, events).await(limit);
+      leader = new Readiness(cluster, layout, started, events).await(timeout);
     } catch (CliError e) {
       if (existing.isEmpty() && e.code().equals(Readiness.NODE_EXITED)) {
         undo(cluster, started, fresh);
@@ -239,10 +256,12 @@ public final class UpCommand implements Callable<Integer> {
     if (portBase != null && portBase != layout.portBase()) {
       different.add("--port-base " + layout.portBase());
     }
-    if (cachePort != null && cachePort != layout.cachePort()) {
+    if ((noCache && layout.cachePort() != 0)
+        || (cachePort != null && cachePort != layout.cachePort())) {
       different.add("--cache-port " + layout.cachePort());
     }
-    if (eventsPort != null && eventsPort != layout.eventsPort()) {
+    if ((noEvents && layout.eventsPort() != 0)
+        || (eventsPort != null && eventsPort != layout.eventsPort())) {
       different.add("--events-port " + layout.eventsPort());
     }
     if (host != null && !host.equals(layout.host())) {

@@ -5,7 +5,9 @@ import dev.trimaran.cli.etcd.EtcdCall;
 import dev.trimaran.cli.etcd.EtcdClient;
 import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.transport.Endpoints;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -24,9 +26,8 @@ public final class ConnectionOptions {
   private static final String VARIABLE = "TRIMARAN_ENDPOINTS";
 
   @Option(
-      names = "--endpoints",
+      names = {"--endpoints", "--endpoint"},
       paramLabel = "HOST:PORT",
-      split = ",",
       description = {
         "Where the cluster serves, separated by commas (default: $TRIMARAN_ENDPOINTS, else the",
         "cluster in --dir, else 127.0.0.1:2379)."
@@ -41,25 +42,33 @@ public final class ConnectionOptions {
 
   @Option(
       names = "--timeout",
+      converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "5",
       description = "How long a request may take (default: 5).")
-  double timeoutSeconds = 5;
+  Duration timeout = Duration.ofSeconds(5);
 
   /** The endpoints, as above. */
   public List<String> endpoints() {
     if (endpoints != null) {
-      return endpoints;
+      return Endpoints.parse(Service.KV, String.join(",", endpoints)).addresses();
     }
     if (directory != null) {
       return LocalCluster.existingEndpoints(directory);
     }
     String variable = System.getenv(VARIABLE);
     if (variable != null && !variable.isBlank()) {
-      return List.of(variable.split(","));
+      return Endpoints.parse(Service.KV, variable).addresses();
     }
     List<String> local = LocalCluster.endpoints(LocalCluster.DEFAULT_DIRECTORY);
     return local.isEmpty() ? List.of("127.0.0.1:2379") : local;
+  }
+
+  /** Whether the endpoints are all nodes of a local cluster. */
+  public boolean isLocal() {
+    return !isElsewhere()
+        && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
+            .isEmpty();
   }
 
   /** The caches of the cluster, where the endpoints are those of a local one. */
@@ -84,21 +93,15 @@ public final class ConnectionOptions {
         directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  private boolean isElsewhere() {
+  /** Whether the user has chosen the endpoints, rather than a directory or the default. */
+  public boolean isElsewhere() {
     String variable = System.getenv(VARIABLE);
     return endpoints != null || directory == null && variable != null && !variable.isBlank();
   }
 
   /** How long a request may take. */
   public Duration timeout() {
-    if (!(timeoutSeconds > 0 && timeoutSeconds <= 86_400)) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          "--timeout is " + timeoutSeconds + ", but a request may take from 0 to 86400 seconds",
-          "--timeout 5");
-    }
-    return Duration.ofNanos((long) (timeoutSeconds * 1e9));
+    return timeout;
   }
 
   /** Makes one call and waits for its response; a failure becomes the error to report. */
@@ -122,15 +125,7 @@ public final class ConnectionOptions {
 
   /** Where the cluster is, and how long it may take to answer. */
   public KvClientConfig config() {
-    try {
-      return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
-    } catch (IllegalArgumentException e) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "BAD_ENDPOINT",
-          String.valueOf(e.getMessage()),
-          "--endpoints 127.0.0.1:2379,127.0.0.1:2389");
-    }
+    return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
   }
 
   /** What to report of a failed request. */

@@ -23,6 +23,14 @@ public final class EventLogin {
     return user == null ? "" : user + ":" + password();
   }
 
+  /** The same, with the user and password of a URL (each may be empty) as the fallback. */
+  public String credentials(String urlUser, String urlPassword) {
+    if (user != null || urlUser.isEmpty()) {
+      return credentials();
+    }
+    return urlUser + ":" + (urlPassword.isEmpty() ? password() : urlPassword);
+  }
+
   private static String password() {
     String password = System.getenv(PASSWORD);
     if (password == null || password.isEmpty()) {

@@ -2,6 +2,8 @@ package dev.trimaran.cli.connection;
 
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
 import java.util.List;
 
@@ -11,6 +13,9 @@ final class RequestErrors {
   private RequestErrors() {}
 
   static CliError of(KvException failure, List<String> endpoints) {
+    if (TransportErrors.isOtherProtocol(failure)) {
+      return Service.KV.notAt(String.join(", ", endpoints));
+    }
     return switch (failure.kind()) {
       case UNREACHABLE ->
           new CliError(
@@ -24,15 +29,29 @@ final class RequestErrors {
       case DENIED ->
           new CliError(
               ExitCode.DENIED, "DENIED", failure.text(), "check who you are and your rights");
-      case NO_ANSWER ->
-          failure.definite()
-              ? new CliError(
-                  ExitCode.INDEFINITE,
-                  "TIMEOUT",
-                  "no answer from " + String.join(", ", endpoints) + ": " + failure.text(),
-                  "look at trimaran status, then try again, perhaps with a longer --timeout")
-              : indefinite(failure.text());
+      case NO_ANSWER -> unanswered(failure, endpoints);
     };
+  }
+
+  private static CliError unanswered(KvException failure, List<String> endpoints) {
+    CliError error =
+        failure.definite()
+            ? new CliError(
+                ExitCode.INDEFINITE,
+                "TIMEOUT",
+                "no answer from " + String.join(", ", endpoints) + ": " + failure.text(),
+                "look at trimaran status, then try again, perhaps with a longer --timeout")
+            : indefinite(failure.text());
+    // A port for peers hangs up on a client just as a node does that crashes.
+    boolean isHangUp =
+        failure.text().contains("Network closed") || failure.text().contains("Connection reset");
+    return isHangUp
+        ? new CliError(
+            error.exit(),
+            error.code(),
+            error.message(),
+            error.hint() + "; " + Service.KV.portHint())
+        : error;
   }
 
   /** There was no answer, because nodes know no leader. */

@@ -43,7 +43,7 @@ final class Coroner {
         before = now;
         aliveNanos = nanos;
         if (turn % 20 == 0) {
-          leader = LocalCluster.leader(cluster).orElse("");
+          leader = LocalCluster.leader(cluster).orElse(leader);
         }
         Thread.sleep(POLL_MILLIS);
       }
@@ -60,7 +60,10 @@ final class Coroner {
     Optional<String> next = LocalCluster.leader(cluster);
     for (; next.isEmpty(); next = LocalCluster.leader(cluster)) {
       if (System.nanoTime() - deadline > 0) {
-        return dead + " killed, nobody leads: that takes two of three nodes";
+        return dead
+            + " killed, no leader after "
+            + PATIENCE.toSeconds()
+            + " s: an election takes two of three nodes that can reach each other";
       }
       Thread.sleep(POLL_MILLIS);
     }

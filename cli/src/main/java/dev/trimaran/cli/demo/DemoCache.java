@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -21,11 +22,10 @@ final class DemoCache implements RecordedLoad.Target {
 
   private final List<String> endpoints;
   private int node;
-  private Connection client;
+  private @Nullable Connection client;
 
   DemoCache(List<String> endpoints) {
     this.endpoints = endpoints;
-    client = connect();
   }
 
   private Connection connect() {
@@ -35,13 +35,15 @@ final class DemoCache implements RecordedLoad.Target {
   }
 
   private synchronized Object ask(Protocol.Command command, String... words) {
+    Connection open = client == null ? connect() : client;
+    client = null; // After an error, a late reply could be taken for the reply to the next request.
     try {
-      client.sendCommand(command, words);
-      return client.getOne();
+      open.sendCommand(command, words);
+      Object reply = open.getOne();
+      client = open;
+      return reply;
     } catch (JedisException e) {
-      Connection failed = client;
-      client = connect();
-      failed.close();
+      open.close();
       throw e;
     }
   }

@@ -2,30 +2,39 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cli.cluster.FreePorts;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.etcd.EtcdClient;
+import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.JsonReader;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.raft.client.KvClientConfig;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,16 +55,27 @@ public final class DemoCommand implements Callable<Integer> {
   private static final Duration STORE_PAUSE = Duration.ofMillis(100);
   private static final Duration CACHE_PAUSE = Duration.ofMillis(20);
 
+  private static final int NODES = 3;
+
+  /** Another program can take a port between the check and the start of the node. */
+  private static final int MAX_START_ATTEMPTS = 3;
+
   private final Console console;
   private final ToIntBiFunction<Console, String[]> verbs;
   private final List<Thread> threads = new ArrayList<>();
   private final Console silent;
   private Path cluster = Path.of("");
+  private @Nullable EventLog log;
+  private @Nullable DemoReadModel readModel;
+
+  /** Set by q or a signal. A subcommand may swallow an interrupt, but not this. */
+  private volatile boolean isEnding;
 
   @Option(
       names = "--port-base",
       paramLabel = "P",
-      description = "Moves all ports, as for up (default: 2379).")
+      description =
+          "Moves all ports, as for up (default: 2379). Ports in use are replaced by free ones.")
   int portBase = 2379;
 
   /**
@@ -73,43 +93,88 @@ public final class DemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     cluster = Files.createTempDirectory("trimaran-demo-");
-    CompletableFuture<Void> tidy = new CompletableFuture<>();
+    CompletableFuture<Void> cleanedUp = new CompletableFuture<>();
     Thread main = Thread.currentThread();
     Runnable atSignal =
         () -> {
+          isEnding = true;
           main.interrupt();
-          tidy.join();
+          cleanedUp.join();
         };
     Runtime.getRuntime().addShutdownHook(new Thread(atSignal));
     try {
-      return run();
+      int exit = start();
+      return exit == 0 ? run() : exit;
     } catch (InterruptedException _) {
       return ExitCode.INTERRUPTED.number();
     } finally {
       try {
-        tidy();
+        // A thread of its own, so that Ctrl-C after q cannot interrupt the clean-up.
+        CompletableFuture.runAsync(this::cleanUp, task -> Thread.ofPlatform().start(task)).join();
       } finally {
-        tidy.complete(null);
+        cleanedUp.complete(null);
       }
     }
   }
 
-  private int run() throws IOException, InterruptedException {
+  /** Starts the nodes. However slow the machine is, it waits until they serve or one has exited. */
+  private int start() throws IOException, InterruptedException {
     long began = System.nanoTime();
-    var errors = new Console(silent.in(), silent.out(), console.err(), console.terminal());
-    int exit = verb(errors, "up", "--chaos", "--cache-vnodes=256", "--port-base=" + portBase);
-    if (exit != 0) {
-      return exit;
+    new Output(console, OutputFormat.table).rewrite("starting " + NODES + " nodes ...");
+    for (int attempt = 1; ; attempt++) {
+      FreePorts ports = FreePorts.choose(NODES, portBase);
+      List<String> words =
+          new ArrayList<>(
+              List.of("up", "--chaos", "--cache-vnodes=256", "--timeout=1h", "--output=json"));
+      words.addAll(ports.options());
+      var out = new ByteArrayOutputStream();
+      var err = new ByteArrayOutputStream();
+      var captured =
+          new Console(
+              silent.in(),
+              new PrintStream(out, true, UTF_8),
+              new PrintStream(err, true, UTF_8),
+              false);
+      int exit = verb(captured, words.toArray(String[]::new));
+      if (isEnding) {
+        throw new InterruptedException();
+      }
+      if (exit == 0) {
+        greet(
+            (System.nanoTime() - began) / 1e9,
+            field(JsonReader.read(out.toByteArray()), "leader"),
+            ports.taken());
+        return exit;
+      }
+      boolean isUndone = LocalCluster.endpoints(cluster).isEmpty();
+      if (attempt == MAX_START_ATTEMPTS || exit != ExitCode.FAILED.number() || !isUndone) {
+        Object error =
+            JsonReader.read(err.toByteArray()) instanceof Map<?, ?> document
+                ? document.get("error")
+                : null;
+        throw new CliError(
+            ExitCode.FAILED,
+            field(error, "code"),
+            "the demo cannot start: " + field(error, "message"),
+            "trimaran up starts the same nodes and keeps their logs");
+      }
     }
+  }
+
+  private static String field(@Nullable Object document, String name) {
+    return document instanceof Map<?, ?> fields ? String.valueOf(fields.get(name)) : "";
+  }
+
+  private int run() throws IOException, InterruptedException {
     var events =
         RemoteConfig.of(String.join(",", LocalCluster.eventsEndpoints(cluster)))
             .withAttemptTimeout(PATIENCE);
-    greet((System.nanoTime() - began) / 1e9);
-    try (EventLog log = RemoteEventLog.connect(events);
-        Keyboard keyboard = new Keyboard(console.in())) {
+    try (Keyboard keyboard = new Keyboard(console.in())) {
+      log = RemoteEventLog.connect(events);
+      readModel = new DemoReadModel(log, cluster);
       List<RecordedLoad> loads = startLoads(log);
-      start(new Coroner(cluster, loads, this::say)::run);
-      for (char key = ' '; key != 'q'; key = keyboard.next()) {
+      inBackground(new Coroner(cluster, loads, this::say)::run);
+      for (char key = ' '; key != 'q' && !isEnding; key = keyboard.next()) {
         obey(key);
         new Output(console, OutputFormat.table)
             .rewrite(
@@ -119,12 +184,12 @@ public final class DemoCommand implements Callable<Integer> {
                     + " errors");
       }
     }
-    return ExitCode.OK.number();
+    return (isEnding ? ExitCode.INTERRUPTED : ExitCode.OK).number();
   }
 
-  private void greet(double seconds) {
+  private void greet(double seconds, String leader, List<Integer> taken) {
     String command = System.getProperty("trimaran.command", "./trimaran");
-    String leader = LocalCluster.leader(cluster).orElse("unknown");
+
     say(String.format(Locale.ROOT, "✓ 3 nodes up in %.1f s    leader %s", seconds, leader));
     say("  Dashboard  " + LocalCluster.dashboard(cluster));
     say(
@@ -133,29 +198,50 @@ public final class DemoCommand implements Callable<Integer> {
                 LocalCluster.endpoints(cluster).getFirst(),
                 LocalCluster.cacheEndpoints(cluster).getFirst(),
                 LocalCluster.eventsEndpoints(cluster).getFirst()));
+    if (!taken.isEmpty()) {
+      say(
+          "  Ports in use by another program, replaced by free ones: "
+              + taken.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+    }
     say("  Try:  " + command + " fault slow n2 --dir " + cluster);
     say("  " + KEYS);
   }
 
-  private List<RecordedLoad> startLoads(EventLog log) throws IOException {
+  private List<RecordedLoad> startLoads(EventLog log) {
     var keys = KvClientConfig.of(LocalCluster.endpoints(cluster)).withTimeout(PATIENCE);
     List<RecordedLoad> loads =
         List.of(
             new RecordedLoad(new DemoKeys(new EtcdClient(keys)), STORE_PAUSE),
             new RecordedLoad(new DemoCache(LocalCluster.cacheEndpoints(cluster)), CACHE_PAUSE),
             new RecordedLoad(new DemoOrders(log), STORE_PAUSE));
-    loads.forEach(load -> start(load::run));
-    Path projection = Files.writeString(cluster.resolve("orders.sql"), DemoOrders.PROJECTION);
-    String database = "jdbc:sqlite:" + cluster.resolve("orders.db");
-    start(() -> {
-      verb(silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start", "--timeout=60");
-      verb(silent, "proj", "run", projection.toString(), "--db", database, "--timeout=60");
-    });
+    loads.forEach(load -> inBackground(load::run));
+    inBackground(this::createGroup);
     return loads;
   }
 
-  private void start(Runnable work) {
-    threads.add(Thread.ofPlatform().daemon().start(work));
+  /** Tries until the group exists; an attempt that has timed out may have created it. */
+  private void createGroup() {
+    int exit = ExitCode.FAILED.number();
+    while (!isEnding && exit != 0 && exit != ExitCode.NOT_FOUND.number()) {
+      exit =
+          verb(silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start", "--timeout=60");
+      LockSupport.parkNanos(PATIENCE.toNanos());
+    }
+  }
+
+  /** Work that fails because the cluster is being removed has nothing to report. */
+  private void inBackground(Runnable work) {
+    Runnable quietAtTheEnd =
+        () -> {
+          try {
+            work.run();
+          } catch (RuntimeException e) {
+            if (!isEnding) {
+              throw e;
+            }
+          }
+        };
+    threads.add(Thread.ofPlatform().daemon().start(quietAtTheEnd));
   }
 
   private void obey(char key) {
@@ -172,7 +258,11 @@ public final class DemoCommand implements Callable<Integer> {
   private void fault(Console told, String fault, String node) {
     new Output(console, OutputFormat.table).rewrite("");
     var errors = new Console(silent.in(), told.out(), console.err(), false);
-    verb(errors, "fault", fault, node, "--for", FAULT_SECONDS);
+    if (node.isEmpty()) {
+      verb(errors, "fault", fault);
+    } else {
+      verb(errors, "fault", fault, node, "--for", FAULT_SECONDS);
+    }
   }
 
   private void open() {
@@ -194,15 +284,32 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private synchronized void say(String line) {
+    if (isEnding) {
+      return;
+    }
     new Output(console, OutputFormat.table).rewrite("");
     console.out().println(line);
     console.out().flush();
   }
 
-  private void tidy() throws IOException {
-    boolean _ = Thread.interrupted();
+  /** Stops everything that writes into the directory before the directory is deleted. */
+  private void cleanUp() {
+    isEnding = true;
     threads.forEach(Thread::interrupt);
     new Output(console, OutputFormat.table).rewrite("");
-    LocalCluster.destroy(cluster);
+    try {
+      try {
+        if (log != null) {
+          log.close();
+        }
+        if (readModel != null) {
+          readModel.close();
+        }
+      } finally {
+        LocalCluster.destroy(cluster);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

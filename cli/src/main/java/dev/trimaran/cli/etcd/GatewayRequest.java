@@ -134,6 +134,9 @@ final class GatewayRequest {
     if (status == OK && !message.has("error")) {
       return message.has("result") ? message.message("result") : message;
     }
+    if (status != OK && status < SERVER_ERRORS && !error.has("code") && !error.has("grpc_code")) {
+      throw new NoGateway(); // Another HTTP server, such as the dashboard, has rejected the path.
+    }
     throw refusal(error);
   }
 

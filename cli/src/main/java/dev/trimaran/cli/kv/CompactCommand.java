@@ -3,6 +3,7 @@ package dev.trimaran.cli.kv;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.etcd.EtcdCall;
 import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import java.util.Map;
@@ -23,7 +24,10 @@ public final class CompactCommand implements Runnable {
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "REV", description = "The oldest revision that stays readable.")
+  @Parameters(
+      paramLabel = "REV",
+      converter = Converters.Count.class,
+      description = "The oldest revision that stays readable.")
   long revision;
 
   @Option(names = "--physical", description = "Wait until the memory is given back.")

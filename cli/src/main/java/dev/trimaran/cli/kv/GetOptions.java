@@ -1,6 +1,7 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.Converters;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,10 +40,18 @@ final class GetOptions {
 
   @Mixin KeyRange range = new KeyRange();
 
-  @Option(names = "--limit", paramLabel = "N", description = "At most N keys; 0 for all.")
+  @Option(
+      names = "--limit",
+      converter = Converters.Count.class,
+      paramLabel = "N",
+      description = "At most N keys; 0 for all.")
   long limit;
 
-  @Option(names = "--rev", paramLabel = "REV", description = "As of this revision.")
+  @Option(
+      names = "--rev",
+      converter = Converters.Count.class,
+      paramLabel = "REV",
+      description = "As of this revision.")
   long revision;
 
   @Option(

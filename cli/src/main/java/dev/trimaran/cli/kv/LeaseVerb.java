@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.etcd.EtcdCall;
 import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import java.util.Base64;
@@ -44,7 +47,10 @@ abstract sealed class LeaseVerb implements Runnable {
   @Command(name = "grant", description = "Grants a lease.", mixinStandardHelpOptions = true)
   static final class Grant extends LeaseVerb {
 
-    @Parameters(paramLabel = "TTL", description = "Seconds it lives without being kept alive.")
+    @Parameters(
+        paramLabel = "TTL",
+        converter = Converters.WholeSeconds.class,
+        description = "Seconds it lives without being kept alive.")
     long ttl;
 
     Grant(Console console) {
@@ -112,6 +118,13 @@ abstract sealed class LeaseVerb implements Runnable {
       EtcdMessage response =
           connection.ask(
               EtcdCall.LEASE_TIME_TO_LIVE, new EtcdMessage().with("ID", lease).with("keys", keys));
+      if (response.number("TTL") < 0 && response.number("grantedTTL") == 0) {
+        throw new CliError(
+            ExitCode.NOT_FOUND,
+            "NOT_FOUND",
+            "lease " + name(lease) + " has expired, was revoked or never existed",
+            "trimaran kv lease list");
+      }
       Map<String, Object> data = data(lease);
       data.put("ttl_seconds", response.number("TTL"));
       data.put("granted_ttl_seconds", response.number("grantedTTL"));

@@ -46,6 +46,14 @@ final class PutOptions {
   EtcdMessage request(ValueSource standardInput) {
     byte[] bytes;
     if (ignoreValue) {
+      if (value != null) {
+        throw new CliError(
+            ExitCode.USAGE,
+            "USAGE",
+            "--ignore-value keeps the current value, so VALUE would not be stored",
+            "leave out one of them");
+      }
+
       bytes = new byte[0];
     } else if (value != null) {
       bytes = value.getBytes(UTF_8);

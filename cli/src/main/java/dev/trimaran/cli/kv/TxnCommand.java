@@ -63,6 +63,13 @@ public final class TxnCommand implements Runnable {
     if (compares.isEmpty() && success.isEmpty() && failure.isEmpty()) {
       readStandardInput();
     }
+    if (compares.isEmpty() && success.isEmpty() && failure.isEmpty()) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "BAD_TXN",
+          "the transaction is empty: standard input has no comparison and no operation",
+          "give --if, --then and --else, or check the input");
+    }
     EtcdMessage request =
         new EtcdMessage()
             .with("compare", compares.stream().map(TxnText::compare).toList())

@@ -3,6 +3,7 @@ package dev.trimaran.cli.kv;
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
@@ -38,13 +39,21 @@ public final class WatchCommand implements Runnable {
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--rev", paramLabel = "REV", description = "Start with this revision.")
+  @Option(
+      names = "--rev",
+      converter = Converters.Count.class,
+      paramLabel = "REV",
+      description = "Start with this revision.")
   long revision;
 
   @Option(names = "--prev-kv", description = "Show what each key was before.")
   boolean previous;
 
-  @Option(names = "--max-events", paramLabel = "N", description = "End after N events.")
+  @Option(
+      names = "--max-events",
+      converter = Converters.Count.class,
+      paramLabel = "N",
+      description = "End after N events.")
   long maxEvents = Long.MAX_VALUE;
 
   public WatchCommand(Console console) {

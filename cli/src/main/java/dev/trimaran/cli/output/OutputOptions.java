@@ -12,6 +12,11 @@ public final class OutputOptions {
       description = "How answers and errors are written: table, json or yaml (default: table).")
   OutputFormat format = OutputFormat.table;
 
+  /** Whether the output is text rather than JSON or YAML. */
+  public boolean isForPeople() {
+    return format == OutputFormat.table;
+  }
+
   /** The writer of answers in the format that was asked for. */
   public Output on(Console console) {
     return new Output(console, format);

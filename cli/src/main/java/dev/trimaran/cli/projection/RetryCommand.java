@@ -1,5 +1,7 @@
 package dev.trimaran.cli.projection;
 
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.stream.EventOptions;
@@ -37,6 +39,14 @@ final class RetryCommand implements Runnable {
   @Override
   public void run() {
     Projection projection = projector.projection();
+    if (projector.database.state(projection.name()).quarantined().stream()
+        .noneMatch(each -> each.stream().equals(stream))) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NOT_FOUND",
+          "the stream " + stream + " is not in quarantine in " + projection.name(),
+          "trimaran proj explain " + projection.name() + " --db URL lists the streams that are");
+    }
     DatabaseOptions.told(() -> {
       try (EventLog log = connection.log()) {
         if (skip) {

@@ -1,14 +1,32 @@
 package dev.trimaran.cli.projection;
 
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** How many workers fill the tables. */
 final class WorkersOption {
 
   @Option(
       names = "--workers",
+      converter = Range.class,
       paramLabel = "N",
       defaultValue = "1",
       description = "That share the streams, 1 to 64 (default: 1).")
   int count = 1;
+
+  /** Rejects a count outside the range before a database is created. */
+  static final class Range implements ITypeConverter<Integer> {
+    private static final int MAX_WORKERS = 64;
+
+    @Override
+    public Integer convert(String text) {
+      int count = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+      if (count < 1 || count > MAX_WORKERS) {
+        throw new TypeConversionException(
+            "'" + text + "' is not a number from 1 to " + MAX_WORKERS);
+      }
+      return count;
+    }
+  }
 }

@@ -47,8 +47,8 @@ abstract sealed class RingChange implements Callable<Integer> {
   @Command(
       name = "add",
       description = {
-        "Starts one more node of a local cluster, which runs only the cache, and waits until it has",
-        "its share. With a name: gives a node that was removed its share again."
+        "Adds a cache-only node to a local cluster, and waits until it has its share of the data.",
+        "With a name: gives a node that was removed its share again."
       },
       mixinStandardHelpOptions = true)
   static final class Add extends RingChange {
@@ -79,6 +79,9 @@ abstract sealed class RingChange implements Callable<Integer> {
             "trimaran ring add " + name);
       }
       Optional<Fields> known = before.node(name);
+      boolean isMember =
+          starter.isEmpty()
+              && known.filter(node -> node.text("state").equals("active")).isPresent();
       if (starter.isEmpty()
           || known.filter(node -> node.text("state").equals("leaving")).isPresent()) {
         Fields.ask(connection, List.of("ADD", name));
@@ -91,7 +94,7 @@ abstract sealed class RingChange implements Callable<Integer> {
       } else if (local().isPresent()) {
         local().get().leaves(name, false);
       }
-      answer(name, noWait ? move.last() : move.awaitShare());
+      answer(name, noWait ? move.last() : move.awaitShare(), isMember);
       return ExitCode.OK.number();
     }
 
@@ -111,7 +114,7 @@ abstract sealed class RingChange implements Callable<Integer> {
               ring.nodes().stream().map(node -> node.text("name")).collect(Collectors.toSet()));
     }
 
-    private void answer(String name, RingState ring) {
+    private void answer(String name, RingState ring, boolean wasMember) {
       Fields node = ring.node(name).orElseGet(() -> Fields.of(null));
       long holds = node.number("in_sets_of");
       String what;
@@ -136,7 +139,15 @@ abstract sealed class RingChange implements Callable<Integer> {
       data.put("added", name);
       data.put("waited", !noWait);
       data.put("node", node.data());
-      answers().answer(data, "added " + name + " at " + node.text("plain") + "; " + what);
+      data.put("already_member", wasMember);
+      answers()
+          .answer(
+              data,
+              (wasMember ? name + " is already in the ring" : "added " + name)
+                  + " at "
+                  + node.text("plain")
+                  + "; "
+                  + what);
     }
   }
 

@@ -3,9 +3,11 @@ package dev.trimaran.cli.status;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Table;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,19 +29,19 @@ record CacheStatusReport(List<Outcome> outcomes) {
   record NoAnswer(String endpoint, CliError reason) implements Outcome {}
 
   /** Asks all at once. */
-  static CacheStatusReport of(List<String> endpoints, double timeoutSeconds) {
+  static CacheStatusReport of(List<String> endpoints, Duration timeout) {
     List<CompletableFuture<Outcome>> asked =
         endpoints.stream()
             .map(endpoint ->
                 CompletableFuture.supplyAsync(
-                    () -> ask(endpoint, timeoutSeconds), Thread::startVirtualThread))
+                    () -> ask(endpoint, timeout), Thread::startVirtualThread))
             .toList();
     return new CacheStatusReport(asked.stream().map(CompletableFuture::join).toList());
   }
 
-  private static Outcome ask(String endpoint, double timeoutSeconds) {
+  private static Outcome ask(String endpoint, Duration timeout) {
     try {
-      return new Answer(CacheStatus.ask(endpoint, timeoutSeconds));
+      return new Answer(CacheStatus.ask(endpoint, timeout));
     } catch (CliError e) {
       return new NoAnswer(endpoint, e);
     }
@@ -136,7 +138,16 @@ record CacheStatusReport(List<Outcome> outcomes) {
       }
       case NoAnswer silence ->
           Collections.addAll(
-              cells, silence.endpoint(), "-", "-", "-", "-", "-", "-", "-", "unreachable");
+              cells,
+              silence.endpoint(),
+              "-",
+              "-",
+              "-",
+              "-",
+              "-",
+              "-",
+              "-",
+              silence.reason().exit() == ExitCode.DENIED ? "denied" : "unreachable");
     }
     return cells;
   }

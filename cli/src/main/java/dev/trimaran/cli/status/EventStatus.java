@@ -3,6 +3,7 @@ package dev.trimaran.cli.status;
 import dev.trimaran.cli.connection.EventLogin;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.transport.EventHttpClient;
 import dev.trimaran.cli.transport.Transport;
 import java.io.IOException;
@@ -49,9 +50,13 @@ record EventStatus(
             "the event store at " + endpoint + " tells its figures to users only",
             "name a user by --user, its password in " + EventLogin.PASSWORD);
       }
+      if (!answer.body().contains(PREFIX)) {
+        throw unreachable(
+            endpoint, "its reply (HTTP " + answer.statusCode() + ") has no event metrics");
+      }
       return of(endpoint, answer.body());
     } catch (IOException e) {
-      throw unreachable(endpoint, e.toString());
+      throw unreachable(endpoint, Failures.reason(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unreachable(endpoint, "interrupted");

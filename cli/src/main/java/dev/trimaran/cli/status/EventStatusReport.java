@@ -1,6 +1,7 @@
 package dev.trimaran.cli.status;
 
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.cli.transport.Transport;
 import java.io.PrintStream;
@@ -60,9 +61,15 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> silent
           answer.committed(),
           answer.applied());
     }
-    silent
-        .keySet()
-        .forEach(endpoint -> table.row(endpoint, "-", "-", "-", "-", "-", "unreachable"));
+    silent.forEach((endpoint, why) ->
+        table.row(
+            endpoint,
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            why.exit() == ExitCode.DENIED ? "denied" : "unreachable"));
     out.println();
     table.print(out);
   }

@@ -11,6 +11,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,8 +58,8 @@ public final class StatusCommand implements Callable<Integer> {
 
   private boolean report() {
     Map<String, EndpointStatus> reports = EndpointStatus.ofEach(connection.config());
-    CacheStatusReport cache =
-        CacheStatusReport.of(connection.caches(), connection.timeout().toNanos() / 1e9);
+    OtherMembers others = addOtherMembers(reports);
+    CacheStatusReport cache = CacheStatusReport.of(connection.caches(), connection.timeout());
     EventStatusReport events =
         EventStatusReport.of(
             connection.events(),
@@ -70,6 +71,9 @@ public final class StatusCommand implements Callable<Integer> {
     if (!events.isEmpty()) {
       data.put("events", events.data());
     }
+    if (!others.members().isEmpty()) {
+      data.put("other_members", others.data());
+    }
     answers.answer(
         data,
         out -> {
@@ -79,6 +83,9 @@ public final class StatusCommand implements Callable<Integer> {
             events.print(out);
           }
         });
+    if (!others.members().isEmpty() && output.isForPeople()) {
+      answers.note(others.line());
+    }
     events.silent().values().forEach(answers::error);
     cache.errors().forEach(answers::error);
     boolean answered = reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
@@ -91,6 +98,39 @@ public final class StatusCommand implements Callable<Integer> {
       }
     });
     return answered;
+  }
+
+  /**
+   * The default endpoint stands for its whole cluster, so the other members are asked too.
+   * Endpoints that the user has chosen are the only ones asked. Returns the members that remain
+   * unasked.
+   */
+  private OtherMembers addOtherMembers(Map<String, EndpointStatus> reports) {
+    if (connection.isLocal()) {
+      return OtherMembers.NONE;
+    }
+    OtherMembers others;
+    try {
+      others = OtherMembers.of(reports, connection.timeout());
+    } catch (KvException e) {
+      output
+          .on(console)
+          .error(
+              new CliError(
+                  ExitCode.FAILED,
+                  "NO_MEMBER_LIST",
+                  "the cluster may have more members; its member list is not available: "
+                      + e.text(),
+                  "trimaran member list"));
+      return OtherMembers.NONE;
+    }
+    if (connection.isElsewhere() || others.addresses().isEmpty()) {
+      return others;
+    }
+    reports.putAll(
+        EndpointStatus.ofEach(
+            KvClientConfig.of(others.addresses()).withTimeout(connection.timeout())));
+    return others.withoutAddress();
   }
 
   private static Map<String, Object> data(

@@ -2,6 +2,7 @@ package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
@@ -52,6 +53,7 @@ final class AppendCommand implements Runnable {
 
   @Option(
       names = "--id",
+      converter = Converters.Id.class,
       paramLabel = "UUID",
       description = "Of the event (default: a random one).")
   @Nullable UUID id;
@@ -78,7 +80,14 @@ final class AppendCommand implements Runnable {
       UUID own = id == null ? UUID.randomUUID() : id;
       messages.add(Requests.event(own.toString(), type, !binary, each));
     }
-    AppendResp response = connection.ask(client -> client.append(messages));
+    if (messages.size() == 1) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "NO_EVENTS",
+          "standard input has no events, so nothing was appended to " + stream,
+          "check the file or the program that provides the input");
+    }
+    AppendResp response = connection.change(client -> client.append(messages));
     if (response.hasWrongExpectedVersion()) {
       throw conflict(response.getWrongExpectedVersion());
     }

@@ -2,6 +2,7 @@ package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "backup",
     description = {
-      "Copies all events into a directory while the cluster goes on; where the directory has an",
-      "earlier backup, only what has come since."
+      "Copies all events into a directory while the cluster keeps running.",
+      "If the directory holds an earlier backup, only newer events are copied."
     },
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Callable<Integer> {
@@ -73,7 +74,7 @@ final class BackupCommand implements Callable<Integer> {
               after.bytes() - before.bytes()));
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "NO_BACKUP", String.valueOf(e.getMessage()), "");
+      throw new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.ofFile(e), "");
     }
   }
 

@@ -54,8 +54,11 @@ final class EventClient implements AutoCloseable {
   private final ManagedChannel channel;
   private final Metadata headers;
   private final Duration timeout;
+  private final SendTracker sends;
 
-  private EventClient(ManagedChannel channel, Metadata headers, Duration timeout) {
+  private EventClient(
+      ManagedChannel channel, Metadata headers, Duration timeout, SendTracker sends) {
+    this.sends = sends;
     this.channel = channel;
     this.headers = headers;
     this.timeout = timeout;
@@ -68,11 +71,13 @@ final class EventClient implements AutoCloseable {
    */
   static EventClient open(
       String address, Transport transport, String credentials, Duration timeout) {
+    var sends = new SendTracker();
     ManagedChannel channel =
         NettyChannelBuilder.forTarget(address, transport.credentials())
             .maxInboundMessageSize(LARGEST_MESSAGE)
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .directExecutor()
+            .intercept(sends)
             .build();
     var headers = new Metadata();
     headers.put(key("connection-name"), "trimaran-cli");
@@ -80,7 +85,14 @@ final class EventClient implements AutoCloseable {
       String encoded = Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
       headers.put(key("authorization"), "Basic " + encoded);
     }
-    return new EventClient(channel, headers, timeout);
+    return new EventClient(channel, headers, timeout, sends);
+  }
+
+  /**
+   * Whether a request has left this process. Until then, a failure has certainly changed nothing.
+   */
+  boolean hasSent() {
+    return sends.hasSent();
   }
 
   private static Metadata.Key<String> key(String name) {

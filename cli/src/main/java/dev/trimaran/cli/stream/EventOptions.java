@@ -3,7 +3,10 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.connection.EventLogin;
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.Endpoints;
+import dev.trimaran.cli.transport.Service;
 import dev.trimaran.cli.transport.Transport;
 import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -14,6 +17,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,17 +39,14 @@ public final class EventOptions {
   private static final String ENDPOINTS = "TRIMARAN_EVENTS_ENDPOINTS";
   private static final String AUTHORITY = "TRIMARAN_EVENTS_TLS_CA";
   private static final String HERE = "127.0.0.1:2113";
-  private static final Metadata.Key<String> EXCEPTION =
-      Metadata.Key.of("exception", Metadata.ASCII_STRING_MARSHALLER);
 
   /** Of every answer of a node; a failure to reach one has none. */
   private static final Metadata.Key<String> CONTENT_TYPE =
       Metadata.Key.of("content-type", Metadata.ASCII_STRING_MARSHALLER);
 
   @Option(
-      names = "--endpoints",
+      names = {"--endpoints", "--endpoint"},
       paramLabel = "HOST:PORT",
-      split = ",",
       description = {
         "Where the event store serves (default: $TRIMARAN_EVENTS_ENDPOINTS, else the cluster in",
         "--dir, else 127.0.0.1:2113)."
@@ -74,10 +75,11 @@ public final class EventOptions {
 
   @Option(
       names = "--timeout",
+      converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "5",
       description = "How long a request may take (default: 5).")
-  double timeoutSeconds = 5;
+  Duration timeout = Duration.ofSeconds(5);
 
   /** The local cluster that is spoken to, if it is one. */
   private Optional<Path> local() {
@@ -93,13 +95,13 @@ public final class EventOptions {
         : Optional.of(LocalCluster.DEFAULT_DIRECTORY);
   }
 
-  private List<String> endpoints() {
+  private Endpoints endpoints() {
     if (endpoints != null) {
-      return endpoints;
+      return Endpoints.parse(Service.EVENTS, String.join(",", endpoints));
     }
     Path cluster = local().orElse(null);
     if (cluster == null) {
-      return List.of(variable(ENDPOINTS).orElse(HERE).split(","));
+      return Endpoints.parse(Service.EVENTS, variable(ENDPOINTS).orElse(HERE));
     }
     List<String> found = LocalCluster.eventsEndpoints(cluster);
     if (found.isEmpty()) {
@@ -109,7 +111,7 @@ public final class EventOptions {
           "no local cluster with an event store lives in " + cluster,
           "start one with: trimaran up --dir " + cluster);
     }
-    return found;
+    return Endpoints.of(found);
   }
 
   private static Optional<String> variable(String name) {
@@ -120,31 +122,30 @@ public final class EventOptions {
     if (authority != null) {
       return new Transport.Private(authority);
     }
+    Endpoints named = endpoints();
     Transport known =
-        local()
-            .map(LocalCluster::eventsTransport)
+        named
+            .transport()
+            .filter(asked -> !(asked instanceof Transport.Public))
+            .or(() -> local().map(LocalCluster::eventsTransport))
             .or(() -> variable(AUTHORITY).map(file -> new Transport.Private(Path.of(file))))
             .orElseGet(Transport.Clear::new);
-    return tls && known instanceof Transport.Clear ? new Transport.Public() : known;
+    boolean isAsked = tls || named.isEncrypted();
+    return isAsked && known instanceof Transport.Clear ? new Transport.Public() : known;
   }
 
-  private Duration timeout() {
-    if (!(timeoutSeconds > 0 && timeoutSeconds <= 86_400)) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          "--timeout is " + timeoutSeconds + ", but a request may take from 0 to 86400 seconds",
-          "--timeout 5");
-    }
-    return Duration.ofNanos((long) (timeoutSeconds * 1e9));
+  /** {@code user:password}, or empty. {@code --user} takes precedence over the user in a URL. */
+  private String credentials() {
+    Endpoints named = endpoints();
+    return login.credentials(named.user(), named.password());
   }
 
   /** Has work done by the first endpoint that can; a failure becomes the error to report. */
   <T> T ask(Function<EventClient, T> work) {
-    List<String> addresses = endpoints();
+    List<String> addresses = endpoints().addresses();
     StatusRuntimeException reason = null;
     for (int i = 0; ; i++) {
-      String address = addresses.get(i).strip();
+      String address = addresses.get(i);
       try (EventClient client = open(address)) {
         return work.apply(client);
       } catch (StatusRuntimeException e) {
@@ -159,6 +160,30 @@ public final class EventOptions {
     }
   }
 
+  /** As {@link #ask} for a write, which is not repeated once a node may have received it. */
+  <T> T change(Function<EventClient, T> work) {
+    return ask(client -> {
+      try {
+        return work.apply(client);
+      } catch (StatusRuntimeException e) {
+        if (e.getStatus().getCode() == Status.Code.UNAVAILABLE
+            && client.hasSent()
+            && !isAnswer(e)) {
+          throw indefinite("the connection was lost");
+        }
+        throw e;
+      }
+    });
+  }
+
+  private static CliError indefinite(String why) {
+    return new CliError(
+        ExitCode.INDEFINITE,
+        "INDEFINITE",
+        "no outcome is known, a write may or may not have happened: " + why,
+        "read before you repeat it");
+  }
+
   /** Whether a node sent the failure, rather than that none was reached. */
   private static boolean isAnswer(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
@@ -171,11 +196,11 @@ public final class EventOptions {
    * @param gone the answer of those that are not there
    */
   <T> Map<String, T> askEach(BiFunction<String, EventClient, T> work, T gone) {
-    List<String> addresses = endpoints();
+    List<String> addresses = endpoints().addresses();
     Map<String, T> answers = new LinkedHashMap<>();
     boolean answered = false;
     for (int i = 0; i < addresses.size(); i++) {
-      String address = addresses.get(i).strip();
+      String address = addresses.get(i);
       try (EventClient client = open(address)) {
         answers.put(address, work.apply(address, client));
         answered = true;
@@ -190,17 +215,30 @@ public final class EventOptions {
     return answers;
   }
 
-  /** As {@link #ask}, for what only the leader does: the next endpoint is asked by turns. */
+  /**
+   * As {@link #ask}, for what only the leader does. A leader that a follower names is asked too.
+   */
   <T> T askLeader(Function<EventClient, T> work) {
-    List<String> addresses = endpoints();
+    List<String> addresses = new ArrayList<>(endpoints().addresses());
+    StatusRuntimeException reason = null;
     for (int i = 0; ; i++) {
-      try (EventClient client = open(addresses.get(i).strip())) {
+      try (EventClient client = open(addresses.get(i))) {
         return work.apply(client);
       } catch (StatusRuntimeException e) {
-        boolean elsewhere =
-            e.getStatus().getCode() == Status.Code.UNAVAILABLE || kind(e).equals("not-leader");
-        if (!elsewhere || i == addresses.size() - 1) {
+        if (e.getStatus().getCode() != Status.Code.UNAVAILABLE && !kind(e).equals("not-leader")) {
           throw error(e, addresses);
+        }
+        String host = trailer(e, "leader-endpoint-host");
+        String leader =
+            (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)
+                + ":"
+                + trailer(e, "leader-endpoint-port");
+        if (!host.isEmpty() && !addresses.contains(leader)) {
+          addresses.add(leader);
+        }
+        reason = reason == null || isAnswer(e) || !isAnswer(reason) ? e : reason;
+        if (i == addresses.size() - 1) {
+          throw error(reason, addresses);
         }
       }
     }
@@ -209,24 +247,31 @@ public final class EventOptions {
   /** The same event store, as the toolkit sees it. It connects when it is used. */
   public EventLog log() {
     RemoteConfig config =
-        RemoteConfig.of(String.join(",", endpoints()))
-            .withTimeout(timeout())
+        RemoteConfig.of(String.join(",", endpoints().addresses()))
+            .withTimeout(timeout)
             .withTransport(transport().credentials());
-    String[] known = login.credentials().split(":", 2);
+    String[] known = credentials().split(":", 2);
     return RemoteEventLog.connect(known.length < 2 ? config : config.withLogin(known[0], known[1]));
   }
 
   /** What kind of error a node says it is; empty when it says none. */
   static String kind(StatusRuntimeException failure) {
+    return trailer(failure, "exception");
+  }
+
+  private static String trailer(StatusRuntimeException failure, String name) {
     Metadata trailers = failure.getTrailers();
-    String kind = trailers == null ? null : trailers.get(EXCEPTION);
-    return kind == null ? "" : kind;
+    String value =
+        trailers == null
+            ? null
+            : trailers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
+    return value == null ? "" : value;
   }
 
   private EventClient open(String address) {
     try {
-      return EventClient.open(address, transport(), login.credentials(), timeout());
-    } catch (IllegalArgumentException e) {
+      return EventClient.open(address, transport(), credentials(), timeout);
+    } catch (IllegalArgumentException _) {
       throw new CliError(
           ExitCode.USAGE,
           "BAD_ENDPOINT",
@@ -247,14 +292,12 @@ public final class EventOptions {
     if (kind.equals("wrong-expected-version")) {
       return new CliError(ExitCode.NOT_FOUND, word(kind), text, "read the stream, then try again");
     }
+    if (TransportErrors.isOtherProtocol(failure) && !isOptional(text)) {
+      return Service.EVENTS.notAt(String.join(", ", addresses));
+    }
     return switch (status.getCode()) {
       case UNAVAILABLE -> unreachable(failure, String.join(", ", addresses));
-      case DEADLINE_EXCEEDED, ABORTED, CANCELLED ->
-          new CliError(
-              ExitCode.INDEFINITE,
-              "INDEFINITE",
-              "no outcome is known, a write may or may not have happened: " + text,
-              "read before you repeat it");
+      case DEADLINE_EXCEEDED, ABORTED, CANCELLED -> indefinite(text);
       case PERMISSION_DENIED, UNAUTHENTICATED ->
           new CliError(
               ExitCode.DENIED,
@@ -265,12 +308,20 @@ public final class EventOptions {
     };
   }
 
+  /** Backups and the keys of subjects are services that KurrentDB does not have. */
+  private static boolean isOptional(String text) {
+    return text.contains("trimaran.");
+  }
+
   private CliError unreachable(StatusRuntimeException failure, String addresses) {
     if (isAnswer(failure)) {
+      String reason = trailer(failure, "reason");
       return new CliError(
           ExitCode.FAILED,
           "UNAVAILABLE",
-          "the event store cannot do this now: " + failure.getStatus().getDescription(),
+          "the event store cannot do this now: "
+              + failure.getStatus().getDescription()
+              + (reason.isEmpty() ? "" : " (" + reason + ")"),
           "look at trimaran status, then try again");
     }
     Throwable root = TransportErrors.root(failure);
@@ -284,7 +335,8 @@ public final class EventOptions {
                 "UNREACHABLE",
                 "cannot reach " + addresses + ": " + why,
                 maybeEncrypted
-                    ? "if it speaks TLS, add --tls-ca FILE, or --tls where a public authority has"
+                    ? Service.EVENTS.portHint()
+                        + "; if it speaks TLS, add --tls-ca FILE, or --tls where a public authority has"
                         + " signed its certificate; else see what runs with trimaran ps"
                     : "see what runs with trimaran ps, start a cluster with trimaran up, or name"
                         + " another with --endpoints"));

@@ -26,6 +26,12 @@ final class Events {
     return read.hasEvent() ? read.getEvent() : read.getLink();
   }
 
+  /** Where an event stands in the stream that was read: the place of the link, if it is linked. */
+  static long place(String stream, ReadResp.ReadEvent read) {
+    var event = read.hasLink() ? read.getLink() : read.getEvent();
+    return stream.equals(Requests.ALL) ? event.getCommitPosition() : event.getStreamRevision();
+  }
+
   /** The first event that a read gives, null when it gives none. */
   static ReadResp.@Nullable ReadEvent first(Iterator<ReadResp> responses) {
     while (responses.hasNext()) {

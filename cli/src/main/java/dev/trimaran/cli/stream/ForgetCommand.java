@@ -14,8 +14,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "forget",
     description = {
-      "Deletes the key of a subject, the $subject in the metadata of events: their data can never be",
-      "read again, here or in any backup."
+      "Erases a subject's personal data for ever by deleting its encryption key.",
+      "The subject is the $subject in the metadata of events. The data can never be read again,"
+          + " here or in any backup."
     },
     mixinStandardHelpOptions = true)
 final class ForgetCommand implements Runnable {
@@ -36,7 +37,7 @@ final class ForgetCommand implements Runnable {
   @Override
   public void run() {
     confirmation.require(console, "All data of '" + subject + "' will be lost for ever.");
-    boolean forgotten = connection.ask(client -> client.forget(subject));
+    boolean forgotten = connection.change(client -> client.forget(subject));
     if (!forgotten) {
       throw new CliError(
           ExitCode.NOT_FOUND,

@@ -1,9 +1,13 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.persistent.DeleteReq;
+import dev.trimaran.events.client.persistent.GetInfoReq;
 import dev.trimaran.events.client.persistent.ReplayParkedReq;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.streams.ReadResp;
@@ -76,16 +80,34 @@ abstract sealed class GroupCommand implements Runnable {
       mixinStandardHelpOptions = true)
   static final class Parked extends GroupCommand {
 
-    @Option(names = "--max", paramLabel = "N", description = "Messages at most (default: all).")
+    @Option(
+        names = "--max",
+        converter = Converters.Count.class,
+        paramLabel = "N",
+        description = "Messages at most (default: all).")
     @Nullable Long most;
 
     Parked(Console console) {
       super(console);
     }
 
+    /**
+     * A group that does not exist has no parked messages either; only this call tells them apart.
+     */
+    private void requireGroup(EventClient client) {
+      var options = GetInfoReq.Options.newBuilder().setGroupName(group);
+      if (stream.equals(Requests.ALL)) {
+        options.setAll(EMPTY);
+      } else {
+        options.setStreamIdentifier(Requests.stream(stream));
+      }
+      var unused = client.groups().getInfo(GetInfoReq.newBuilder().setOptions(options).build());
+    }
+
     @Override
     public void run() {
       connection.askLeader(client -> {
+        requireGroup(client);
         Iterator<ReadResp> responses = client.read(parked(), -1, false, most);
         while (responses.hasNext()) {
           ReadResp response = responses.next();
@@ -106,8 +128,12 @@ abstract sealed class GroupCommand implements Runnable {
       mixinStandardHelpOptions = true)
   static final class Replay extends GroupCommand {
 
-    @Option(names = "--max", paramLabel = "N", description = "Only the oldest N (default: all).")
-    int most;
+    @Option(
+        names = "--max",
+        converter = Converters.Count.class,
+        paramLabel = "N",
+        description = "Only the oldest N (default: all).")
+    @Nullable Long most;
 
     Replay(Console console) {
       super(console);
@@ -115,6 +141,13 @@ abstract sealed class GroupCommand implements Runnable {
 
     @Override
     public void run() {
+      if (most != null && (most < 1 || most > Integer.MAX_VALUE)) {
+        throw new CliError(
+            ExitCode.USAGE,
+            "USAGE",
+            "--max is " + most + ", but must be from 1 to " + Integer.MAX_VALUE,
+            "leave out --max to replay all parked messages");
+      }
       var options = ReplayParkedReq.Options.newBuilder().setGroupName(group);
       if (stream.equals(Requests.ALL)) {
         options.setAll(EMPTY);
@@ -123,7 +156,7 @@ abstract sealed class GroupCommand implements Runnable {
       }
       var unused =
           connection.askLeader(client -> {
-            if (most == 0) {
+            if (most == null) {
               options.setNoLimit(EMPTY);
             } else {
               options.setStopAt(first(client) + most);

@@ -2,6 +2,7 @@ package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.subjects.ImportResp;
@@ -23,9 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "keys",
     description = {
-      "Writes the keys of all subjects to a file, or gives them back to a restored cluster."
-          + " Backups",
-      "do not have them. They are wrapped by the master key."
+      "Writes the keys of all subjects to a file, or gives them back to a restored cluster.",
+      "Backups do not contain the keys. They are wrapped by the master key."
     },
     mixinStandardHelpOptions = true)
 final class KeysCommand implements Callable<Integer> {
@@ -69,7 +69,7 @@ final class KeysCommand implements Callable<Integer> {
       }
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_FILE", String.valueOf(e.getMessage()), "");
+      throw new CliError(ExitCode.FAILED, "BAD_FILE", Failures.ofFile(e), "");
     }
   }
 

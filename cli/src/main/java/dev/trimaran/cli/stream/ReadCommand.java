@@ -1,5 +1,6 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
@@ -38,8 +39,15 @@ final class ReadCommand implements Runnable {
       description = "Towards the start; of $all what is before the position.")
   boolean backwards;
 
-  @Option(names = "--max", paramLabel = "N", description = "Events at most (default: all).")
+  @Option(
+      names = "--max",
+      converter = Converters.Count.class,
+      paramLabel = "N",
+      description = "Events at most (default: all).")
   @Nullable Long most;
+
+  /** Whether a backward read has printed the first event of the stream. */
+  private boolean isAtStart;
 
   ReadCommand(Console console) {
     this.console = console;
@@ -50,7 +58,7 @@ final class ReadCommand implements Runnable {
     Output answers = output.on(console);
     connection.ask(client -> {
       Iterator<ReadResp> responses = client.read(stream, from, backwards, most);
-      while (responses.hasNext() && !console.out().checkError()) {
+      while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
         print(answers, responses.next());
       }
       return true;
@@ -64,6 +72,18 @@ final class ReadCommand implements Runnable {
     if (response.hasEvent()) {
       var event = Events.of(response);
       answers.answer(Events.data(event), out -> Events.print(out, event));
+      advance(Events.place(stream, response.getEvent()));
     }
+  }
+
+  /** If the node is lost, the read continues at the next node without repeating events. */
+  private void advance(long printed) {
+    if (backwards) {
+      from = stream.equals(Requests.ALL) ? printed : printed - 1;
+      isAtStart = from < 0;
+    } else {
+      from = printed + 1;
+    }
+    most = most == null ? null : most - 1;
   }
 }

@@ -77,17 +77,6 @@ final class Requests {
     return stream.build();
   }
 
-  /** A subscription to what comes. */
-  static ReadReq tail(String stream) {
-    ReadReq.Builder request = read(stream, -1, false, -1).toBuilder();
-    if (stream.equals(ALL)) {
-      request.getOptionsBuilder().getAllBuilder().setEnd(EMPTY);
-    } else {
-      request.getOptionsBuilder().getStreamBuilder().setEnd(EMPTY);
-    }
-    return request.build();
-  }
-
   static AppendReq options(String stream, ExpectedVersion expected) {
     var options = AppendReq.Options.newBuilder().setStreamIdentifier(stream(stream));
     switch (expected.kind()) {

@@ -75,7 +75,11 @@ final class ScavengeCommand implements Runnable {
   }
 
   private static String now(EventClient client) {
-    return NodeScavenge.of(client.stats().next().getStatsMap()).id();
+    String id = NodeScavenge.of(client.stats().next().getStatsMap()).id();
+    if (id.isEmpty()) {
+      throw new CliError(ExitCode.NOT_FOUND, "SCAVENGE_NOT_FOUND", "no scavenge is running", "");
+    }
+    return id;
   }
 
   private static NodeScavenge await(

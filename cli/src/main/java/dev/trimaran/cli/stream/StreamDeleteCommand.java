@@ -35,7 +35,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
   @Override
   public void run() {
     ExpectedVersion expected = ExpectedVersion.parse(expect);
-    connection.ask(client -> {
+    connection.change(client -> {
       end(client, expected);
       return true;
     });

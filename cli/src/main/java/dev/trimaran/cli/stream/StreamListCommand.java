@@ -1,5 +1,6 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.streams.ReadResp;
@@ -25,7 +26,11 @@ final class StreamListCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--max", paramLabel = "N", description = "Streams at most (default: all).")
+  @Option(
+      names = "--max",
+      converter = Converters.Count.class,
+      paramLabel = "N",
+      description = "Streams at most (default: all).")
   long most = Long.MAX_VALUE;
 
   @Option(names = "--system", description = "Also those of the system, that begin with $.")

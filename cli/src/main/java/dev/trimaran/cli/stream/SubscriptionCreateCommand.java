@@ -1,11 +1,13 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.shared.Empty;
+import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,10 +51,11 @@ final class SubscriptionCreateCommand implements Runnable {
 
   @Option(
       names = "--message-timeout",
+      converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "30",
       description = "After which a message is tried again (default: 30).")
-  double timeoutSeconds = 30;
+  Duration messageTimeout = Duration.ofSeconds(30);
 
   @Option(
       names = "--max-retries",
@@ -72,6 +75,9 @@ final class SubscriptionCreateCommand implements Runnable {
 
   @Override
   public void run() {
+    if (retries < 0) {
+      throw new CliError(ExitCode.USAGE, "USAGE", "--max-retries is negative", "--max-retries 10");
+    }
     CreateReq request = request();
     var unused = connection.askLeader(client -> client.groups().create(request));
     output.on(console).answer(Map.of("stream", stream, "group", group, "created", true), "OK");
@@ -89,7 +95,7 @@ final class SubscriptionCreateCommand implements Runnable {
 
   private CreateReq.Settings settings() {
     return CreateReq.Settings.newBuilder()
-        .setMessageTimeoutMs((int) Math.clamp(Math.round(timeoutSeconds * 1_000), 1, 86_400_000))
+        .setMessageTimeoutMs((int) messageTimeout.toMillis())
         .setMaxRetryCount(retries)
         .setResolveLinks(resolveLinks)
         .setMinCheckpointCount(10)

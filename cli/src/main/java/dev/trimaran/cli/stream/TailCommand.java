@@ -1,9 +1,9 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;
 import picocli.CommandLine.Command;
@@ -32,7 +32,11 @@ final class TailCommand implements Runnable {
       description = "Begin after this revision, or position of $all; -1: with the first event.")
   Long after = Long.MIN_VALUE;
 
-  @Option(names = "--max-events", paramLabel = "N", description = "End after N events.")
+  @Option(
+      names = "--max-events",
+      converter = Converters.Count.class,
+      paramLabel = "N",
+      description = "End after N events.")
   long maxEvents = Long.MAX_VALUE;
 
   TailCommand(Console console) {
@@ -42,15 +46,18 @@ final class TailCommand implements Runnable {
   @Override
   public void run() {
     Output answers = output.on(console);
-    ReadReq request =
-        after == Long.MIN_VALUE ? Requests.tail(stream) : Requests.read(stream, after, false, -1);
+    // The fields advance with each event, so the next node continues where a lost node has stopped.
     connection.ask(client -> {
-      Iterator<ReadResp> responses = client.follow(request);
-      long left = maxEvents;
-      while (left > 0 && responses.hasNext() && !console.out().checkError()) {
+      if (after == Long.MIN_VALUE) {
+        ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));
+        after = last == null ? -1 : Events.place(stream, last);
+      }
+      Iterator<ReadResp> responses = client.follow(Requests.read(stream, after, false, -1));
+      while (maxEvents > 0 && responses.hasNext() && !console.out().checkError()) {
         ReadResp response = responses.next();
         if (response.hasEvent()) {
-          left--;
+          maxEvents--;
+          after = Events.place(stream, response.getEvent());
           var event = Events.of(response);
           answers.answer(Events.data(event), out -> Events.print(out, event));
         }

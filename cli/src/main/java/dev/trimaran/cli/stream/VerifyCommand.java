@@ -2,6 +2,7 @@ package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.events.client.archive.Backup;
@@ -75,7 +76,7 @@ final class VerifyCommand implements Callable<Integer> {
                   backup.parts()));
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", String.valueOf(e.getMessage()), "");
+      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.ofFile(e), "");
     }
   }
 }

@@ -50,6 +50,14 @@ public final class TransportErrors {
     return !(root instanceof ConnectException || root instanceof UnknownHostException);
   }
 
+  /** Whether a gRPC call has reached a server without HTTP/2, or without the service. */
+  public static boolean isOtherProtocol(Throwable failure) {
+    String text = String.valueOf(root(failure).getMessage());
+    return text.contains("frame was not SETTINGS")
+        || text.contains("Method not found: ")
+        || text.contains("unknown service ");
+  }
+
   /** What a failure comes from. */
   public static Throwable root(Throwable failure) {
     Throwable root = failure;

@@ -1,0 +1,157 @@
+package dev.trimaran.cli;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Verb;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the subcommand that was meant when a word is misspelt or comes from another tool. */
+final class Subcommands {
+
+  /** The subcommands that the launcher runs as other programs. */
+  static final List<String> OF_LAUNCHER =
+      List.of("server", "etcd", "trace", "learn", "bench", "chaos", "package");
+
+  /** Each line has a subcommand, then the words that other tools and the manual use for it. */
+  private static final String SYNONYMS =
+      """
+      up start launch boot run create init cluster deploy restart
+      down stop shutdown halt quit exit destroy teardown kill restart
+      ps nodes processes ls list
+      logs log
+      status health healthcheck ping endpoint state stats info leader top cluster dashboard ui
+      fault faults kill pause resume partition cut heal inject break
+      server serve run node daemon agent
+      bench benchmark benchmarks perf
+      learn course tutorial
+      demo try quickstart example dashboard ui
+      completion completions autocomplete
+      kv key keys etcdctl store
+      cache redis valkey redis-cli
+      ring shard shards slots
+      stream streams event events eventstore es esdb kurrent kurrentdb
+      sub subs subscription subscriptions group groups consumer consumers
+      proj projection projections read-model read-models
+      member members
+      lease leases
+      get read range show cat fetch list ls scan keys
+      put set write create add insert update
+      set put write create add insert update setex
+      del delete rm remove unlink erase
+      delete del rm remove drop destroy
+      remove del delete rm leave decommission forget
+      revoke del delete rm remove
+      reset del delete rm remove drop clear
+      watch tail follow subscribe monitor
+      tail watch follow subscribe
+      txn transaction tx multi cas
+      compact compaction
+      grant create new add
+      timetolive ttl info show get
+      keep-alive keepalive renew refresh
+      list ls show status info
+      scan keys list ls
+      info stats status describe show metadata
+      explain info describe show status
+      show status info list ls nodes
+      lookup get find locate keyslot
+      do exec run call command cli
+      append add put write publish emit send produce create
+      read get cat range
+      create add new
+      add join
+      parked dead-letters dlq
+      replay retry
+      run start
+      scavenge compact gc vacuum
+      backup dump export snapshot
+      restore import
+      verify check
+      forget erase shred
+      """;
+
+  /** Subcommands of etcdctl that this command does not have. */
+  private static final Set<String> OF_ETCDCTL =
+      Set.of("alarm", "defrag", "elect", "lock", "move-leader");
+
+  private Subcommands() {}
+
+  /**
+   * The error for a word that is not a subcommand.
+   *
+   * @param path the subcommands before the word
+   * @param verbs the subcommands that may stand in its place
+   */
+  static CliError unknown(List<String> path, String word, List<Verb> verbs) {
+    String command = String.join(" ", Stream.concat(Stream.of("trimaran"), path.stream()).toList());
+    List<String> names = new ArrayList<>(verbs.stream().map(Verb::name).toList());
+    if (path.isEmpty()) {
+      names.addAll(OF_LAUNCHER);
+    }
+    String lower = word.toLowerCase(Locale.ROOT);
+    List<String> meant =
+        new ArrayList<>(names.stream().filter(name -> means(lower, name)).toList());
+    meant.addAll(nested(verbs, lower::equals));
+    if (meant.isEmpty()) {
+      meant.addAll(names.stream().filter(name -> isMisspelling(lower, name)).toList());
+    }
+    if (meant.isEmpty()) {
+      meant.addAll(nested(verbs, name -> means(lower, name)));
+    }
+    String advice = meant.isEmpty() ? "" : "did you mean " + String.join(" or ", meant) + "? ";
+    if (OF_ETCDCTL.contains(lower) && (path.isEmpty() || path.equals(List.of("kv")))) {
+      advice = "for the key-value store, use etcdctl " + lower + "; " + advice;
+    } else if (path.equals(List.of("cache"))) {
+      advice += "trimaran cache do " + word + " ... sends any Redis command; ";
+    }
+    return new CliError(
+        ExitCode.USAGE,
+        "USAGE",
+        "'" + word + "' is not a subcommand of " + command,
+        advice + command + " --help");
+  }
+
+  /** The subcommands one level further down whose names match. */
+  private static List<String> nested(List<Verb> verbs, Predicate<String> matches) {
+    return verbs.stream()
+        .flatMap(verb ->
+            verb.verbs().stream()
+                .map(Verb::name)
+                .filter(matches)
+                .map(name -> verb.name() + " " + name))
+        .toList();
+  }
+
+  private static boolean means(String word, String name) {
+    return word.equals(name)
+        || SYNONYMS
+            .lines()
+            .map(line -> List.of(line.split(" ")))
+            .anyMatch(line -> line.getFirst().equals(name) && line.contains(word));
+  }
+
+  /**
+   * An abbreviation, or a word with one letter added, dropped, changed or swapped with the next.
+   */
+  private static boolean isMisspelling(String word, String name) {
+    int same = Arrays.mismatch(word.toCharArray(), name.toCharArray());
+    if (same < 0 || same == word.length() || same == name.length()) {
+      return word.length() > 1;
+    }
+    String typed = word.substring(same);
+    String right = name.substring(same);
+    boolean isSwap =
+        typed.length() > 1
+            && right.equals(typed.substring(1, 2) + typed.charAt(0) + typed.substring(2));
+    return isSwap
+        || typed.substring(1).equals(right)
+        || typed.equals(right.substring(1))
+        || typed.substring(1).equals(right.substring(1));
+  }
+}

@@ -1,0 +1,72 @@
+package dev.trimaran.cli.cluster;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Ports for a new local cluster: the usual port of each service if it is free on all nodes, or else
+ * the next free one in steps of 100.
+ *
+ * @param options for {@code trimaran up}
+ * @param taken the usual ports that are in use
+ */
+public record FreePorts(List<String> options, List<Integer> taken) {
+
+  private static final int STEP = 100;
+
+  /** Chooses ports near those that {@code up} derives from {@code portBase}. */
+  public static FreePorts choose(int nodes, int portBase) {
+    return choose(nodes, portBase, PortCheck::isFree);
+  }
+
+  static FreePorts choose(int nodes, int portBase, IntPredicate isFree) {
+    Layout usual =
+        new Layout(
+            nodes, "127.0.0.1", portBase, Layout.cachePort(portBase), Layout.eventsPort(portBase));
+    var search = new Search(nodes, isFree, new HashSet<>(), new ArrayList<>());
+    int base = search.first(portBase, port -> List.of(port, port + 1, Layout.dashboardPort(port)));
+    List<String> options =
+        List.of(
+            "--port-base=" + base,
+            "--cache-port=" + search.first(usual.cachePort(), List::of),
+            "--events-port=" + search.first(usual.eventsPort(), List::of),
+            "--cache-cluster-port="
+                + search.first(Layout.clusterPort(portBase), port -> List.of(port, port + 1)));
+    return new FreePorts(options, List.copyOf(search.taken()));
+  }
+
+  private record Search(int nodes, IntPredicate isFree, Set<Integer> chosen, List<Integer> taken) {
+
+    /** The first candidate whose ports, given for node 1, are free on all nodes. */
+    int first(int usual, IntFunction<List<Integer>> portsOfFirstNode) {
+      for (int candidate = usual; candidate <= Layout.LAST_PORT; candidate += STEP) {
+        List<Integer> ports =
+            portsOfFirstNode.apply(candidate).stream()
+                .flatMap(
+                    port -> IntStream.range(0, nodes).mapToObj(node -> port + node * Layout.STRIDE))
+                .toList();
+        List<Integer> busy = ports.stream().filter(port -> !isFree.test(port)).toList();
+        if (candidate == usual) {
+          taken.addAll(busy);
+        }
+        if (busy.isEmpty() && Collections.disjoint(ports, chosen)) {
+          chosen.addAll(ports);
+          return candidate;
+        }
+      }
+      throw new CliError(
+          ExitCode.FAILED,
+          "PORT_TAKEN",
+          "no free ports were found from " + usual + " upwards",
+          "choose a lower --port-base");
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.trimaran.cli.model;
+
+import dev.trimaran.base.file.DurationText;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.UUID;
+import java.util.function.Supplier;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * Converters for option values. A duration is written with its unit ({@code 500ms}, {@code 2m}), or
+ * as a bare number of the unit that the option's label names.
+ */
+public final class Converters {
+
+  private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
+
+  private Converters() {}
+
+  /** Any duration; a bare number means seconds. */
+  public static final class Seconds implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return reported(() -> DurationText.parse(text, ChronoUnit.SECONDS));
+    }
+  }
+
+  /** The timeout of a request: from 1 millisecond to 24 hours. */
+  public static final class Timeout implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      Duration timeout = new Seconds().convert(text);
+      if (timeout.toMillis() < 1 || timeout.compareTo(MAX_TIMEOUT) > 0) {
+        throw new TypeConversionException("'" + text + "' is not between 1ms and 24h");
+      }
+      return timeout;
+    }
+  }
+
+  /** How long to wait for processes; zero does not wait, and more than a year is a year. */
+  public static final class Wait implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      Duration wait = new Seconds().convert(text);
+      if (wait.isNegative()) {
+        throw new TypeConversionException("'" + text + "' is negative");
+      }
+      return wait.toDays() < 365 ? wait : Duration.ofDays(365);
+    }
+  }
+
+  /** A duration that the protocol counts in seconds. */
+  public static final class WholeSeconds implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return reported(() -> DurationText.count(text, ChronoUnit.SECONDS));
+    }
+  }
+
+  /** A duration that the protocol counts in milliseconds. */
+  public static final class WholeMillis implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return reported(() -> DurationText.count(text, ChronoUnit.MILLIS));
+    }
+  }
+
+  /** A count or a revision: 0 or more. */
+  public static final class Count implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      try {
+        long count = Long.parseLong(text);
+        if (count >= 0) {
+          return count;
+        }
+      } catch (NumberFormatException _) {
+        // reported below
+      }
+      throw new TypeConversionException("'" + text + "' is not a whole number of 0 or more");
+    }
+  }
+
+  /** An event id. */
+  public static final class Id implements ITypeConverter<UUID> {
+    @Override
+    public UUID convert(String text) {
+      try {
+        return UUID.fromString(text);
+      } catch (IllegalArgumentException _) {
+        throw new TypeConversionException(
+            "'" + text + "' is not a UUID, such as " + new UUID(1, 1));
+      }
+    }
+  }
+
+  private static <T> T reported(Supplier<T> parser) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package dev.trimaran.cli.model;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+
+/** Describes exceptions of files and connections in words, without the names of Java classes. */
+public final class Failures {
+
+  private Failures() {}
+
+  /** The reason for a failure, taken from its root cause. */
+  public static String reason(Throwable failure) {
+    Throwable root = failure;
+    boolean isConnecting = root instanceof ConnectException;
+    while (root.getCause() != null) {
+      root = root.getCause();
+      isConnecting |= root instanceof ConnectException;
+    }
+    String message = root.getMessage();
+    return switch (root) {
+      case NoSuchFileException e -> e.getFile() + ": no such file or directory";
+      case AccessDeniedException e -> e.getFile() + ": permission denied";
+      case NotDirectoryException e -> e.getFile() + ": not a directory";
+      case FileAlreadyExistsException e -> e.getFile() + ": a file with this name already exists";
+      case DirectoryNotEmptyException e -> e.getFile() + ": the directory is not empty";
+      case UnknownHostException _ -> "unknown host " + message;
+      case Throwable _ when message != null -> message;
+      case Throwable _ -> isConnecting ? "connection refused" : "the connection was closed";
+    };
+  }
+
+  /**
+   * As {@link #reason} for an exception of the file system; other messages are already complete.
+   */
+  public static String ofFile(IOException failure) {
+    return failure instanceof FileSystemException || failure.getMessage() == null
+        ? reason(failure)
+        : failure.getMessage();
+  }
+}

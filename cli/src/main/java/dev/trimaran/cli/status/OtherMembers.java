@@ -1,0 +1,98 @@
+package dev.trimaran.cli.status;
+
+import dev.trimaran.cli.etcd.EndpointStatus;
+import dev.trimaran.cli.etcd.EtcdCall;
+import dev.trimaran.cli.etcd.EtcdClient;
+import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.transport.Endpoints;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.raft.client.KvClientConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The members of a cluster that are not among the endpoints that were asked.
+ *
+ * @param total the number of members of the cluster
+ */
+record OtherMembers(int total, List<Member> members) {
+
+  static final OtherMembers NONE = new OtherMembers(0, List.of());
+
+  /**
+   * A member, with its client address; the address is empty if the member has not advertised one.
+   */
+  record Member(String name, String address) {
+    @Override
+    public String toString() {
+      return address.isEmpty() ? name : name + " (" + address + ")";
+    }
+  }
+
+  /**
+   * Asks a node that has answered for the member list.
+   *
+   * @throws KvException if the member list is not available
+   */
+  static OtherMembers of(Map<String, EndpointStatus> asked, Duration timeout) {
+    List<String> reachable = new ArrayList<>();
+    Set<Long> ids = new HashSet<>();
+    asked.forEach((endpoint, status) -> {
+      if (status instanceof EndpointStatus.Answer answer) {
+        reachable.add(endpoint);
+        ids.add(answer.member());
+      }
+    });
+    if (reachable.isEmpty()) {
+      return NONE;
+    }
+    var client = new EtcdClient(KvClientConfig.of(reachable).withTimeout(timeout).withoutWaiting());
+    List<EtcdMessage> all = client.call(EtcdCall.MEMBERS, new EtcdMessage()).messages("members");
+    return new OtherMembers(
+        all.size(),
+        all.stream()
+            .filter(member -> !ids.contains(member.number("ID")))
+            .map(member -> new Member(member.text("name"), address(member)))
+            .filter(member -> !asked.containsKey(member.address()))
+            .toList());
+  }
+
+  private static String address(EtcdMessage member) {
+    try {
+      return Endpoints.parse(Service.KV, String.join(",", member.texts("clientURLs")))
+          .addresses()
+          .getFirst();
+    } catch (CliError _) {
+      return "";
+    }
+  }
+
+  List<String> addresses() {
+    return members.stream().map(Member::address).filter(address -> !address.isEmpty()).toList();
+  }
+
+  /** The members that remain after all known addresses have been asked. */
+  OtherMembers withoutAddress() {
+    return new OtherMembers(
+        total, members.stream().filter(member -> member.address().isEmpty()).toList());
+  }
+
+  List<Map<String, String>> data() {
+    return members.stream()
+        .map(member -> Map.of("name", member.name(), "endpoint", member.address()))
+        .toList();
+  }
+
+  String line() {
+    return "the cluster has "
+        + total
+        + " members; not asked: "
+        + members.stream().map(Member::toString).collect(Collectors.joining(", "));
+  }
+}

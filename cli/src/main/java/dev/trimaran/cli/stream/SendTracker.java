@@ -1,0 +1,36 @@
+package dev.trimaran.cli.stream;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+
+/** Notices whether any call on a channel has been written to a connection. */
+final class SendTracker extends ClientStreamTracer.Factory implements ClientInterceptor {
+
+  private volatile boolean hasSent;
+
+  boolean hasSent() {
+    return hasSent;
+  }
+
+  @Override
+  public <Q, A> ClientCall<Q, A> interceptCall(
+      MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+    return next.newCall(method, options.withStreamTracerFactory(this));
+  }
+
+  @Override
+  public ClientStreamTracer newClientStreamTracer(
+      ClientStreamTracer.StreamInfo info, Metadata headers) {
+    return new ClientStreamTracer() {
+      @Override
+      public void outboundHeaders() {
+        hasSent = true;
+      }
+    };
+  }
+}

@@ -1,0 +1,192 @@
+package dev.trimaran.cli.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The value of {@code --endpoints}: {@code host:port} pairs or URLs, separated by commas, as {@code
+ * up} prints them and as each service's own clients accept them.
+ *
+ * @param addresses {@code host:port} of each node; not empty
+ * @param transport present if the URL says whether to use TLS
+ * @param user empty if the URL has none
+ * @param password empty if the URL has none
+ * @param database the path of a Redis URL
+ */
+public record Endpoints(
+    List<String> addresses,
+    Optional<Transport> transport,
+    String user,
+    String password,
+    Optional<Integer> database) {
+
+  private static final int MAX_PORT = 65_535;
+  private static final Pattern URL =
+      Pattern.compile(
+          "(?:(?<scheme>[A-Za-z+]+)://(?:(?<user>[^:@/]*)(?::(?<password>.*))?@)?)?"
+              + "(?<hosts>[^/?]*)(?:/(?<path>[^?]*))?(?:\\?(?<query>.*))?");
+  private static final Pattern HOST =
+      Pattern.compile("(?<host>\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(?<port>\\d{1,9}))?");
+
+  /** Addresses that say nothing about TLS or users. */
+  public static Endpoints of(List<String> addresses) {
+    return new Endpoints(addresses, Optional.empty(), "", "", Optional.empty());
+  }
+
+  /**
+   * Parses a list of addresses.
+   *
+   * @throws CliError if an address is malformed, or asks for something that would be ignored
+   */
+  public static Endpoints parse(Service service, String text) {
+    List<String> addresses = new ArrayList<>();
+    Endpoints first = null;
+    for (String url : text.split(",\\s*(?=[A-Za-z+]+://)", -1)) {
+      Endpoints next;
+      try {
+        next = parseUrl(service, url.strip());
+      } catch (IllegalArgumentException e) {
+        throw bad(service, text, String.valueOf(e.getMessage()));
+      }
+      first = first == null ? next : first;
+      if (!first.agreesWith(next)) {
+        throw bad(service, text, "the URLs differ in TLS, user or database");
+      }
+      addresses.addAll(next.addresses);
+    }
+    return Objects.requireNonNull(first).at(addresses);
+  }
+
+  private Endpoints at(List<String> others) {
+    return new Endpoints(List.copyOf(others), transport, user, password, database);
+  }
+
+  private boolean agreesWith(Endpoints other) {
+    return isEncrypted() == other.isEncrypted()
+        && user.equals(other.user)
+        && password.equals(other.password)
+        && database.equals(other.database);
+  }
+
+  /** Whether the URL asks for TLS. */
+  public boolean isEncrypted() {
+    return transport.filter(asked -> !(asked instanceof Transport.Clear)).isPresent();
+  }
+
+  private static Endpoints parseUrl(Service service, String text) {
+    Matcher url = URL.matcher(text);
+    Checks.argument(url.matches(), "it is not host:port");
+    String scheme = group(url, "scheme").toLowerCase(Locale.ROOT);
+    if (!scheme.isEmpty() && !service.hasScheme(scheme)) {
+      throw new IllegalArgumentException(
+          Stream.of(Service.values())
+              .filter(other -> other.hasScheme(scheme))
+              .findFirst()
+              .map(other -> "it is " + other.usage())
+              .orElse("the scheme " + scheme + " is not supported"));
+    }
+    List<String> addresses =
+        Stream.of(group(url, "hosts").split(","))
+            .map(host -> address(service, host.strip(), !scheme.isEmpty()))
+            .toList();
+    Checks.argument(!addresses.isEmpty(), "it is not host:port");
+    String path = group(url, "path").replaceFirst("/+$", "");
+    Checks.argument(
+        path.isEmpty() || service == Service.CACHE && path.matches("\\d{1,9}"),
+        "the path /" + path + " has no meaning here");
+    Endpoints parsed =
+        new Endpoints(
+            addresses,
+            transport(service, scheme, group(url, "query")),
+            decoded(group(url, "user")),
+            decoded(group(url, "password")),
+            path.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(path)));
+    if (service == Service.KV) {
+      Checks.argument(!parsed.isEncrypted(), "TLS is not supported yet for the key-value store");
+      Checks.argument(url.group("user") == null, "the key-value store has no users");
+    }
+    return parsed;
+  }
+
+  /** A URL may leave out the default port. A bare word is more likely a mistake than a host. */
+  private static String address(Service service, String text, boolean isUrl) {
+    Matcher host = HOST.matcher(text);
+    Checks.argument(host.matches() && (isUrl || host.group("port") != null), "it is not host:port");
+    int port =
+        host.group("port") == null ? service.defaultPort() : Integer.parseInt(host.group("port"));
+    Checks.argument(port >= 1 && port <= MAX_PORT, "the port is not between 1 and " + MAX_PORT);
+    return host.group("host") + ":" + port;
+  }
+
+  /** As in KurrentDB's clients, a connection string means TLS unless it says {@code tls=false}. */
+  private static Optional<Transport> transport(Service service, String scheme, String query) {
+    boolean tls = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
+    boolean verifies = true;
+    String authority = "";
+    for (String parameter : query.isEmpty() ? new String[0] : query.split("&")) {
+      Checks.argument(service == Service.EVENTS, "parameters after ? are not supported");
+      String[] pair = parameter.split("=", 2);
+      String value = pair.length < 2 ? "" : decoded(pair[1]);
+      switch (pair[0].toLowerCase(Locale.ROOT)) {
+        case "tls" -> tls = isTrue(pair[0], value);
+        case "tlsverifycert" -> verifies = isTrue(pair[0], value);
+        case "tlscafile" -> authority = value;
+        default ->
+            throw new IllegalArgumentException(
+                "the parameter " + pair[0] + " is not supported; only tls and tlsCaFile are");
+      }
+    }
+    if (!tls) {
+      return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Clear());
+    }
+    Checks.argument(
+        verifies, "certificates are always verified; name the node's certificate in tlsCaFile");
+    return Optional.of(
+        authority.isEmpty() ? new Transport.Public() : new Transport.Private(Path.of(authority)));
+  }
+
+  private static boolean isTrue(String name, String value) {
+    Checks.argument(value.matches("(?i)true|false"), name + " must be true or false");
+    return Boolean.parseBoolean(value);
+  }
+
+  private static String group(Matcher url, String name) {
+    return Objects.requireNonNullElse(url.group(name), "");
+  }
+
+  /** A plus sign, and a percent sign that begins no escape, stand for themselves. */
+  private static String decoded(String text) {
+    return URLDecoder.decode(
+        text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
+  }
+
+  private static CliError bad(Service service, String text, String why) {
+    String shown = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
+    return new CliError(
+        ExitCode.USAGE,
+        "BAD_ENDPOINT",
+        "cannot use the address '" + shown + "': " + why,
+        "--endpoints 127.0.0.1:" + service.defaultPort());
+  }
+
+  /** Leaves out the password. */
+  @Override
+  public String toString() {
+    return String.join(",", addresses);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.trimaran.cli.demo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class DemoTest {
+
+  @Test
+  void theReadModelHasClosedItsDatabaseWhenItIsClosed(@TempDir Path directory) {
+    var log = new MemoryEventLog();
+    var orders = new DemoOrders(log);
+    try (var _ = new DemoReadModel(log, directory)) {
+      for (int number = 0; !Files.exists(directory.resolve("orders.db-wal")); number++) {
+        orders.write(number);
+        LockSupport.parkNanos(1_000_000);
+      }
+    } finally {
+      System.clearProperty("org.sqlite.tmpdir");
+    }
+    assertThat(directory.resolve("orders.db-wal")).doesNotExist();
+  }
+
+  @Test
+  void aFailedStartIsRepeatedAndLeavesNoDirectory() {
+    List<String> directories = new ArrayList<>();
+    var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    var demo =
+        new DemoCommand(
+            new Console(InputStream.nullInputStream(), nowhere, nowhere, false),
+            (console, words) -> {
+              directories.add(words[words.length - 1]);
+              new Output(console, OutputFormat.json)
+                  .error(new CliError(ExitCode.FAILED, "NODE_EXITED", "n1 stopped", ""));
+              return ExitCode.FAILED.number();
+            });
+    assertThatThrownBy(demo::call).hasMessage("the demo cannot start: n1 stopped");
+    assertThat(directories).hasSize(3);
+    assertThat(Path.of(directories.getFirst())).doesNotExist();
+  }
+}
