@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.trimaran.base.Checks;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -71,6 +72,12 @@ final class CApi {
   private static final MethodHandle NEW_LOCALE = full("newlocale", "ipp>p");
   private static final MethodHandle USE_LOCALE = full("uselocale", "p>p");
 
+  /**
+   * The mask of the six locale categories of POSIX. Their bits differ between Linux and macOS, but
+   * are the lowest six on both. On macOS a category outside the mask keeps the process's locale.
+   */
+  private static final int ALL_CATEGORIES = 0x3F;
+
   private CApi() {}
 
   static long address(String symbol) {
@@ -118,7 +125,9 @@ final class CApi {
    */
   static void usePlainLocale(Arena arena) {
     try {
-      long locale = (long) NEW_LOCALE.invokeExact(0, arena.allocateFrom("C").address(), 0L);
+      long locale =
+          (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, arena.allocateFrom("C").address(), 0L);
+      Checks.that(locale != 0, "the C library has the locale C");
       long _ = (long) USE_LOCALE.invokeExact(locale);
     } catch (Throwable e) {
       throw failed(e);

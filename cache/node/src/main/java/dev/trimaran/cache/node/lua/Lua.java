@@ -46,7 +46,13 @@ final class Lua implements AutoCloseable {
   private static final int FIRST_UPVALUE = -10_003;
   private static final int ON_RETURN = 1 << 1;
   private static final int ON_COUNT = 1 << 3;
+
+  // Options of lua_gc.
+  private static final int START_COLLECTION = 1;
   private static final int FULL_COLLECTION = 2;
+  private static final int SET_STEP_SIZE = 7;
+  private static final int DEFAULT_STEP = 200;
+  private static final int WHOLE_CYCLE = 0;
 
   /** Between two looks at the watchdog lie so many instructions, or so many allocated bytes. */
   private static final int INSTRUCTIONS = 20_000;
@@ -86,6 +92,13 @@ final class Lua implements AutoCloseable {
   private long usedBytes;
   private long unwatchedBytes;
 
+  /**
+   * Bytes allocated since the allocator asked the hook for a collection; -1 if it has not asked.
+   */
+  private long overdueBytes = -1;
+
+  private boolean exhausted;
+
   Lua(LuaMemory memory) {
     this.memory = memory;
     CApi.usePlainLocale(arena);
@@ -105,8 +118,13 @@ final class Lua implements AutoCloseable {
   private long allocate(long unused, long block, long oldSize, long newSize) {
     long size = withMargin(newSize);
     long more = size - withMargin(oldSize);
-    if (more > 0 && inLua && !(memory.hasRoom(more) && goesOnAfter(more))) {
-      return 0;
+    if (more > 0 && inLua) {
+      if (!memory.mayAllocate(size, more) || !goesOnAfter(more)) {
+        return 0;
+      }
+      if (memory.needsCollection(more)) {
+        requestCollection(more);
+      }
     }
     long moved = 0;
     if (size == 0) {
@@ -119,6 +137,36 @@ final class Lua implements AutoCloseable {
       memory.add(more);
     }
     return moved;
+  }
+
+  /**
+   * Makes the hook run before the next instruction of the main coroutine. A function in C or
+   * another coroutine may allocate much more before then, so each further step of growth makes
+   * Lua's own collector finish a whole cycle. These calls only set fields of the Lua state.
+   */
+  private void requestCollection(long more) {
+    if (overdueBytes < 0) {
+      overdueBytes = 0;
+      hook(main);
+    } else if ((overdueBytes += more) > memory.stepBytes()) {
+      overdueBytes = 0;
+      CApi.integer(CApi.COLLECT, main, SET_STEP_SIZE, WHOLE_CYCLE);
+      CApi.integer(CApi.COLLECT, main, START_COLLECTION, 0);
+    }
+  }
+
+  /** Collects garbage if that is due; returns whether the limit has room for so many more bytes. */
+  private boolean makeRoom(long bytes) {
+    if (overdueBytes < 0 && !memory.needsCollection(bytes)) {
+      return true;
+    }
+    boolean wasInLua = inLua;
+    inLua = false;
+    overdueBytes = -1;
+    CApi.integer(CApi.COLLECT, main, SET_STEP_SIZE, DEFAULT_STEP);
+    boolean fits = memory.fits(bytes);
+    inLua = wasInLua;
+    return fits;
   }
 
   private static long withMargin(long size) {
@@ -144,9 +192,16 @@ final class Lua implements AutoCloseable {
   /** {@code lua_Hook}. */
   @SuppressWarnings("unused")
   private void watch(long caller, long unused) {
-    if (!goesOn()) {
-      hook(caller);
+    try {
+      if (!ended && !makeRoom(0)) {
+        exhausted = true;
+        ended = true;
+      }
+    } catch (RuntimeException | Error e) {
+      failed(e);
     }
+    goesOn();
+    hook(caller);
   }
 
   /** {@code lua_CFunction}; its upvalue is the number of the function. */
@@ -198,7 +253,8 @@ final class Lua implements AutoCloseable {
   }
 
   private void hook(long of) {
-    CApi.integer(CApi.SET_HOOK, of, ended ? raise : watch, ON_COUNT, ended ? 1 : INSTRUCTIONS);
+    int instructions = ended || overdueBytes >= 0 ? 1 : INSTRUCTIONS;
+    CApi.integer(CApi.SET_HOOK, of, ended ? raise : watch, ON_COUNT, instructions);
   }
 
   // Running code.
@@ -209,8 +265,9 @@ final class Lua implements AutoCloseable {
       long text = temporary.allocate(code.length + 1L).address();
       CApi.write(code, 0, code.length, text);
       begin(() -> true);
-      return end(
-          CApi.integer(CApi.LOAD, main, text, code.length, temporary.allocateFrom(name).address()));
+      long source = temporary.allocateFrom(name).address();
+      int status = end(CApi.integer(CApi.LOAD, main, text, code.length, source));
+      return makeRoom(0) ? status : OUT_OF_MEMORY;
     }
   }
 
@@ -229,6 +286,7 @@ final class Lua implements AutoCloseable {
   private void begin(BooleanSupplier goesOn) {
     watchdog = goesOn;
     ended = false;
+    exhausted = false;
     inLua = true;
   }
 
@@ -241,9 +299,14 @@ final class Lua implements AutoCloseable {
     return status;
   }
 
-  /** Whether the watchdog has ended the last call. */
+  /** Whether the watchdog or the memory limit has ended the last call. */
   boolean isEnded() {
     return ended;
+  }
+
+  /** Whether the last call was ended because it held more memory than the limit allows. */
+  boolean isExhausted() {
+    return exhausted;
   }
 
   /** Counts work of a function in Java; fails once the watchdog has ended the script. */
@@ -259,6 +322,7 @@ final class Lua implements AutoCloseable {
 
   void collect() {
     CApi.integer(CApi.COLLECT, main, FULL_COLLECTION, 0);
+    memory.collected();
   }
 
   @Override
@@ -397,7 +461,7 @@ final class Lua implements AutoCloseable {
 
   /** The allocator refuses nothing to Java, so Java keeps to the limit itself. */
   void checkRoom(long bytes) {
-    if (!memory.hasRoom(bytes)) {
+    if (!makeRoom(bytes)) {
       throw LuaError.of(NO_MEMORY);
     }
   }

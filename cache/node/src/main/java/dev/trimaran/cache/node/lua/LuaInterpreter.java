@@ -28,7 +28,7 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
    */
   public LuaInterpreter(Randomness randomness, LongPredicate hasHeap) {
     this.randomness = randomness;
-    memory = new LuaMemory(hasHeap);
+    memory = new LuaMemory(hasHeap, this::collect);
   }
 
   @Override

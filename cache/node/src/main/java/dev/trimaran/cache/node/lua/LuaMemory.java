@@ -3,20 +3,32 @@ package dev.trimaran.cache.node.lua;
 import java.util.function.LongPredicate;
 
 /**
- * The memory of all Lua states of a cache, outside the heap: counts it, and refuses what passes the
- * limit. Lua 5.1 does not collect before it fails, so garbage counts too.
+ * The memory of all Lua states of a cache, outside the heap.
+ *
+ * <p>The limit applies to the values that scripts hold, not to their garbage. Lua 5.1 cannot
+ * collect garbage inside its allocator, so the allocator lets the usage pass the limit, up to twice
+ * the limit, and {@link Lua} calls {@link #fits} at the next point where a collection is safe.
  */
 final class LuaMemory {
 
+  /** The limit is divided by this to get the minimum growth between two full collections. */
+  private static final int STEPS = 16;
+
+  private final LongPredicate hasHeap;
+  private final Runnable collectAll;
   private long maxBytes = Long.MAX_VALUE;
   private long usedBytes;
-  private final LongPredicate hasHeap;
+
+  /** The usage after the last full collection. */
+  private long liveBytes;
 
   /**
    * @param hasHeap whether the heap has room for an array of so many bytes
+   * @param collectAll runs a full collection in every Lua state
    */
-  LuaMemory(LongPredicate hasHeap) {
+  LuaMemory(LongPredicate hasHeap, Runnable collectAll) {
     this.hasHeap = hasHeap;
+    this.collectAll = collectAll;
   }
 
   long maxBytes() {
@@ -29,6 +41,40 @@ final class LuaMemory {
 
   boolean hasRoom(long more) {
     return more <= maxBytes - usedBytes;
+  }
+
+  /** Whether the allocator may grow a block by {@code more} bytes to {@code size} bytes. */
+  boolean mayAllocate(long size, long more) {
+    return size <= maxBytes && usedBytes + more - maxBytes <= maxBytes;
+  }
+
+  /**
+   * The minimum growth between two full collections. Without it, a script that holds almost the
+   * whole limit would cause a collection at every allocation.
+   */
+  long stepBytes() {
+    return maxBytes / STEPS;
+  }
+
+  /** Whether {@code more} bytes would double the usage of the last collection or pass the limit. */
+  boolean needsCollection(long more) {
+    long live = Math.min(liveBytes, maxBytes);
+    return usedBytes + more - live > Math.clamp(maxBytes - live, stepBytes(), live + stepBytes());
+  }
+
+  /** Collects all garbage, and returns whether {@code more} bytes then fit within the limit. */
+  boolean fits(long more) {
+    long before;
+    do { // Each collection only halves Lua's concatenation buffer and its string table.
+      before = usedBytes;
+      collectAll.run();
+    } while (!hasRoom(more) && before - usedBytes > stepBytes() / 2);
+    return hasRoom(more);
+  }
+
+  /** Records the end of a full collection. */
+  void collected() {
+    liveBytes = usedBytes;
   }
 
   /** Whether a function in Java may hold a copy or a result of so many bytes. */

@@ -1,16 +1,36 @@
 package dev.trimaran.cache.node.lua;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import dev.trimaran.cache.core.model.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Loads Lua's native library from the class path, once for the process. */
+/**
+ * Loads Lua's native library from the class path, once for the process. The dynamic linker needs a
+ * file, and the temporary directory may be read-only or mounted {@code noexec}. The alternatives
+ * are a file in memory, which only Linux has, and the user's home directory.
+ */
 final class NativeLibrary {
+
+  /** A place from which the dynamic linker may be able to load a library. */
+  @FunctionalInterface
+  interface Location {
+    SymbolLookup load(String name, byte[] library) throws IOException;
+  }
+
+  private static final int CLOSE_ON_EXEC = 1;
 
   private static @Nullable SymbolLookup loaded;
 
@@ -23,16 +43,39 @@ final class NativeLibrary {
    */
   static synchronized SymbolLookup load() {
     if (loaded == null) {
-      try {
-        loaded = unpack(name());
-      } catch (IOException | IllegalArgumentException | IllegalCallerException e) {
-        throw new CommandException(
-            "ERR scripts cannot run, because Lua's library does not load: %s. It needs a directory"
-                    .formatted(e.getMessage())
-                + " that may hold programs (-Djava.io.tmpdir) and --enable-native-access");
-      }
+      loaded =
+          load(
+              List.of(
+                  directory(System.getProperty("java.io.tmpdir")),
+                  NativeLibrary::fromMemory,
+                  directory(System.getProperty("user.home"))));
     }
     return loaded;
+  }
+
+  /** Loads the library from the first location that works. */
+  static SymbolLookup load(List<Location> locations) {
+    String name = name();
+    byte[] library = read(name);
+    List<String> failures = new ArrayList<>();
+    for (Location location : locations) {
+      try {
+        return location.load(name, library);
+      } catch (IOException | IllegalArgumentException e) {
+        failures.add(e.toString());
+      } catch (IllegalCallerException _) {
+        throw failure("native access is denied", "Start Java with --enable-native-access");
+      }
+    }
+    throw failure(
+        String.join("; ", failures),
+        "Set -Djava.io.tmpdir to a writable directory that is not mounted noexec");
+  }
+
+  private static CommandException failure(String reason, String remedy) {
+    return new CommandException(
+        "ERR scripts cannot run, because Lua's library does not load: %s. %s"
+            .formatted(reason, remedy));
   }
 
   /** The library for Windows exports no C API, and is of no use here. */
@@ -54,18 +97,56 @@ final class NativeLibrary {
     return "liblua51" + bits + ending;
   }
 
-  private static SymbolLookup unpack(String name) throws IOException {
-    Path directory = Files.createTempDirectory("trimaran-lua");
-    Path file = directory.resolve(name);
+  private static byte[] read(String name) {
+    String remedy = "Add party.iroiro.luajava:lua51-platform to the class path";
     try (InputStream in = NativeLibrary.class.getResourceAsStream("/" + name)) {
       if (in == null) {
-        throw new IOException("the class path lacks party.iroiro.luajava:lua51-platform");
+        throw failure(name + " is missing", remedy);
       }
-      Files.copy(in, file);
-      return SymbolLookup.libraryLookup(file, Arena.global());
-    } finally {
-      Files.deleteIfExists(file);
-      Files.delete(directory);
+      return in.readAllBytes();
+    } catch (IOException e) {
+      throw failure(e.toString(), remedy);
     }
+  }
+
+  /** A temporary file below a directory; it is deleted as soon as it is loaded. */
+  static Location directory(String parent) {
+    return (name, library) -> {
+      Path directory = Files.createTempDirectory(Path.of(parent), "trimaran-lua");
+      Path file = directory.resolve(name);
+      try {
+        return SymbolLookup.libraryLookup(Files.write(file, library), Arena.global());
+      } finally {
+        Files.deleteIfExists(file);
+        Files.delete(directory);
+      }
+    };
+  }
+
+  /**
+   * Loads from an anonymous file in memory. Its descriptor stays open, because the dynamic linker
+   * knows a library by its path, and another library could get the same descriptor later.
+   */
+  static SymbolLookup fromMemory(String name, byte[] library) throws IOException {
+    Linker linker = Linker.nativeLinker();
+    MethodHandle create =
+        linker.downcallHandle(
+            linker
+                .defaultLookup()
+                .find("memfd_create")
+                .orElseThrow(() -> new IOException("this system has no memfd_create")),
+            FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+    int descriptor;
+    try (Arena temporary = Arena.ofConfined()) {
+      descriptor = (int) create.invokeExact(temporary.allocateFrom(name), CLOSE_ON_EXEC);
+    } catch (Throwable e) {
+      throw new IOException("memfd_create cannot be called", e);
+    }
+    if (descriptor < 0) {
+      throw new IOException("memfd_create has failed");
+    }
+    String path = "/proc/self/fd/" + descriptor;
+    Files.write(Path.of(path), library);
+    return SymbolLookup.libraryLookup(path, Arena.global());
   }
 }

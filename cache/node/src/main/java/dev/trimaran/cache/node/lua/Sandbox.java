@@ -134,11 +134,11 @@ final class Sandbox implements AutoCloseable {
     registry.begin((name, function) -> new Kept(name, function, true));
     int status = lua.call(0, 0, HANDLER, goesOn);
     List<Script> functions = registry.end();
-    String error =
-        status == Lua.OK ? "" : lua.isEnded() ? "ERR FUNCTION LOAD timeout" : error(status);
+    boolean failed = status != Lua.OK || lua.isEnded();
+    String error = failed ? error(status, "ERR FUNCTION LOAD timeout") : "";
     clean();
     loading(false);
-    if (status != Lua.OK) {
+    if (failed) {
       functions.forEach(function -> function.routine().close());
       throw new CommandException("ERR Error registering functions: " + inUtf8(error));
     }
@@ -212,7 +212,7 @@ final class Sandbox implements AutoCloseable {
     }
 
     private String failure(int status) {
-      String text = lua.isEnded() ? "ERR Script killed by user with SCRIPT KILL..." : error(status);
+      String text = error(status, "ERR Script killed by user with SCRIPT KILL...");
       return text
           + " script: "
           + name
@@ -234,8 +234,11 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** The error reply for the error at the top. */
-  private String error(int status) {
+  /** The error reply for the error at the top; {@code killed} if the watchdog ended the call. */
+  private String error(int status, String killed) {
+    if (lua.isEnded()) {
+      return lua.isExhausted() ? outOfMemory() : killed;
+    }
     try {
       if (status == Lua.OUT_OF_MEMORY) {
         return outOfMemory();

@@ -15,11 +15,32 @@ local function refuse_change()
 end
 
 -- A library is a userdata: rawset and table.insert would write into a table.
+local contents_of = {}
+
 local function read_only(contents)
   local proxy = newproxy(true)
+  contents_of[proxy] = contents
   local meta = getmetatable(proxy)
   meta.__index, meta.__newindex, meta.__metatable = contents, refuse_change, false
   return proxy
+end
+
+-- Portable scripts probe for features, as in rawget(_G, "server"). No function may return the contents themselves.
+local next, pairs = next, pairs
+
+local function library_rawget(value, ...)
+  return rawget(contents_of[value] or value, ...)
+end
+
+local function library_next(value, key)
+  return next(contents_of[value] or value, key)
+end
+
+local function library_pairs(...)
+  if contents_of[(...)] then
+    return library_next, (...), nil
+  end
+  return pairs(...)
 end
 
 local strict = {
@@ -176,8 +197,10 @@ local globals = {
   loadstring = load_source,
   load = load_pieces,
   collectgarbage = collect_only,
+  rawget = library_rawget,
+  pairs = library_pairs,
 }
-for name in ("_VERSION assert error gcinfo getmetatable ipairs next pairs rawequal rawget rawset select "
+for name in ("_VERSION assert error gcinfo getmetatable ipairs next rawequal rawset select "
     .. "setmetatable tonumber tostring type"):gmatch("%S+") do
   globals[name] = _G[name]
 end
@@ -187,6 +210,7 @@ end
 for name in ("redis cjson cmsgpack bit struct"):gmatch("%S+") do
   globals[name] = read_only(host[name])
 end
+globals.server = globals.redis -- Valkey's name.
 function host.cjson.new()
   return globals.cjson
 end
@@ -200,7 +224,8 @@ for name, value in pairs(host.redis) do
     while_loading[name] = value
   end
 end
-while_loading = setmetatable({ redis = read_only(setmetatable(while_loading, strict)) }, strict)
+while_loading = read_only(setmetatable(while_loading, strict))
+while_loading = setmetatable({ redis = while_loading, server = while_loading }, strict)
 
 local scope = { __index = globals, __newindex = refuse_change }
 setfenv(0, setmetatable({}, scope))
