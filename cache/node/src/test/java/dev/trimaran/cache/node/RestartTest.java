@@ -222,7 +222,7 @@ final class RestartTest {
     List<String> lines = lines(client, "XINFO STREAM s FULL COUNT 0");
     lines.addAll(lines(client, "XINFO GROUPS empty"));
     for (int i = 1; i < lines.size(); i++) {
-      if (lines.get(i - 1).matches("seen-time|radix-tree-.*")) {
+      if (lines.get(i - 1).matches("seen-time|active-time|radix-tree-.*")) {
         lines.set(i, "");
       }
     }

@@ -22,7 +22,7 @@ final class ConsumerGroup {
   static final long UNKNOWN = -1;
 
   private static final int OWN_BYTES = 208 + Bytes.ARRAY + Footprint.TREE_NODE;
-  private static final int CONSUMER_BYTES = 40 + Bytes.ARRAY + Footprint.TREE_NODE;
+  private static final int CONSUMER_BYTES = 48 + Bytes.ARRAY + Footprint.TREE_NODE;
 
   /** A consumer's place in {@link #byNumber}, which stays when the consumer goes. */
   private static final int NUMBER_BYTES = 24;
@@ -176,7 +176,9 @@ final class ConsumerGroup {
   /** Makes a new group equal to this one. */
   void copyTo(ConsumerGroup copy) {
     copy.moveTo(lastId, entriesRead);
-    consumers.values().forEach(each -> copy.addConsumer(each.name(), each.seenMs()));
+    consumers
+        .values()
+        .forEach(each -> copy.addConsumer(each.name(), each.seenMs()).active(each.activeMs()));
     walk(
         null,
         StreamId.MIN,

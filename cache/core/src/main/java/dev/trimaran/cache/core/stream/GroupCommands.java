@@ -53,6 +53,7 @@ final class GroupCommands {
     }
     ConsumerGroup group = stream.addGroup(name);
     group.moveTo(id, options.entriesRead());
+    stream.limitEntriesRead(group);
     journal.position("CREATE", call, KEY, group).word("MKSTREAM").end(call);
     call.reply().ok();
     Streams.changedBesideEntries(call, KEY, "xgroup-create");
@@ -68,6 +69,7 @@ final class GroupCommands {
     boolean toEnd = IdArguments.is(call, ID, '$');
     group.moveTo(
         toEnd ? stream.lastId() : IdArguments.idOrEdge(call, ID, 0), options.entriesRead());
+    stream.limitEntriesRead(group);
     journal.position("SETID", call, KEY, group).end(call);
     call.reply().ok();
     Streams.changedBesideEntries(call, KEY, "xgroup-setid");

@@ -5,10 +5,14 @@ import dev.trimaran.cache.core.model.Name;
 /** A consumer of a {@link ConsumerGroup}. */
 final class GroupConsumer {
 
+  /** The {@link #activeMs} of a consumer that has not received an entry. */
+  static final long NEVER = -1;
+
   private final Name name;
   private final int number;
   private final IdTable pending;
   private long seenMs;
+  private long activeMs = NEVER;
 
   GroupConsumer(Name name, int number, IdTable pending, long seenMs) {
     this.name = name;
@@ -31,12 +35,23 @@ final class GroupConsumer {
     return pending;
   }
 
-  /** When it last read or claimed. The journal does not have this. */
+  /**
+   * When it last tried to read or claim, with or without success. The journal does not have this.
+   */
   long seenMs() {
     return seenMs;
   }
 
   void seen(long nowMs) {
     seenMs = nowMs;
+  }
+
+  /** When it last received a new or a claimed entry, or {@link #NEVER}. No file has this. */
+  long activeMs() {
+    return activeMs;
+  }
+
+  void active(long atMs) {
+    activeMs = atMs;
   }
 }

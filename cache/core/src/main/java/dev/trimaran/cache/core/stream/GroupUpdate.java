@@ -5,7 +5,6 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.Name;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one call changes in one group on behalf of one consumer. Reads and claims change a group
@@ -27,10 +26,11 @@ final class GroupUpdate {
   /** Deliveries that are not journalled yet; they differ only in their ids. */
   private final List<PendingEntry> delivered = new ArrayList<>();
 
-  private @Nullable GroupConsumer consumer;
-  private boolean createdConsumer;
+  private final GroupConsumer consumer;
+  private final boolean createdConsumer;
   private long changes;
 
+  /** Marks the consumer as seen now; creates it if the group has none of that name. */
   GroupUpdate(Call call, StreamJournal journal, GroupAtKey found, Name consumerName) {
     this.call = call;
     this.journal = journal;
@@ -38,27 +38,24 @@ final class GroupUpdate {
     key = found.key();
     group = found.group();
     lastIdBefore = group.lastId();
-  }
-
-  /** The consumer, which is seen now; creates it where the group has none of its name. */
-  GroupConsumer consumer() {
-    if (consumer == null) {
-      consumer = group.consumer(consumerName);
-    }
-    if (consumer == null) {
-      consumer = group.addConsumer(consumerName, call.now());
-      createdConsumer = true;
+    GroupConsumer known = group.consumer(consumerName);
+    createdConsumer = known == null;
+    consumer = known == null ? group.addConsumer(consumerName, call.now()) : known;
+    consumer.seen(call.now());
+    if (createdConsumer) {
       changes++;
       journal.begin("XGROUP").word("CREATECONSUMER").argument(call, key);
       journal.name(group.name()).name(consumerName).end(call);
     }
-    consumer.seen(call.now());
+  }
+
+  GroupConsumer consumer() {
     return consumer;
   }
 
   /** Makes an entry that the stream has pending for the consumer. */
   void deliver(StreamId id, long deliveredMs, long deliveries) {
-    PendingEntry entry = new PendingEntry(id, consumer(), deliveredMs, deliveries);
+    PendingEntry entry = new PendingEntry(id, consumer, deliveredMs, deliveries);
     group.assign(entry);
     changes++;
     if (!delivered.isEmpty()

@@ -36,10 +36,12 @@ final class StreamInfo {
     }
     reply.array(group.consumers().size());
     for (GroupConsumer consumer : group.consumers()) {
-      reply.map(3);
+      reply.map(4);
       name(consumer.name());
       field("pending", consumer.pending().size());
       field("idle", Math.max(0, call.now() - consumer.seenMs()));
+      long activeMs = consumer.activeMs();
+      field("inactive", activeMs == GroupConsumer.NEVER ? -1 : Math.max(0, call.now() - activeMs));
     }
   }
 
@@ -113,9 +115,10 @@ final class StreamInfo {
       reply.bulk("consumers");
       reply.array(group.consumers().size());
       for (GroupConsumer consumer : group.consumers()) {
-        reply.map(4);
+        reply.map(5);
         name(consumer.name());
         field("seen-time", consumer.seenMs());
+        field("active-time", consumer.activeMs());
         field("pel-count", consumer.pending().size());
         pending(group.pending(consumer, StreamId.MIN, most), false);
       }

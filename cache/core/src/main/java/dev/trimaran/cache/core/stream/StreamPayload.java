@@ -132,9 +132,7 @@ public final class StreamPayload {
       Name name = new Name(in.string());
       check(group.consumer(name) == null, "a consumer twice");
       GroupConsumer consumer = group.addConsumer(name, in.time());
-      if (type == RdbType.STREAM_WITH_ACTIVE_TIMES) {
-        in.time();
-      }
+      consumer.active(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? in.time() : consumer.seenMs());
       for (int ids = in.length(); ids > 0; ids--) {
         StreamId id = readFixed(in);
         long[] row = unowned.get(id);

@@ -99,6 +99,7 @@ final class StreamRead {
     } else {
       call.reply().nilArray();
     }
+    announce();
   }
 
   private void block(Call call) {
@@ -136,6 +137,12 @@ final class StreamRead {
     int mark = call.reply().length();
     serve(call, chosen, stream, options.count() == 0 ? COUNT_AFTER_WAIT : options.count());
     end(call, mark, 1);
+    announce();
+  }
+
+  private void announce() {
+    updates.forEach(GroupUpdate::announce);
+    updates.clear();
   }
 
   private ConsumerGroup group(Call call, StreamValue stream) {
@@ -152,28 +159,33 @@ final class StreamRead {
     } else {
       call.reply().arrayFrom(mark, streams);
     }
-    updates.forEach(GroupUpdate::announce);
   }
 
   /** Writes a stream's key and entries; returns false where it has nothing for the reply. */
   private boolean serve(Call call, int index, StreamValue stream, long most) {
     ConsumerGroup group = options.inGroup() ? group(call, stream) : null;
-    if (group != null && !ids[index].equals(NEW_ENTRIES)) {
-      GroupAtKey found = new GroupAtKey(options.key(index), stream, group);
+    if (group == null) {
+      StreamCursor entries = stream.after(ids[index]);
+      if (entries == null || !entries.next()) {
+        return false;
+      }
+      replyKey(call, index);
+      replyEntries(call.reply(), entries, most, _ -> {});
+      return true;
+    }
+    GroupAtKey found = new GroupAtKey(options.key(index), stream, group);
+    if (!ids[index].equals(NEW_ENTRIES)) {
       replyKey(call, index);
       history(call, found, ids[index].next(), most);
       return true;
     }
-    StreamCursor entries = stream.after(group == null ? ids[index] : group.lastId());
+    GroupUpdate update = update(call, found); // An attempt that finds nothing also ends idleness.
+    StreamCursor entries = stream.after(group.lastId());
     if (entries == null || !entries.next()) {
+      update.finish();
       return false;
     }
     replyKey(call, index);
-    if (group == null) {
-      replyEntries(call.reply(), entries, most, _ -> {});
-      return true;
-    }
-    GroupUpdate update = update(call, new GroupAtKey(options.key(index), stream, group));
     replyEntries(
         call.reply(),
         entries,
@@ -182,6 +194,7 @@ final class StreamRead {
           stream.advance(group, id);
           if (!options.noAck()) {
             update.deliver(id, call.now(), 1);
+            update.consumer().active(call.now());
           }
         });
     update.finish();
@@ -230,7 +243,6 @@ final class StreamRead {
   private GroupUpdate update(Call call, GroupAtKey found) {
     Name consumer = Name.of(call.arguments(), options.groupAt() + 1);
     GroupUpdate update = new GroupUpdate(call, journal, found, consumer);
-    update.consumer();
     updates.add(update);
     return update;
   }

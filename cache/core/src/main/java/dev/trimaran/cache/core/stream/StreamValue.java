@@ -145,25 +145,36 @@ public final class StreamValue implements CollectionValue {
     group.release();
   }
 
-  /** Moves a group to the next entry, which it delivers. */
-  void advance(ConsumerGroup group, StreamId id) {
-    long read = group.entriesRead();
-    if (read != ConsumerGroup.UNKNOWN && !hasGapFrom(id)) {
-      read++;
-    } else if (entriesAdded != 0) {
-      read = addedUpTo(id);
-    }
-    group.moveTo(id, read);
+  /** A group cannot have read more entries than were ever added; its lag would be negative. */
+  void limitEntriesRead(ConsumerGroup group) {
+    group.moveTo(group.lastId(), Math.min(group.entriesRead(), entriesAdded));
   }
 
-  /** How many entries a group has yet to read; null where deletions hide it. */
+  /** Moves a group to the next entry, which it delivers. */
+  void advance(ConsumerGroup group, StreamId id) {
+    // At the last entry the count is known, which repairs a wrong count of an earlier release.
+    boolean counts = isCountValid(group) && !id.equals(lastId);
+    group.moveTo(id, counts ? group.entriesRead() + 1 : addedUpTo(id));
+    limitEntriesRead(group);
+  }
+
+  /**
+   * How many entries a group has yet to read; null where deletions hide it. The rules are those of
+   * Redis 8: Redis 7.0 also counts unread entries that were trimmed or deleted.
+   */
   @Nullable Long lag(ConsumerGroup group) {
-    if (entriesAdded == 0) {
+    if (entriesAdded == 0 || entries.length() == 0) {
       return 0L;
     }
-    boolean counted = group.entriesRead() != ConsumerGroup.UNKNOWN && !hasGapFrom(group.lastId());
-    long read = counted ? group.entriesRead() : addedUpTo(group.lastId());
+    long read = isCountValid(group) ? group.entriesRead() : addedUpTo(group.lastId());
     return read == ConsumerGroup.UNKNOWN ? null : entriesAdded - read;
+  }
+
+  /** Whether the group has a count, and no entry that it has not read can have been removed. */
+  private boolean isCountValid(ConsumerGroup group) {
+    return group.entriesRead() != ConsumerGroup.UNKNOWN
+        && !entries.firstId().isAfter(group.lastId())
+        && !hasGapFrom(group.lastId());
   }
 
   /** How many entries were ever added up to an id. That is known only at the stream's ends. */

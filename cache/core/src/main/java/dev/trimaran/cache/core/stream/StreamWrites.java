@@ -162,6 +162,7 @@ final class StreamWrites {
         id,
         maxDeleted.equals(StreamId.MIN) ? stream.maxDeletedId() : maxDeleted,
         added < 0 ? stream.entriesAdded() : added);
+    stream.groups().forEach(stream::limitEntriesRead);
     call.reply().ok();
     Streams.changedBesideEntries(call, 1, "xsetid");
   }

@@ -109,9 +109,9 @@ class StreamReplayTest {
     return place == Keyspace.ABSENT ? -1 : keys.version(place);
   }
 
-  /** All but the number of chunks, and the times at which consumers were seen. */
+  /** All but the number of chunks, and the times at which consumers were seen or active. */
   private static String state(EngineHarness.User user, String key) {
     return user.run("XINFO STREAM " + key + " FULL COUNT 0")
-        .replaceAll("(seen-time|radix-tree-\\w+) :\\d+", "");
+        .replaceAll("(seen-time|active-time|radix-tree-\\w+) :-?\\d+", "");
   }
 }

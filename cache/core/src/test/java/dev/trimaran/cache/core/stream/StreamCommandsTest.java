@@ -95,7 +95,7 @@ class StreamCommandsTest {
           XCLAIM s g bob 0 1 DELIVEREDAT -1|-ERR Invalid DELIVEREDAT option argument for XCLAIM
           XAUTOCLAIM s g bob 100 0 COUNT 1 JUSTID|*3 2-0 *1 1-0 *0
           XDEL s 1 ; XAUTOCLAIM s g bob 0 0|*3 0-0 *1 *2 2-0 *2 f 2 *1 1-0
-          XINFO CONSUMERS s g|*1 *6 name ann pending :2 idle :100
+          XINFO CONSUMERS s g|*1 *8 name ann pending :2 idle :100 inactive :100
           XINFO GROUPS s|*1 *12 name g consumers :1 pending :2 last-delivered-id 2-0 entries-read :2 lag :3
           XDEL s 4 ; XINFO GROUPS s|*1 *12 name g consumers :1 pending :2 last-delivered-id 2-0 \
           entries-read :2 lag $-1
@@ -122,7 +122,8 @@ class StreamCommandsTest {
           RETRYCOUNT 1 FORCE JUSTID,XGROUP SETID s g 4-0 ENTRIESREAD 4|''
           XREADGROUP GROUP g ann STREAMS s 1|XCLAIM s g ann 0 2-0 DELIVEREDAT 1000100 RETRYCOUNT 2 \
           FORCE JUSTID|''
-          XDEL s 1 ; XCLAIM s g bob 500 1 2|XACK s g 1-0|xdel s
+          XDEL s 1 ; XCLAIM s g bob 500 1 2|XGROUP CREATECONSUMER s g bob,XACK s g 1-0|\
+          xdel s,xgroup-createconsumer s
           """)
   void effects(String commands, String journal, String events) {
     run(commands);

@@ -28,7 +28,10 @@ enum ComparisonRule {
   FOUND,
   /** An integer near the other; negative ones are answers in themselves. */
   TIME,
-  /** The same bytes, except that times of a stream are near, and its tree's nodes do not count. */
+  /**
+   * The same bytes, except that times of a stream are near, and that its tree's nodes and what
+   * {@link StreamReplies} removes do not count.
+   */
   STREAM,
   /** Chance chose: the same shape, with elements from the answer to the command before. */
   RANDOM,
@@ -62,7 +65,7 @@ enum ComparisonRule {
       return near(left, right);
     }
     if (this == STREAM) {
-      return sameButForTimes(left, right);
+      return sameButForTimes(StreamReplies.comparable(left), StreamReplies.comparable(right));
     }
     return form(left).equals(form(right));
   }
