@@ -71,6 +71,10 @@ final class Restore implements Handler {
       }
     } else {
       store(call, value, deadline);
+      long place = call.find(1, Access.PEEK);
+      if (place != Keyspace.ABSENT) {
+        call.keys().restoreUse(place, options.idleSeconds, options.frequency);
+      }
       call.changed(KeyEvent.GENERIC, "restore", 1);
       journal(call, Math.max(0, deadline));
     }
@@ -120,7 +124,7 @@ final class Restore implements Handler {
             "ABSTTL".getBytes(US_ASCII)));
   }
 
-  private record Options(boolean replace, boolean absolute) {
+  private record Options(boolean replace, boolean absolute, long idleSeconds, int frequency) {
 
     static Options read(Call call) {
       boolean replace = false;
@@ -147,7 +151,7 @@ final class Restore implements Handler {
           throw CommandErrors.SYNTAX;
         }
       }
-      return new Options(replace, absolute);
+      return new Options(replace, absolute, idle, (int) frequency);
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.trimaran.cache.core.command.PeriodicTask;
 import dev.trimaran.cache.core.connection.ConnectionCommands;
 import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import dev.trimaran.cache.core.lease.LeaseCommands;
 import dev.trimaran.cache.core.model.Arguments;
@@ -35,6 +36,7 @@ import dev.trimaran.cache.core.settings.Settings;
 import dev.trimaran.cache.core.topkeys.TopKeyCommands;
 import dev.trimaran.cache.core.tracking.Tracking;
 import dev.trimaran.cache.core.tracking.TrackingCommands;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -48,14 +50,14 @@ import org.jspecify.annotations.Nullable;
 public final class CacheEngine {
 
   private static final int MOST_EXPIRED_AT_ONCE = 200;
-
-  private final Databases databases;
+  private static final int MAX_EVICTION_STEPS = 1000;
+  private final MaintainedDatabases databases;
   private final Journal journal;
   private final CommandTable table;
   private final Dispatcher dispatcher;
   private final Changes changes;
   private final Watches watches;
-  private final PausedRequests pauses = new PausedRequests();
+  private final PausedRequests pauses;
   private final PubSub pubSub = new PubSub();
   private final Sessions sessions = new Sessions();
   private final Tracking tracking;
@@ -76,7 +78,7 @@ public final class CacheEngine {
    * @param limits the limits that the table was made with
    */
   public CacheEngine(
-      Function<StoreListener, Databases> store,
+      Function<StoreListener, MaintainedDatabases> store,
       CommandTable table,
       ValueLimits limits,
       EngineContext context) {
@@ -100,6 +102,8 @@ public final class CacheEngine {
     scriptRun = new ScriptRun(this, dispatcher, checks, context, limits);
     EngineParameters.register(settings, scriptRun, context.interpreter());
     libraries = new Libraries(context.interpreter());
+    ScriptCache scripts = new ScriptCache(context.interpreter());
+    pauses = new PausedRequests(scripts, libraries);
     server =
         new ServerContext(
             databases,
@@ -110,8 +114,7 @@ public final class CacheEngine {
             tracking,
             observer.counters,
             context.process(),
-            new ServerContext.Scripts(
-                new ScriptCache(context.interpreter()), libraries, context.interpreter()));
+            new ServerContext.Scripts(scripts, libraries, context.interpreter()));
     register();
   }
 
@@ -234,12 +237,18 @@ public final class CacheEngine {
       current = scripting;
       return;
     }
-    databases.now(nowMs);
+    advance(nowMs);
     tracking.begin(client.tracker);
     CommandSpec spec = answer(client, request, reply, nowMs);
     observer.monitors.answered();
     tracking.end(client.tracker, client.queueing || client.postponed, spec);
     runner.serveReady();
+    databases.frozen(pauses.isActive(nowMs)); // The request may have begun or ended a pause.
+  }
+
+  private void advance(long nowMs) {
+    databases.now(nowMs);
+    databases.frozen(pauses.isActive(nowMs));
   }
 
   /** Checks a request, and runs, queues or delays it; returns its command, if there is one. */
@@ -257,7 +266,7 @@ public final class CacheEngine {
         checks.checkNode(client, spec, request);
       }
       checks.checkConnection(client, spec, request, reply);
-      if (pauses.stops(client, spec, nowMs)) {
+      if (pauses.stops(client, spec, request, nowMs)) {
         pauses.hold(client, request.detached());
         return spec;
       }
@@ -347,13 +356,15 @@ public final class CacheEngine {
   }
 
   /**
-   * Removes expired keys, answers blocked requests whose timeout has passed, and runs delayed ones.
-   * The work of one call is bounded: {@link #nextTick} may be due immediately.
+   * Removes expired keys, evicts while the store is above its limit, answers blocked requests whose
+   * timeout has passed, and runs delayed ones. The work of one call is bounded: {@link #nextTick}
+   * may be due immediately.
    */
   public void tick(long nowMs) {
-    databases.now(nowMs);
+    advance(nowMs);
     databases.expire(MOST_EXPIRED_AT_ONCE);
-    for (PeriodicTask periodic : table.periodics()) {
+    databases.shrink(MAX_EVICTION_STEPS);
+    for (PeriodicTask periodic : periodics()) {
       periodic.run(databases, changes, MOST_EXPIRED_AT_ONCE);
     }
     runner.timeOut(nowMs);
@@ -382,12 +393,21 @@ public final class CacheEngine {
 
   /** When {@link #tick} has something to do, or {@link Keyspace#NO_DEADLINE}. */
   public long nextTick() {
-    long waits = PeriodicTask.sooner(runner.blocking().nextDeadline(), pauses.nextDeadline());
+    if (databases.needsShrinking()) {
+      return databases.now();
+    }
+    long pauseEnd = pauses.nextDeadline(databases.frozen());
+    long waits = PeriodicTask.sooner(runner.blocking().nextDeadline(), pauseEnd);
     long next = PeriodicTask.sooner(databases.nextDeadline(), waits);
-    for (PeriodicTask periodic : table.periodics()) {
+    for (PeriodicTask periodic : periodics()) {
       next = PeriodicTask.sooner(next, periodic.nextDeadline());
     }
     return next;
+  }
+
+  /** The tasks that may run now; they change data, so none runs during a pause. */
+  private List<PeriodicTask> periodics() {
+    return databases.frozen() ? List.of() : table.periodics();
   }
 
   /** Which events of keys are published. */

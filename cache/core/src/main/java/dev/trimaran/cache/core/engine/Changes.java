@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.core.command.CommandTable;
 import dev.trimaran.cache.core.command.Effects;
-import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.model.Arguments;
@@ -34,7 +34,7 @@ final class Changes implements Effects, StoreListener {
   final Leases leases = new Leases();
   final Tracking tracking;
   final KeyspaceEvents events;
-  final Databases databases;
+  final MaintainedDatabases databases;
   final KeyChanges keyChanges;
   private final CommandTable table;
   private final Journal journal;
@@ -50,7 +50,7 @@ final class Changes implements Effects, StoreListener {
   boolean copying;
 
   Changes(
-      Function<StoreListener, Databases> store,
+      Function<StoreListener, MaintainedDatabases> store,
       CommandTable table,
       Journal journal,
       Sessions sessions,

@@ -4,7 +4,7 @@ import dev.trimaran.cache.core.acl.Users;
 import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.connection.SubscribedMode;
-import dev.trimaran.cache.core.keyspace.Databases;
+import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
@@ -42,7 +42,7 @@ final class CommandChecks {
           "quit",
           "reset");
 
-  private final Databases databases;
+  private final MaintainedDatabases databases;
   private final ValueLimits limits;
   private final Users users;
   private final Settings settings;
@@ -50,7 +50,7 @@ final class CommandChecks {
   private boolean wasFull;
 
   CommandChecks(
-      Databases databases,
+      MaintainedDatabases databases,
       ValueLimits limits,
       Users users,
       Settings settings,
@@ -87,7 +87,11 @@ final class CommandChecks {
   /** Throws where this node has no room for a request, in memory or on disk. */
   void checkNode(Client client, CommandSpec spec, Arguments request) {
     boolean stores = client.includes(spec, each -> each.is(Flag.DENYOOM));
-    if (stores || client.includes(spec, CommandSpec::runsScript)) {
+    if (stores) {
+      checkSize(request);
+    }
+    // During a pause nothing is evicted; a write waits, and is checked again afterwards.
+    if (!databases.frozen() && (stores || client.includes(spec, CommandSpec::runsScript))) {
       wasFull = !databases.makeRoom(largeBytes(client, request));
       if (wasFull && stores) {
         throw outOfMemory();
@@ -97,6 +101,25 @@ final class CommandChecks {
     if (obstacle != null
         && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
       throw obstacle;
+    }
+  }
+
+  /** Rejects a value that would not fit into an empty cache, before anything is evicted for it. */
+  private void checkSize(Arguments request) {
+    long limit = databases.maxBytes();
+    if (limit == 0 || request.span() <= Math.max(limit, LARGE_BYTES)) {
+      return;
+    }
+    for (int i = 1; i < request.count(); i++) {
+      if (request.length(i) > limit) {
+        throw new CommandException(
+            CommandErrors.OUT_OF_MEMORY.text()
+                + " A value of "
+                + request.length(i)
+                + " bytes is larger than the whole cache, whose limit is "
+                + limit
+                + " bytes.");
+      }
     }
   }
 
@@ -180,7 +203,15 @@ final class CommandChecks {
     return spec.is(Flag.READONLY) || spec.is(Flag.WRITE) || publishes(spec);
   }
 
-  static boolean publishes(CommandSpec spec) {
+  /**
+   * Whether a command is no write, but has effects that Redis replicates: it publishes, or it is
+   * {@code PFCOUNT}, which stores its estimate in the value.
+   */
+  static boolean mayReplicate(CommandSpec spec) {
+    return publishes(spec) || spec.name().equals("pfcount");
+  }
+
+  private static boolean publishes(CommandSpec spec) {
     return PUBLISHING.contains(spec.name());
   }
 }

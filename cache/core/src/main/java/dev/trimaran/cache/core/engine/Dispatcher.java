@@ -77,7 +77,7 @@ final class Dispatcher {
     }
     throw new CommandException(
         "ERR unknown subcommand '%s'. Try %s HELP."
-            .formatted(shown(request, 1), container.name().toUpperCase(Locale.ROOT)));
+            .formatted(shown(request, 1, SHOWN_BYTES), container.name().toUpperCase(Locale.ROOT)));
   }
 
   /** Runs a command that was found and {@link #check checked}. */
@@ -87,18 +87,17 @@ final class Dispatcher {
 
   private static String unknown(Arguments request) {
     StringBuilder text = new StringBuilder("ERR unknown command '");
-    text.append(shown(request, 0)).append("', with args beginning with: ");
-    int from = text.length();
-    for (int i = 1; i < request.count() && text.length() - from < SHOWN_BYTES; i++) {
-      String argument = request.text(i);
-      int room = SHOWN_BYTES - (text.length() - from);
-      text.append('\'').append(argument, 0, Math.min(argument.length(), room)).append("' ");
+    text.append(shown(request, 0, SHOWN_BYTES)).append("', with args beginning with: ");
+    int room = SHOWN_BYTES;
+    for (int i = 1; i < request.count() && room > 0; i++) {
+      text.append('\'').append(shown(request, i, room)).append("' ");
+      room -= Math.min(room, request.length(i)) + 3;
     }
     return text.toString();
   }
 
-  private static String shown(Arguments request, int index) {
-    int length = Math.min(SHOWN_BYTES, request.length(index));
-    return new String(request.array(), request.offset(index), length, StandardCharsets.ISO_8859_1);
+  private static String shown(Arguments request, int index, int maxBytes) {
+    int length = Math.min(maxBytes, request.length(index));
+    return new String(request.array(), request.offset(index), length, StandardCharsets.UTF_8);
   }
 }

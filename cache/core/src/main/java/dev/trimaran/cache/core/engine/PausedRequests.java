@@ -4,6 +4,9 @@ import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.script.Libraries;
+import dev.trimaran.cache.core.script.ScriptCache;
+import dev.trimaran.cache.core.script.ScriptCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +16,15 @@ import java.util.Map;
 final class PausedRequests {
 
   private final Map<Client, Arguments> held = new LinkedHashMap<>();
+  private final ScriptCache scripts;
+  private final Libraries libraries;
   private long untilMs;
   private boolean writesOnly;
+
+  PausedRequests(ScriptCache scripts, Libraries libraries) {
+    this.scripts = scripts;
+    this.libraries = libraries;
+  }
 
   /** A later end and a stricter mode prevail over those of a pause that holds already. */
   void pause(long until, boolean writes, long nowMs) {
@@ -27,20 +37,28 @@ final class PausedRequests {
     untilMs = 0;
   }
 
+  boolean isActive(long nowMs) {
+    return untilMs > nowMs;
+  }
+
   /** Whether a request must wait. */
-  boolean stops(Client client, CommandSpec spec, long nowMs) {
-    if (untilMs <= nowMs) {
+  boolean stops(Client client, CommandSpec spec, Arguments request, long nowMs) {
+    if (!isActive(nowMs)) {
       return false;
     }
-    return !writesOnly || changes(client, spec);
+    if (!writesOnly || mayWrite(spec, request)) {
+      return true;
+    }
+    return spec.name().equals("exec")
+        && client.queue.stream().anyMatch(queued -> mayWrite(queued.spec(), queued.request()));
   }
 
-  private static boolean changes(Client client, CommandSpec spec) {
-    return client.includes(spec, PausedRequests::mayWrite) || spec.name().equals("publish");
-  }
-
-  private static boolean mayWrite(CommandSpec spec) {
-    return spec.is(Flag.WRITE) || (spec.runsScript() && !spec.is(Flag.READONLY));
+  private boolean mayWrite(CommandSpec spec, Arguments request) {
+    if (spec.runsScript()) {
+      return !spec.is(Flag.READONLY)
+          && !ScriptCommands.declaresNoWrites(spec, request, scripts, libraries);
+    }
+    return spec.is(Flag.WRITE) || CommandChecks.mayReplicate(spec);
   }
 
   void hold(Client client, Arguments request) {
@@ -62,7 +80,8 @@ final class PausedRequests {
     return taken;
   }
 
-  long nextDeadline() {
-    return held.isEmpty() ? Keyspace.NO_DEADLINE : untilMs;
+  /** When the pause ends, if it is active or still holds requests. */
+  long nextDeadline(boolean active) {
+    return held.isEmpty() && !active ? Keyspace.NO_DEADLINE : untilMs;
   }
 }

@@ -79,8 +79,8 @@ public final class RoutedEngine {
   }
 
   /** Whether {@code CLIENT PAUSE} delays a request. */
-  public boolean isPaused(Client client, CommandSpec spec, long nowMs) {
-    return engine.pauses().stops(client, spec, nowMs);
+  public boolean isPaused(Client client, CommandSpec spec, Arguments request, long nowMs) {
+    return engine.pauses().stops(client, spec, request, nowMs);
   }
 
   /** Whether the client wants no reply to its next request. */

@@ -208,7 +208,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     }
     engine.others().checkInScript(request, spec, inner);
     engine.users().checkInScript(caller.session, spec, inner, engine.databases().now());
-    if (readOnly && (spec.is(Flag.WRITE) || CommandChecks.publishes(spec))) {
+    if (readOnly && (spec.is(Flag.WRITE) || CommandChecks.mayReplicate(spec))) {
       throw READ_ONLY;
     }
     if (spec.is(Flag.WRITE)) {

@@ -56,7 +56,7 @@ final class Transactions {
     Flag[] flags = {NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY};
     table.add(spec("multi", 1, "1.2.0", flags).does("Begins a transaction.", "").runs(all::multi));
     table.add(
-        spec("exec", 1, "1.2.0", NOSCRIPT, LOADING, STALE)
+        spec("exec", 1, "1.2.0", NOSCRIPT, LOADING, STALE, Flag.SKIP_SLOWLOG)
             .does("Runs the requests of the transaction.", "")
             .runs(all::exec));
     table.add(

@@ -56,6 +56,21 @@ public final class Use {
     };
   }
 
+  /**
+   * The use of a new entry with the idle time or the LFU frequency that it had elsewhere; a
+   * negative value means unknown. As in Redis, LFU ignores the idle time, which would decay its
+   * counter.
+   */
+  public static int restored(int fresh, Policy.Ranking ranking, long idleSeconds, int frequency) {
+    int counter = counter(fresh);
+    if (frequency >= 0) {
+      counter = ranking == Policy.Ranking.QUEUES ? Math.min(frequency, QUEUE_MOST) : frequency;
+    }
+    // Half of the clock's range, so that the oldest entries do not wrap around and look new.
+    int idle = ranking == Policy.Ranking.FREQUENCY ? 0 : Math.clamp(idleSeconds, 0, CLOCK_MASK / 2);
+    return of(counter, (clockOf(fresh) - idle) & CLOCK_MASK);
+  }
+
   /** Seconds since the last use. */
   public static int idleSeconds(int use, int clock) {
     return (clock - use) & CLOCK_MASK;

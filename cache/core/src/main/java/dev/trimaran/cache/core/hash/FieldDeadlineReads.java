@@ -1,7 +1,6 @@
 package dev.trimaran.cache.core.hash;
 
 import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.packed.View;
 import java.util.function.LongUnaryOperator;
@@ -39,13 +38,12 @@ final class FieldDeadlineReads {
   }
 
   private void reply(Call call, LongUnaryOperator form) {
-    long place = hashes.find(call, Access.READ);
+    HashValue hash = hashes.read(call);
     int first = FieldList.first(call, 2, FieldList.NOT_POSITIVE);
-    if (place == Keyspace.ABSENT) {
+    if (hash == null) {
       FieldList.answerNone(call, first);
       return;
     }
-    HashValue hash = Hashes.at(call, place);
     call.reply().array(call.count() - first);
     for (int i = first; i < call.count(); i++) {
       if (!hash.find(field.of(call.arguments(), i), value)) {

@@ -1,8 +1,6 @@
 package dev.trimaran.cache.core.hash;
 
 import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.reply.Reply;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +16,6 @@ final class HashReads {
     this.hashes = hashes;
   }
 
-  private @Nullable HashValue hash(Call call) {
-    long place = hashes.find(call, Access.READ);
-    return place == Keyspace.ABSENT ? null : Hashes.at(call, place);
-  }
-
   private boolean find(Call call, @Nullable HashValue hash, int index) {
     return hash != null && hash.find(field.of(call.arguments(), index), value);
   }
@@ -32,7 +25,7 @@ final class HashReads {
   }
 
   void get(Call call) {
-    if (find(call, hash(call), 2)) {
+    if (find(call, hashes.read(call), 2)) {
       bulk(call.reply(), value);
     } else {
       call.reply().nil();
@@ -40,7 +33,7 @@ final class HashReads {
   }
 
   void getMany(Call call) {
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
       if (find(call, hash, i)) {
@@ -52,7 +45,7 @@ final class HashReads {
   }
 
   void getAll(Call call) {
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     Reply reply = call.reply();
     if (hash == null) {
       reply.map(0);
@@ -75,7 +68,7 @@ final class HashReads {
   }
 
   private void half(Call call, View shown) {
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     Reply reply = call.reply();
     if (hash == null) {
       reply.array(0);
@@ -89,15 +82,15 @@ final class HashReads {
   }
 
   void length(Call call) {
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     call.reply().integer(hash == null ? 0 : hash.size());
   }
 
   void exists(Call call) {
-    call.reply().integer(find(call, hash(call), 2) ? 1 : 0);
+    call.reply().integer(find(call, hashes.read(call), 2) ? 1 : 0);
   }
 
   void valueLength(Call call) {
-    call.reply().integer(find(call, hash(call), 2) ? value.length() : 0);
+    call.reply().integer(find(call, hashes.read(call), 2) ? value.length() : 0);
   }
 }

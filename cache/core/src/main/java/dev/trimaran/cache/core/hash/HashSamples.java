@@ -1,15 +1,12 @@
 package dev.trimaran.cache.core.hash;
 
 import dev.trimaran.cache.core.command.Call;
-import dev.trimaran.cache.core.keyspace.Access;
-import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Sample;
 import dev.trimaran.cache.core.scan.ScanRequest;
-import org.jspecify.annotations.Nullable;
 
 /** The commands that show a part of a hash: the next fields, or fields drawn at random. */
 final class HashSamples {
@@ -25,14 +22,9 @@ final class HashSamples {
     this.hashes = hashes;
   }
 
-  private @Nullable HashValue hash(Call call) {
-    long place = hashes.find(call, Access.READ);
-    return place == Keyspace.ABSENT ? null : Hashes.at(call, place);
-  }
-
   void scan(Call call) {
     long cursor = ScanRequest.cursor(call, 2);
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     if (hash == null) {
       ScanRequest.answerNothing(call.reply());
       return;
@@ -64,7 +56,7 @@ final class HashSamples {
     if (withValues) {
       Sample.checkPairs(count);
     }
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     if (hash == null || count == 0) {
       call.reply().array(0);
     } else if (count < 0) {
@@ -75,7 +67,7 @@ final class HashSamples {
   }
 
   private void one(Call call) {
-    HashValue hash = hash(call);
+    HashValue hash = hashes.read(call);
     if (hash == null) {
       call.reply().nil();
       return;

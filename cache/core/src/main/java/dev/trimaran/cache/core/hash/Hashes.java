@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.View;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finding and storing hashes. Fields whose deadline has passed are removed before anything else is
@@ -16,12 +17,43 @@ final class Hashes {
   private final FieldExpiry expiry;
   private final View key = new View();
 
+  /** The hash that was last read while the data was frozen, and its copy without expired fields. */
+  private @Nullable HashValue original;
+
+  private @Nullable HashValue filtered;
+
   Hashes(FieldExpiry expiry) {
     this.expiry = expiry;
   }
 
+  /** The hash of argument 1 for a command that only reads it; null if there is none. */
+  @Nullable HashValue read(Call call) {
+    if (!call.keys().frozen()) {
+      long place = find(call, Access.READ);
+      return place == Keyspace.ABSENT ? null : at(call, place);
+    }
+    long place = call.find(1, Access.READ, ValueType.HASH);
+    return place == Keyspace.ABSENT ? null : withoutExpired(at(call, place), call.now());
+  }
+
+  /** Frozen data must not change, so expired fields are removed from a copy. */
+  private @Nullable HashValue withoutExpired(HashValue hash, long nowMs) {
+    if (!hash.hasDeadlines() || hash.nextDeadline() > nowMs) {
+      return hash;
+    }
+    HashValue copy = hash == original && filtered != null ? filtered : hash.copy();
+    original = hash;
+    filtered = copy;
+    while (copy.hasDeadlines() && copy.nextDeadline() <= nowMs) {
+      copy.removeNext();
+    }
+    return copy.size() == 0 ? null : copy;
+  }
+
   /** The place of the hash of argument 1, or {@link Keyspace#ABSENT}. */
   long find(Call call, Access access) {
+    original = null; // The caller may change it.
+    filtered = null;
     long place = call.find(1, access, ValueType.HASH);
     if (place == Keyspace.ABSENT) {
       return place;

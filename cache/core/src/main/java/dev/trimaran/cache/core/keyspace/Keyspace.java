@@ -141,6 +141,11 @@ public interface Keyspace {
     return true;
   }
 
+  /** Whether nothing may be removed now, see {@link MaintainedDatabases#frozen(boolean)}. */
+  default boolean frozen() {
+    return false;
+  }
+
   /** The place of an entry drawn evenly at random among the live, or {@link #ABSENT}. */
   long randomPlace();
 
@@ -149,6 +154,12 @@ public interface Keyspace {
 
   /** Seconds since an entry's last use ({@code OBJECT IDLETIME}). */
   long idleSeconds(long place);
+
+  /**
+   * Gives a new entry the idle time or the frequency that it had on another server ({@code
+   * RESTORE}); a negative value means unknown.
+   */
+  default void restoreUse(long place, long idleSeconds, int frequency) {}
 
   /** Bytes of an entry: record, index share, value ({@code MEMORY USAGE}). */
   long bytes(long place);

@@ -124,7 +124,7 @@ public final class ConnectedClient extends RoutedClient {
     if (spec == null || !client.session().authenticated()) {
       return local(spec, request, Route.LOCAL);
     }
-    if (router.routed.isPaused(client, spec, peers.wallMs())) {
+    if (router.routed.isPaused(client, spec, request, peers.wallMs())) {
       return false;
     }
     Route route = Route.of(spec, request);

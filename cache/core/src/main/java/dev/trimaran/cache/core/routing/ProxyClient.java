@@ -130,7 +130,7 @@ final class ProxyClient extends RoutedClient {
       return refuse(ClusterErrors.NOT_IN_A_CLUSTER); // It is one of a later release.
     }
     if (peers.table().definitions().number() < next.definitions()
-        || router.routed.isPaused(client, spec, peers.wallMs())) {
+        || router.routed.isPaused(client, spec, last, peers.wallMs())) {
       return false;
     }
     if (next.vnode() == PendingRequest.NO_VNODE) {

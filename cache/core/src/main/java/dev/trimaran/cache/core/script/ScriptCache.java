@@ -78,15 +78,35 @@ public final class ScriptCache {
     if (!Shebang.begins(code)) {
       return new Script(name, Script.Kind.PLAIN, Set.of(), null, interpreter.compile(name, code));
     }
-    Shebang shebang =
-        Shebang.of(code, "ERR Invalid script shebang", "ERR Invalid engine in script shebang");
+    Shebang shebang = shebang(code);
+    return new Script(
+        name,
+        Script.Kind.DECLARED,
+        flags(shebang),
+        null,
+        interpreter.compile(name, shebang.rest()));
+  }
+
+  /** Whether code begins with a valid shebang that has a flag; the code is not compiled. */
+  static boolean declares(byte[] code, ScriptFlag flag) {
+    try {
+      return Shebang.begins(code) && flags(shebang(code)).contains(flag);
+    } catch (CommandException _) {
+      return false;
+    }
+  }
+
+  private static Shebang shebang(byte[] code) {
+    return Shebang.of(code, "ERR Invalid script shebang", "ERR Invalid engine in script shebang");
+  }
+
+  private static Set<ScriptFlag> flags(Shebang shebang) {
     if (!shebang.engine().equals("lua")) {
       throw new CommandException("ERR Unexpected engine in script shebang: #!" + shebang.engine());
     }
     Set<ScriptFlag> flags = EnumSet.noneOf(ScriptFlag.class);
     shebang.options().forEach(option -> addFlags(option, flags));
-    return new Script(
-        name, Script.Kind.DECLARED, flags, null, interpreter.compile(name, shebang.rest()));
+    return flags;
   }
 
   private static void addFlags(String option, Set<ScriptFlag> flags) {

@@ -15,6 +15,7 @@ import dev.trimaran.cache.core.command.Flag;
 import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
+import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
@@ -66,6 +67,20 @@ public final class ScriptCommands {
     }
     table.add(all.script());
     table.add(new FunctionCommands(libraries, runner).container());
+  }
+
+  /** Whether a request runs a script or a function that has the flag {@code no-writes}. */
+  public static boolean declaresNoWrites(
+      CommandSpec spec, Arguments request, ScriptCache cache, Libraries libraries) {
+    Script script;
+    if (spec.name().startsWith("fcall")) {
+      script = libraries.function(request.text(1));
+    } else if (spec.name().startsWith("evalsha")) {
+      script = cache.find(request.text(1).toLowerCase(Locale.ROOT));
+    } else {
+      return ScriptCache.declares(request.copy(1), ScriptFlag.NO_WRITES);
+    }
+    return script != null && script.is(ScriptFlag.NO_WRITES);
   }
 
   private static CommandSpec.Draft running(String name, String since, boolean readOnly) {

@@ -134,9 +134,7 @@ final class CommandCommands {
       if (filter.test(spec)) {
         names.add(spec.name());
       }
-      if (call.count() == 5) {
-        spec.subcommands().stream().filter(filter).map(CommandSpec::name).forEach(names::add);
-      }
+      spec.subcommands().stream().filter(filter).map(CommandSpec::name).forEach(names::add);
     }
     call.reply().set(names.size());
     names.forEach(call.reply()::bulk);
@@ -147,7 +145,8 @@ final class CommandCommands {
       case "module" -> _ -> false;
       case "aclcat" -> spec -> Categories.of(spec).contains(value.toLowerCase(Locale.ROOT));
       case "pattern" -> {
-        View pattern = new View().of(value.getBytes(StandardCharsets.UTF_8));
+        View pattern =
+            new View().of(value.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
         yield spec ->
             Pattern.matches(pattern, new View().of(spec.name().getBytes(StandardCharsets.UTF_8)));
       }

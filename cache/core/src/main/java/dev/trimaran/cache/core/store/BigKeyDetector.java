@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.store;
 
+import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
@@ -31,6 +32,14 @@ final class BigKeyDetector {
     if (!records.isInline(place)) {
       OverflowValue overflow = records.overflow(place);
       long bytes = overflow.accounted;
+      if (bytes > state.capacity() / 2) {
+        state.oversized =
+            DatabaseKey.of(
+                owner.number(),
+                records.keyArray(place),
+                records.keyOffset(place),
+                records.keyLength(place));
+      }
       if (bytes >= state.reportFrom && bytes >= overflow.reportFrom) {
         overflow.reportFrom = bytes + bytes / 8;
         state.listener.grew(owner, place);

@@ -59,7 +59,7 @@ final class Database implements Keyspace {
 
   @Override
   public long find(byte[] key, int offset, int length, Access access) {
-    long place = locate(key, offset, length, state.hasher.hash(key, offset, length));
+    long place = locate(key, offset, length, state.hasher.hash(key, offset, length), !state.frozen);
     boolean counted = access == Access.READ || access == Access.GLANCE;
     if (place == ABSENT) {
       if (counted) {
@@ -92,11 +92,18 @@ final class Database implements Keyspace {
    * removes.
    */
   private long locate(byte[] key, int offset, int length, long hash) {
+    return locate(key, offset, length, hash, true);
+  }
+
+  /** The same; without {@code removes} an expired entry is only hidden. */
+  private long locate(byte[] key, int offset, int length, long hash, boolean removes) {
     long place = entries.index(hash).find(key, offset, length, hash);
     if (place == ABSENT || !isExpired(records.meta(place)) || !state.owns(hash)) {
       return place;
     }
-    expire(place);
+    if (removes) {
+      expire(place);
+    }
     return ABSENT;
   }
 
@@ -339,6 +346,11 @@ final class Database implements Keyspace {
   }
 
   @Override
+  public boolean frozen() {
+    return state.frozen;
+  }
+
+  @Override
   public long randomPlace() {
     return randomEntries.draw();
   }
@@ -354,6 +366,13 @@ final class Database implements Keyspace {
   @Override
   public long idleSeconds(long place) {
     return Use.idleSeconds(Records.use(records.shape(place)), state.clock);
+  }
+
+  @Override
+  public void restoreUse(long place, long idleSeconds, int frequency) {
+    long shape = records.shape(place);
+    int use = Use.restored(Records.use(shape), state.policy.ranking(), idleSeconds, frequency);
+    records.shape(place, Records.withUse(shape, use));
   }
 
   @Override

@@ -1,6 +1,9 @@
 package dev.trimaran.cache.core.store;
 
+import dev.trimaran.cache.core.eviction.Policy;
 import dev.trimaran.cache.core.eviction.Use;
+import dev.trimaran.cache.core.keyspace.Access;
+import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,9 @@ final class Evictor {
   private final Adoption adoption;
   private int spared;
 
+  /** Whether {@link #shrink} may be able to free memory; false once it has found nothing to do. */
+  private boolean mayShrink;
+
   /** Bytes that the last step freed. */
   private long released;
 
@@ -44,7 +50,32 @@ final class Evictor {
     sampler.forget();
   }
 
+  /** The limit or the policy has changed. */
+  void reconfigured() {
+    mayShrink = state.usedBytes() > state.capacity();
+  }
+
+  boolean needsShrinking() {
+    return mayShrink && !state.frozen && state.usedBytes() > state.capacity();
+  }
+
+  /** Takes up to so many steps towards the limit. */
+  void shrink(int steps) {
+    for (int i = 0; i < steps && needsShrinking(); i++) {
+      mayShrink = freeSome() && state.usedBytes() > state.capacity();
+    }
+  }
+
+  private boolean freeSome() {
+    return state.slabs.releaseSpare() || reclaim() || evict();
+  }
+
   boolean makeRoom(long more) {
+    if (more > state.memory) {
+      return false; // No eviction would be enough.
+    }
+    // The write that follows may pass the limit. In a cluster the primaries decide what to evict.
+    mayShrink |= !state.isShared && state.policy.ranking() != Policy.Ranking.NONE;
     long most = Math.min(limit(), state.memory - more);
     if (state.usedBytes() <= most - 3L * Slab.LONGEST) {
       state.written = 0;
@@ -73,8 +104,13 @@ final class Evictor {
     return state.maxBytes == 0 ? Long.MAX_VALUE : state.maxBytes;
   }
 
+  /** How far below a limit eviction begins. */
+  private long reserve(long limit) {
+    return 2L * Slab.footprint(state.slabs.nextLength(limit, 0));
+  }
+
   private boolean makeRoomWithin(long most) {
-    long soft = most - 2L * Slab.footprint(state.slabs.nextLength(most, 0));
+    long soft = most - reserve(most);
     if (state.usedBytes() <= soft) {
       state.written = 0;
       return true;
@@ -86,7 +122,7 @@ final class Evictor {
       goal -= released + STEP;
     }
     while (state.usedBytes() > most) {
-      if (!state.slabs.releaseSpare() && !reclaim() && !evict()) {
+      if (!freeSome()) {
         return state.usedBytes() <= most;
       }
     }
@@ -104,6 +140,9 @@ final class Evictor {
   /** Evicts an entry or keeps one that was used; returns false where there is no entry. */
   private boolean evict() {
     released = 0;
+    if (state.oversized != null && evictOversized(state.oversized)) {
+      return true;
+    }
     return switch (state.policy.ranking()) {
       case NONE -> false;
       case QUEUES -> takeFromQueues() || adoption.step();
@@ -112,6 +151,27 @@ final class Evictor {
         yield released > 0 || adoption.step();
       }
     };
+  }
+
+  /**
+   * Evicts an entry that would not fit even if it were the only one. The policy would choose the
+   * newest entry last, and so would evict all other entries in vain.
+   */
+  private boolean evictOversized(DatabaseKey key) {
+    state.oversized = null;
+    Database database = databases[key.database()];
+    if (database == null || state.policy.ranking() == Policy.Ranking.NONE) {
+      return false;
+    }
+    long place = database.find(key.bytes(), 0, key.bytes().length, Access.PEEK);
+    if (place == Keyspace.ABSENT
+        || !state.owns(database.entries().records, place)
+        || (state.policy.volatileOnly() && database.deadline(place) == Keyspace.NO_DEADLINE)
+        || database.bytes(place) <= state.capacity() - reserve(state.capacity())) {
+      return false;
+    }
+    take(database, place);
+    return true;
   }
 
   // S3-FIFO.

@@ -4,8 +4,8 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.eviction.Policy;
 import dev.trimaran.cache.core.eviction.Use;
-import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The store of a node: numbered databases that share memory, time and a limit; for one writer.
  *
  * <p>Cleaning, eviction and expiry move or remove records. They run only in {@link #now}, {@link
- * #makeRoom} and {@link #expire}, so a place stays valid within a command.
+ * #makeRoom}, {@link #shrink} and {@link #expire}, so a place stays valid within a command.
  */
-public final class Store implements Databases {
+public final class Store implements MaintainedDatabases {
 
   /** The most bytes of each log that one call of {@link #now} cleans. */
   private static final int CLEANING_STEP = 16 << 10;
@@ -134,6 +134,7 @@ public final class Store implements Databases {
   public void maxBytes(long bytes) {
     Checks.argument(bytes >= 0, "maxBytes: 0 for none or more, not " + bytes);
     state.maxBytes = bytes;
+    evictor.reconfigured();
   }
 
   @Override
@@ -145,6 +146,7 @@ public final class Store implements Databases {
   @Override
   public void policy(Policy policy) {
     state.policy = policy;
+    evictor.reconfigured();
     evictor.forget();
     if (policy.ranking() != Policy.Ranking.QUEUES) {
       state.forgetGhosts();
@@ -188,7 +190,7 @@ public final class Store implements Databases {
   @Override
   public int expire(int limit) {
     adoption.step();
-    return expiresByItself ? expirer.run(limit) : 0;
+    return expiresByItself && !state.frozen ? expirer.run(limit) : 0;
   }
 
   @Override
@@ -196,7 +198,27 @@ public final class Store implements Databases {
     if (adoption.isUnderWay()) {
       return state.now;
     }
-    return expiresByItself ? expirer.nextDeadline() : Keyspace.NO_DEADLINE;
+    return expiresByItself && !state.frozen ? expirer.nextDeadline() : Keyspace.NO_DEADLINE;
+  }
+
+  @Override
+  public boolean needsShrinking() {
+    return evictor.needsShrinking();
+  }
+
+  @Override
+  public void shrink(int steps) {
+    evictor.shrink(steps);
+  }
+
+  @Override
+  public boolean frozen() {
+    return state.frozen;
+  }
+
+  @Override
+  public void frozen(boolean is) {
+    state.frozen = is;
   }
 
   @Override

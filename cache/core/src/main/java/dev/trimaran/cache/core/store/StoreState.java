@@ -6,10 +6,12 @@ import dev.trimaran.cache.core.eviction.Ghosts;
 import dev.trimaran.cache.core.eviction.Policy;
 import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.expiry.TimerWheel;
+import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.StoreListener;
 import dev.trimaran.cache.core.ring.Slots;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The state that all databases of a store share: memory, time, limit and counters. */
 final class StoreState {
@@ -57,6 +59,12 @@ final class StoreState {
   /** Whether lookups and writes count as uses of their entries. */
   boolean countsUses = true;
 
+  /** See {@link Store#frozen(boolean)}. */
+  boolean frozen;
+
+  /** The key of the last entry that grew so large that it may exceed the limit by itself. */
+  @Nullable DatabaseKey oversized;
+
   /** Whether a log has cleaning to do. */
   boolean inDebt;
 
@@ -81,6 +89,11 @@ final class StoreState {
     maxBytes = config.maxBytes();
     policy = config.policy();
     samples = config.samples();
+  }
+
+  /** The limit in force: the smaller of {@code maxmemory} and the share of the heap. */
+  long capacity() {
+    return maxBytes == 0 ? memory : Math.min(maxBytes, memory);
   }
 
   boolean owns(long hash) {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class RdbStream {
 
   static final int DATABASE = 0xFE;
+  static final int IDLE = 0xF8;
+  static final int FREQUENCY = 0xF9;
   static final int DEADLINE_MS = 0xFC;
   static final int DEADLINE_S = 0xFD;
   static final int END = 0xFF;
@@ -26,8 +28,6 @@ final class RdbStream {
   private static final int SLOT = 0xF4;
 
   private static final int MODULE = 0xF7;
-  private static final int IDLE = 0xF8;
-  private static final int FREQUENCY = 0xF9;
   private static final int INFORMATION = 0xFA;
   private static final int SIZES = 0xFB;
 
@@ -208,9 +208,6 @@ final class RdbStream {
       case INFORMATION -> skipStrings(2);
       case SIZES -> skipLengths(2);
       case SLOT -> skipLengths(3);
-      case IDLE -> length();
-      case FREQUENCY -> one();
-
       case MODULE -> {
         skipLengths(3);
         skipModule();

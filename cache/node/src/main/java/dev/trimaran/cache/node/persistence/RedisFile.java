@@ -88,12 +88,15 @@ final class RedisFile {
     in.skip(MAGIC.length + 4);
     int database = 0;
     long deadline = 0;
+    List<String> use = List.of();
     while (true) {
       int code = in.one();
       switch (code) {
         case RdbStream.DATABASE -> database = (int) in.length();
         case RdbStream.DEADLINE_MS -> deadline = in.fixed(8);
         case RdbStream.DEADLINE_S -> deadline = in.fixed(4) * 1000;
+        case RdbStream.IDLE -> use = List.of("IDLETIME", Long.toString(Math.max(0, in.length())));
+        case RdbStream.FREQUENCY -> use = List.of("FREQ", Integer.toString(in.one()));
         case RdbStream.FUNCTION ->
             target.replay(
                 nowMs,
@@ -106,7 +109,8 @@ final class RedisFile {
         }
         default -> {
           if (!in.skipAside(code)) {
-            key(database, deadline, code);
+            key(database, deadline, use, code);
+            use = List.of();
             deadline = 0;
           }
         }
@@ -114,7 +118,8 @@ final class RedisFile {
     }
   }
 
-  private void key(int database, long deadline, int type) throws IOException {
+  /** Reads one key; {@code use} is the option of {@code RESTORE} for its eviction order, if any. */
+  private void key(int database, long deadline, List<String> use, int type) throws IOException {
     byte[] key = in.string();
     in.record();
     boolean known = in.value(type, key);
@@ -129,16 +134,11 @@ final class RedisFile {
       return;
     }
     byte[] payload = new RdbOutput().type(type).raw(in.recorded(), in.recordedLength()).finish();
-    target.replay(
-        nowMs,
-        database,
-        Arguments.of(
-            word("RESTORE"),
-            key,
-            word(Long.toString(deadline)),
-            payload,
-            word("REPLACE"),
-            word("ABSTTL")));
+    List<byte[]> words =
+        new ArrayList<>(List.of(word("RESTORE"), key, word(Long.toString(deadline)), payload));
+    words.addAll(List.of(word("REPLACE"), word("ABSTTL")));
+    use.forEach(text -> words.add(word(text)));
+    target.replay(nowMs, database, Arguments.of(words.toArray(byte[][]::new)));
     keys++;
   }
 
