@@ -1,6 +1,7 @@
 package dev.trimaran.spring.cache;
 
 import dev.trimaran.cache.node.Cache;
+import dev.trimaran.cache.node.CacheFullException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,6 +13,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 
 /**
@@ -20,6 +23,8 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
  * loads it.
  */
 public final class TrimaranCache extends AbstractValueAdaptingCache {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TrimaranCache.class);
 
   private static final Executor THREADS = Thread.ofVirtual().name("cache-load")::start;
 
@@ -129,18 +134,35 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
   @Override
   public void put(Object key, @Nullable Object value) {
     Object stored = toStoreValue(value);
-    timeToLive.ifPresentOrElse(time -> cache.put(key, stored, time), () -> cache.put(key, stored));
-    puts.increment();
+    try {
+      timeToLive.ifPresentOrElse(
+          time -> cache.put(key, stored, time), () -> cache.put(key, stored));
+      puts.increment();
+    } catch (CacheFullException e) {
+      notCached(e);
+      cache.remove(key); // The previous value is stale.
+    }
+  }
+
+  /** A result that is too large for the cache must not fail the method that returned it. */
+  private void notCached(CacheFullException cause) {
+    LOG.warn("a value is not stored in the cache '{}': {}", getName(), cause.getMessage());
   }
 
   @Override
   public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
     Object stored = toStoreValue(value);
     while (true) {
-      boolean done =
-          timeToLive.isPresent()
-              ? cache.putIfAbsent(key, stored, timeToLive.get())
-              : cache.putIfAbsent(key, stored);
+      boolean done;
+      try {
+        done =
+            timeToLive.isPresent()
+                ? cache.putIfAbsent(key, stored, timeToLive.get())
+                : cache.putIfAbsent(key, stored);
+      } catch (CacheFullException e) {
+        notCached(e);
+        return toValueWrapper(cache.get(key).orElse(null));
+      }
       if (done) {
         puts.increment();
         return null;

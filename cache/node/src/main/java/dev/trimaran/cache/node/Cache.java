@@ -35,8 +35,10 @@ import java.util.function.UnaryOperator;
  * }
  * }</pre>
  *
- * <p>A call that the node refuses, such as a write beyond its limit, throws an {@link
- * IllegalStateException} with Redis's text; so does every call after {@link #close}.
+ * <p>A call that the node rejects throws an {@link IllegalStateException} with Redis's text; so
+ * does every call after {@link #close}. For a write that does not fit, the exception is a {@link
+ * CacheFullException}. A time to live must be positive; it is rounded down to whole milliseconds,
+ * but lasts at least one millisecond and at most a million years.
  */
 public final class Cache<K, V> implements AutoCloseable {
 
@@ -145,7 +147,8 @@ public final class Cache<K, V> implements AutoCloseable {
    * stores it without a deadline. If threads of this process, and clients that use {@code
    * GETLEASE}, miss a key at the same time, one of them loads it and the others wait. If the loader
    * throws an exception, all waiting threads of this process get it, and nothing is stored. A value
-   * is not stored either if the key was changed or removed during the load.
+   * is returned but not stored if the key was changed or removed during the load, or if the cache
+   * has no room for it.
    *
    * @throws IllegalStateException if a loader needs its own key, or one whose loader needs that: it
    *     would wait without end
@@ -324,10 +327,10 @@ public final class Cache<K, V> implements AutoCloseable {
    * @return close it to end the calls; waiting events are dropped then
    */
   public Subscription listen(Consumer<CacheEvent<K, V>> listener) {
-    delivery.add(listener);
     node.listen((changed, change, key, value) ->
         deliveries.forEach(each -> each.changed(changed, change, key, value)));
-    return () -> delivery.remove(listener);
+    size(); // A round trip: from here on the loop reports changes, those of Redis clients too.
+    return delivery.add(listener);
   }
 
   /** Ends the calls of a listener. */
@@ -370,6 +373,7 @@ public final class Cache<K, V> implements AutoCloseable {
       node.close();
       deliveries.forEach(each -> each.close(LONGEST_CLOSE));
     } else {
+      deliveries.remove(delivery);
       delivery.close(LONGEST_CLOSE);
     }
   }

@@ -64,34 +64,46 @@ public final class CacheNode implements AutoCloseable {
               .formatted(config.listeners().transport(), transport.obstacle()));
     }
     loop = transport.loop("cache-loop", daemon);
-    execution =
-        new EngineLoop(
-            loop,
-            config,
-            new EngineLoop.ProcessContext(
-                outside.clock(), outside.randomness(), heap, this::failed, this::endLater),
-            setup);
+    try {
+      execution =
+          new EngineLoop(
+              loop,
+              config,
+              new EngineLoop.ProcessContext(
+                  outside.clock(), outside.randomness(), heap, this::failed, this::endLater),
+              setup);
+    } catch (RuntimeException | Error e) {
+      stopLoop(loop);
+      throw e;
+    }
     listener = new CacheListener(loop, transport, heap, execution, this::failed);
-    listener.limits(limits(config.listeners()));
     ClusterLoop cluster = execution.cluster();
     try {
+      listener.limits(limits(config.listeners()));
+      SslContext tls = tls(config);
       if (cluster != null) {
         cluster.listen();
       }
       onLoop(() -> execution.start(outside.disk(), listener));
       awaitLog();
-      SslContext tls = tls(config);
       for (InetSocketAddress address : config.listeners().addresses()) {
         addresses.add(open(address, tls));
       }
       if (setup != null) {
         open(setup.clusterListen(), tls);
       }
-    } catch (IOException | RuntimeException e) {
-      loop.execute(execution::release);
-      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    } catch (IOException | RuntimeException | Error e) {
+      try {
+        end(false); // Ports, files and the thread are free before the caller tries again.
+      } catch (RuntimeException second) {
+        e.addSuppressed(second);
+      }
       throw e;
     }
+  }
+
+  private static void stopLoop(SocketLoop loop) {
+    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
   /**
@@ -186,7 +198,7 @@ public final class CacheNode implements AutoCloseable {
       try {
         work.run();
         done.complete(null);
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException | RuntimeException | Error e) {
         done.completeExceptionally(e);
       }
     });
@@ -196,6 +208,7 @@ public final class CacheNode implements AutoCloseable {
       switch (e.getCause()) {
         case IOException failed -> throw failed;
         case RuntimeException failed -> throw failed;
+        case Error failed -> throw failed;
         case null, default -> throw e;
       }
     }
@@ -298,6 +311,6 @@ public final class CacheNode implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     loop.execute(execution::release);
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    stopLoop(loop);
   }
 }

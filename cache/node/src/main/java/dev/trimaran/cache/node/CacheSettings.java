@@ -35,7 +35,7 @@ public record CacheSettings<K, V>(
 
   public CacheSettings {
     Checks.argument(
-        loading.toMillis() >= 1 && loading.compareTo(Duration.ofHours(1)) <= 0,
+        loading.compareTo(Duration.ofMillis(1)) >= 0 && loading.compareTo(Duration.ofHours(1)) <= 0,
         "loading takes 1 ms to 1 h, not " + loading);
     Checks.argument(eventQueue > 0, "a queue of events has room for one, not " + eventQueue);
   }

@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.notification.KeyListener;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -22,17 +23,39 @@ final class EventDelivery<K, V> implements KeyListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventDelivery.class);
 
-  /** A change as the loop reported it; {@code lost} events were dropped before it. */
-  private record Raw(long lost, KeyChange change, byte[] key, byte @Nullable [] value) {}
+  /** The queue is also full when its keys and values take an eighth of the heap. */
+  private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+  /** A change as the loop reported it. */
+  private record Raw(KeyChange change, byte[] key, byte @Nullable [] value) {
+    long bytes() {
+      return key.length + (value == null ? 0L : value.length);
+    }
+  }
+
+  /**
+   * A change, or the number of dropped changes if {@code raw} is null.
+   *
+   * @param subscriptions how many subscriptions had been made by then; later ones do not get it
+   */
+  private record Queued(long subscriptions, @Nullable Raw raw, long lost) {}
+
+  /** A listener, and how many subscriptions were made before its own. */
+  private record Subscriber<K, V>(long number, Consumer<CacheEvent<K, V>> listener) {}
 
   private final Codec<K> keys;
   private final Codec<V> values;
   private final int capacity;
   private final int database;
-  private final List<Consumer<CacheEvent<K, V>>> listeners = new CopyOnWriteArrayList<>();
-  private final ArrayDeque<Raw> queue = new ArrayDeque<>();
+  private final List<Subscriber<K, V>> listeners = new CopyOnWriteArrayList<>();
+  private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final Object lock = new Object();
+  private long subscriptions;
+  private long queuedBytes;
+
+  /** The changes that were dropped since the last one in the queue. */
   private long lost;
+
   private boolean closed;
   private @Nullable Thread thread;
 
@@ -44,17 +67,21 @@ final class EventDelivery<K, V> implements KeyListener {
     this.database = database;
   }
 
-  void add(Consumer<CacheEvent<K, V>> listener) {
-    listeners.add(listener);
+  /** Adds a listener for the changes from now on. */
+  Cache.Subscription add(Consumer<CacheEvent<K, V>> listener) {
+    Objects.requireNonNull(listener, "listener");
     synchronized (lock) {
-      if (thread == null && !closed) {
+      if (closed) {
+        throw new IllegalStateException("the cache is closed");
+      }
+      queueLoss(); // It concerns the earlier listeners only.
+      Subscriber<K, V> subscriber = new Subscriber<>(subscriptions++, listener);
+      listeners.add(subscriber);
+      if (thread == null) {
         thread = Thread.ofPlatform().name("cache-events").daemon().start(this::run);
       }
+      return () -> listeners.removeIf(each -> each.number() == subscriber.number());
     }
-  }
-
-  void remove(Consumer<CacheEvent<K, V>> listener) {
-    listeners.remove(listener);
   }
 
   @Override
@@ -63,58 +90,67 @@ final class EventDelivery<K, V> implements KeyListener {
       return;
     }
     synchronized (lock) {
-      if (queue.size() >= capacity) {
+      if (queue.size() >= capacity || queuedBytes >= MAX_QUEUED_BYTES) {
         lost++;
         return;
       }
-      queue.add(new Raw(lost, change, key, value));
-      lost = 0;
+      queueLoss();
+      Raw raw = new Raw(change, key, value);
+      queue.add(new Queued(subscriptions, raw, 0));
+      queuedBytes += raw.bytes();
       lock.notify();
     }
   }
 
+  private void queueLoss() {
+    if (lost > 0) {
+      queue.add(new Queued(subscriptions, null, lost));
+      lost = 0;
+    }
+  }
+
   private void run() {
-    Raw next = take();
-    while (next != null) {
-      if (next.lost() > 0) {
-        deliver(new CacheEvent.Lost<>(next.lost()));
+    for (Queued next = take(); next != null; next = take()) {
+      Raw raw = next.raw();
+      CacheEvent<K, V> event;
+      try {
+        event = raw == null ? new CacheEvent.Lost<>(next.lost()) : event(raw);
+      } catch (RuntimeException | Error e) {
+        LOG.warn("the codec of keys cannot read a changed key; listeners get no event for it", e);
+        continue;
       }
-      deliver(next);
-      next = take();
+      deliver(event, next.subscriptions());
     }
   }
 
   /** Waits for the next; null after the end. */
-  private @Nullable Raw take() {
+  private @Nullable Queued take() {
     synchronized (lock) {
+      if (queue.isEmpty()) {
+        queueLoss(); // No further change may come to report it.
+      }
       while (queue.isEmpty() && !closed) {
         try {
           lock.wait();
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          return null;
+        } catch (InterruptedException _) {
+          // A listener has interrupted this thread; only close() ends the delivery.
         }
       }
-      return queue.poll();
+      Queued next = queue.poll();
+      if (next != null && next.raw() instanceof Raw raw) {
+        queuedBytes -= raw.bytes();
+      }
+      return next;
     }
   }
 
-  private void deliver(Raw raw) {
-    CacheEvent<K, V> event;
-    try {
-      event = event(raw);
-    } catch (RuntimeException e) {
-      LOG.warn("the codec of keys cannot read a changed key; listeners get no event for it", e);
-      return;
-    }
-    deliver(event);
-  }
-
-  private void deliver(CacheEvent<K, V> event) {
-    for (Consumer<CacheEvent<K, V>> listener : listeners) {
+  private void deliver(CacheEvent<K, V> event, long subscribed) {
+    for (Subscriber<K, V> each : listeners) {
       try {
-        listener.accept(event);
-      } catch (RuntimeException e) {
+        if (each.number() < subscribed) {
+          each.listener().accept(event);
+        }
+      } catch (RuntimeException | Error e) {
         LOG.error("a listener has failed; it still gets the next events", e);
       }
     }

@@ -16,6 +16,12 @@ import java.util.Optional;
  */
 record Lifetime(Optional<Duration> ttl, Optional<Duration> fresh) {
 
+  /** Rejects a bad duration before the loader runs. */
+  Lifetime {
+    ttl.ifPresent(TtlArgument::check);
+    fresh.ifPresent(TtlArgument::check);
+  }
+
   static Lifetime of(Duration fresh, Duration ttl) {
     return new Lifetime(Optional.of(ttl), Optional.of(fresh));
   }

@@ -82,7 +82,10 @@ final class ReplyReader {
 
   private static void refuse(byte[] reply) {
     if (reply[0] == '-') {
-      throw new IllegalStateException(line(reply));
+      String text = line(reply);
+      throw text.startsWith("OOM ")
+          ? new CacheFullException(text)
+          : new IllegalStateException(text);
     }
   }
 }

@@ -151,9 +151,14 @@ final class SingleFlight<V> {
       List<byte[]> words = new ArrayList<>(List.of(SETLEASE, key, token, codec.encode(value)));
       words.addAll(lifetime.options());
       Arguments request = Arguments.of(words.toArray(byte[][]::new));
-      boolean stored = ReplyReader.integer(Futures.joined(shared.ask(request))) == 1;
-      isLeaseOver = true;
-      return new Loaded<>(value, stored);
+      try {
+        boolean stored = ReplyReader.integer(Futures.joined(shared.ask(request))) == 1;
+        isLeaseOver = true;
+        return new Loaded<>(value, stored);
+      } catch (CacheFullException e) {
+        LOG.warn("a loaded value is returned, but not cached: {}", e.getMessage());
+        return new Loaded<>(value, false);
+      }
     } finally {
       if (!isLeaseOver) {
         shared.ask(Arguments.of(DELLEASE, key, token));

@@ -4,15 +4,24 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.base.Checks;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /** Times to live as the protocol writes them. */
 final class TtlArgument {
 
+  /** Longer durations, such as {@code ChronoUnit.FOREVER}, would overflow the expiry time. */
+  private static final Duration MAX_TTL = ChronoUnit.MILLENNIA.getDuration().multipliedBy(1000);
+
   private TtlArgument() {}
 
-  /** Milliseconds, one at least. */
+  /** Milliseconds, from one millisecond to a million years. */
   static byte[] ms(Duration time) {
+    check(time);
+    long ms = (time.compareTo(MAX_TTL) > 0 ? MAX_TTL : time).toMillis();
+    return Long.toString(Math.max(1, ms)).getBytes(US_ASCII);
+  }
+
+  static void check(Duration time) {
     Checks.argument(time.isPositive(), "a time to live is positive, not " + time);
-    return Long.toString(Math.max(1, time.toMillis())).getBytes(US_ASCII);
   }
 }

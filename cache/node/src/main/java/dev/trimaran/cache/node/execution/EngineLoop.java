@@ -38,11 +38,11 @@ import dev.trimaran.cache.node.persistence.SnapshotSource;
 import dev.trimaran.cache.node.persistence.StoreSource;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -88,6 +88,7 @@ public final class EngineLoop implements RequestHandler {
   private long version;
   private long nowMs;
   private boolean timeIsFresh;
+  private boolean closed;
   private long commands;
   private volatile CacheStats stats = CacheStats.NONE;
   private volatile ServerFigures figures = ServerFigures.NONE;
@@ -257,9 +258,7 @@ public final class EngineLoop implements RequestHandler {
     return true;
   }
 
-  /**
-   * Replays the stored requests without a memory limit; the first write evicts what is too much.
-   */
+  /** Replays the stored requests without a memory limit; the first tick evicts what is too much. */
   private void replay(Persistence from, CacheListener serving) throws IOException {
     store.maxBytes(0);
     process.replaying(true);
@@ -383,40 +382,48 @@ public final class EngineLoop implements RequestHandler {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     loop.execute(() ->
         attempt(() -> {
-          if (script.isCutShort()) {
+          if (closed || script.isCutShort()) {
             answer.completeExceptionally(new IllegalStateException("the cache is closed"));
             return;
           }
-          nowMs = clock.currentTimeMillis();
-          Client client = asking.client(engine);
-          Reply reply = asking.outbox.reply();
-          for (Arguments request : requests) {
-            reply.clear();
-            commands++;
-            engine.request(client, request, reply, nowMs);
-          }
-          engine.burstEnds();
-          alarm.at(deadline(), nowMs);
-          if (client.isBlocked()) {
-            blocked.add(answer);
-            asking.outbox.then(() -> loop.execute(() -> attempt(() -> complete(answer, reply))));
+          if (asking.enqueue(requests, answer)) {
+            proceed(asking);
           } else {
-            complete(answer, reply);
-          }
-          if (listener != null) {
-            listener.catchUp();
+            blocked.add(answer);
           }
         }));
     return answer;
   }
 
-  /** Completes the answer, once it is as safe as the sync policy promises. */
-  private void complete(CompletableFuture<byte[]> answer, Reply reply) {
-    if (reply.isSpilled()) {
-      reply.clear();
-      reply.error("ERR the reply is larger than an array can be");
+  /**
+   * Runs the waiting requests of a client in this process until one blocks. Many threads share a
+   * client, and {@code CLIENT PAUSE} may delay any of its requests.
+   */
+  private void proceed(Inside asking) {
+    nowMs = clock.currentTimeMillis();
+    Client client = asking.client(engine);
+    Reply reply = asking.outbox.reply();
+    for (Inside.Exchange next = asking.current(); next != null; next = asking.advance()) {
+      while (!client.isBlocked() && next.hasRequest()) {
+        commands++;
+        engine.request(client, next.take(reply), reply, nowMs);
+      }
+      if (client.isBlocked()) {
+        blocked.add(next.answer);
+        asking.outbox.then(() -> loop.execute(() -> attempt(() -> proceed(asking))));
+        break;
+      }
+      complete(next.answer, next.result(reply));
     }
-    byte[] bytes = Arrays.copyOf(reply.array(), reply.length());
+    engine.burstEnds();
+    alarm.at(deadline(), nowMs);
+    if (listener != null) {
+      listener.catchUp();
+    }
+  }
+
+  /** Completes the answer, once it is as safe as the sync policy promises. */
+  private void complete(CompletableFuture<byte[]> answer, byte[] bytes) {
     blocked.remove(answer);
     whenSafe(() -> answer.complete(bytes));
   }
@@ -442,7 +449,11 @@ public final class EngineLoop implements RequestHandler {
 
   /** Sets the listener for changes of keys, which is called on the loop. */
   public void listen(KeyListener changesTo) {
-    loop.execute(() -> attempt(() -> engine.keyChanges().listener(changesTo)));
+    try {
+      loop.execute(() -> attempt(() -> engine.keyChanges().listener(changesTo)));
+    } catch (RejectedExecutionException e) {
+      throw new IllegalStateException("the cache is closed", e);
+    }
   }
 
   void forget(Inside asking) {
@@ -535,6 +546,7 @@ public final class EngineLoop implements RequestHandler {
       script.cutShort(() -> close(sound && !isHalfWritten, done));
       return;
     }
+    closed = true; // A later write would be missing from the log and from the last snapshot.
     for (CompletableFuture<byte[]> waiting : List.copyOf(blocked)) {
       waiting.completeExceptionally(new IllegalStateException("the cache is closed"));
     }

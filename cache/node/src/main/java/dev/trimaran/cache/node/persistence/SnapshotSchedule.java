@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.persistence;
 import dev.trimaran.cache.node.model.LogGrowth;
 import dev.trimaran.cache.node.model.SavePoint;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +34,7 @@ final class SnapshotSchedule {
   boolean isDue(List<SavePoint> points, SnapshotStats saved, long nowMs, long changes) {
     for (SavePoint point : points) {
       if (changes >= Math.max(1, point.changes())
-          && nowMs - saved.lastMs() > point.seconds() * 1000) {
+          && nowMs - saved.lastMs() > TimeUnit.SECONDS.toMillis(point.seconds())) {
         LOG.info("{} changes in {} s: a snapshot is begun", changes, point.seconds());
         return true;
       }
