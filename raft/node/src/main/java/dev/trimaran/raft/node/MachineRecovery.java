@@ -20,27 +20,34 @@ final class MachineRecovery {
   private static final int BATCH_ENTRIES = 1000;
   private static final int BATCH_BYTES = 4 << 20;
 
+  /**
+   * A restored machine.
+   *
+   * @param replayed whether the snapshot was unusable, so that the log was applied instead
+   */
+  record Recovered(ReplicatedState state, boolean replayed) {}
+
   private MachineRecovery() {}
 
   /**
    * Restores it from the snapshot or, when the machine cannot use that, from the log that the
    * snapshot includes.
    */
-  static ReplicatedState machine(
+  static Recovered machine(
       StoredState stored, RaftNodeConfig config, Disk disk, StateMachine machine)
       throws IOException {
     Configuration initial = Configuration.of(config.voters());
     ReplicatedState restored = new ReplicatedState(machine, initial);
     SnapshotStore.Stored snapshot = stored.snapshot();
     if (snapshot == null) {
-      return restored;
+      return new Recovered(restored, false);
     }
     try {
       if (!stored.sound()) {
         throw new ReplayNeededException("no checkpoint can be read");
       }
       restored.restore(disk, snapshot.path(), config.identity());
-      return restored;
+      return new Recovered(restored, false);
     } catch (ReplayNeededException e) {
       KeptLog kept = stored.log().kept();
       if (kept == null) {
@@ -58,7 +65,7 @@ final class MachineRecovery {
       } finally {
         reader.close();
       }
-      return fresh;
+      return new Recovered(fresh, true);
     }
   }
 

@@ -61,7 +61,7 @@ final class NodeRuntime {
     StartingMember member = StartingMember.read(world, config, stored);
     this.codec = new FrameCodec(config.group(), member.now().storage());
     Configuration initial = Configuration.of(config.voters());
-    ReplicatedState restored = MachineRecovery.machine(stored, config, world.disk(), machine);
+    var recovered = MachineRecovery.machine(stored, config, world.disk(), machine);
     this.wal =
         new Wal(
             new Wal.Context(
@@ -78,11 +78,12 @@ final class NodeRuntime {
     this.peerRequests =
         new PeerRequests(
             world, config.self(), codec, config.limits().maxAskBytes(), context.inbox());
-    this.applier = new Applier(restored, context, new ApplierListener());
-    if (!stored.sound()) {
+    this.applier = new Applier(recovered.state(), context, new ApplierListener());
+    if (recovered.replayed()) {
       applier.takeSnapshot(new CompletableFuture<>()); // else the next start is slow too
     }
-    this.snapshots = new SnapshotLoop(context, stored.usable(), new SnapshotListener());
+    var usable = recovered.replayed() ? null : stored.usable();
+    this.snapshots = new SnapshotLoop(context, usable, new SnapshotListener());
     KeptLog kept = stored.log().kept();
     KeptLogReader reader =
         kept == null ? null : new KeptLogReader(world.disk(), config.identity(), kept);

@@ -80,6 +80,24 @@ class ReplayedMachineTest {
     assertThat(machine.machine.count()).isEqualTo(COMMANDS + 1);
   }
 
+  /** The second replay ends exactly at the index of the snapshot that it has to replace. */
+  @Test
+  void anUnusableSnapshotIsReplacedAfterTheReplay() throws IOException {
+    RaftNodeConfig config = config(Retention.KEEP).withSnapshots(SnapshotPolicy.DEFAULT);
+    write(Retention.KEEP);
+    for (int start = 0; start < 2; start++) {
+      RaftNode node = RaftNode.start(simulation.world(ID), config, new Forgetful());
+      simulation.run(Duration.ofSeconds(1));
+      assertThat(node.metrics().snapshotsTaken()).isEqualTo(1);
+      simulation.crash(ID);
+    }
+    DigestMachine machine = new DigestMachine();
+    RaftNode node = RaftNode.start(simulation.world(ID), config, machine);
+    simulation.run(Duration.ofSeconds(1));
+    assertThat(machine.count()).isEqualTo(COMMANDS);
+    assertThat(node.metrics().snapshotsTaken()).as("after a start without a replay").isZero();
+  }
+
   @Test
   void aLogThatIsCompactedHasNothingToGive() throws IOException {
     write(Retention.COMPACT);
