@@ -3,11 +3,14 @@ package dev.trimaran.events.core.append;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.core.codec.MetadataJson;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.EventQuery;
+import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 
 /**
@@ -43,6 +46,9 @@ public final class CommandLimits {
       for (ProposedEvent event : write.events()) {
         event(event, limits);
       }
+      if (StreamNames.isMetadata(write.stream()) && !write.events().isEmpty()) {
+        metadata(StreamNames.described(write.stream()), write.events().getLast());
+      }
     }
     Checks.argument(!append.writes().isEmpty(), "an append names a stream");
     Checks.argument(
@@ -63,6 +69,18 @@ public final class CommandLimits {
     Checks.argument(
         query.terms() <= EventQuery.MAX_TERMS,
         "a query of " + query.terms() + " types and tags: it may have " + EventQuery.MAX_TERMS);
+  }
+
+  /** Rejects limits that no reader would obey. */
+  private static void metadata(String described, ProposedEvent event) {
+    IndexedName name = IndexedName.parse(described);
+    if (described.equals(StreamNames.ALL) || name != null && !name.hasRevisions()) {
+      Checks.argument(
+          MetadataJson.read(event.data()).equals(StreamMetadata.NONE),
+          "$maxCount, $maxAge and $tb have no effect on "
+              + described
+              + ", which is read by position; set them on the streams that hold the events");
+    }
   }
 
   private static void stream(String name, EventLimits limits) {

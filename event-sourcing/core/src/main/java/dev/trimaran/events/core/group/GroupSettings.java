@@ -55,6 +55,24 @@ public record GroupSettings(
         size > 0 && size <= LARGEST_BUFFER, "the " + name + " size is 1 to " + LARGEST_BUFFER);
   }
 
+  /** The same settings with another start. */
+  public GroupSettings withStart(long place) {
+    return new GroupSettings(
+        resolveLinks,
+        place,
+        extraStatistics,
+        messageTimeoutMs,
+        maxRetryCount,
+        liveBufferSize,
+        readBatchSize,
+        historyBufferSize,
+        checkpointAfterMs,
+        minCheckpointCount,
+        maxCheckpointCount,
+        maxSubscriberCount,
+        strategy);
+  }
+
   /** KurrentDB's defaults, from the first event on. */
   public static GroupSettings defaults() {
     return new GroupSettings(

@@ -43,6 +43,14 @@ public record IndexedName(Kind kind, String of) {
 
   private static final List<Kind> KINDS = List.of(Kind.values());
 
+  /** Whether the name stands for links, which are read by revision. */
+  public boolean hasRevisions() {
+    return switch (kind) {
+      case CATEGORY_LINKS, TYPE_LINKS, STREAM_LINKS -> true;
+      case CATEGORY, TYPE, ALL -> false;
+    };
+  }
+
   /** Parses a name; null when it is the name of an ordinary stream. */
   public static @Nullable IndexedName parse(String name) {
     if (!StreamNames.isSystem(name)) {

@@ -26,6 +26,12 @@ public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBef
     return new StreamMetadata(maxCount, maxAgeSeconds, revision);
   }
 
+  /** The earliest creation time of a visible event; both times are milliseconds since 1970. */
+  public long oldestMillis(long nowMillis) {
+    boolean unlimited = maxAgeSeconds == 0 || maxAgeSeconds > nowMillis / 1000;
+    return unlimited ? Long.MIN_VALUE : nowMillis - maxAgeSeconds * 1000;
+  }
+
   /** The first visible revision of a stream, given its last one. */
   public long first(long lastRevision) {
     long byCount = maxCount == 0 ? 0 : Math.max(0, lastRevision - maxCount + 1);

@@ -8,7 +8,9 @@ import java.util.Set;
 
 /**
  * A subscription to a stream. It reads the stream page by page and waits at the end for more. It
- * also waits for a stream that does not exist yet or is soft-deleted.
+ * also waits for a stream that does not exist yet or is soft-deleted. A subscription that begins
+ * beyond the end is not caught up until the stream has reached its revision, because it skips the
+ * events up to there.
  */
 public final class StreamSubscription {
 
@@ -63,7 +65,7 @@ public final class StreamSubscription {
       next = event.revision() + 1;
     }
     next = Math.max(next, nextRevision);
-    if (end && !live) {
+    if (end && !live && next - 1 <= last) {
       live = true;
       sink.caughtUp(next - 1);
     }

@@ -96,7 +96,6 @@ final class AppendCall implements StreamObserver<AppendReq> {
     try {
       Replies.send(
           services
-              .writer()
               .write(command)
               .whenComplete((_, _) -> held.giveBackAll())
               .thenApply(result -> response(write, result)),

@@ -93,7 +93,6 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
     try {
       Replies.send(
           services
-              .writer()
               .write(command)
               .whenComplete((_, _) -> held.giveBackAll())
               .thenApply(AppendSessionCall::response),

@@ -81,7 +81,7 @@ final class BatchAnswers {
     if (Revisions.isDeleted(violation.expected(), violation.actual())) {
       return status(
           Code.NOT_FOUND,
-          "the stream " + violation.stream() + " is deleted",
+          "Event stream '" + violation.stream() + "' is deleted.",
           StreamDeleted.newBuilder().setStreamIdentifier(options.getStreamIdentifier()).build());
     }
     var wrong = WrongExpectedVersion.newBuilder();

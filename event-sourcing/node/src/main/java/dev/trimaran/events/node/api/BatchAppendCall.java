@@ -183,10 +183,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
         new EventCommand.Append(
             services.clock().currentTimeMillis(), List.of(append.write()), null);
     try {
-      services
-          .writer()
-          .write(command)
-          .whenComplete((result, problem) -> answer(append, result, problem));
+      services.write(command).whenComplete((result, problem) -> answer(append, result, problem));
     } catch (IllegalArgumentException e) {
       answer(append, null, e);
     }

@@ -6,6 +6,7 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
+import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.write.Truncation;
 import io.grpc.StatusRuntimeException;
@@ -13,12 +14,13 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Deletes streams. A soft delete writes metadata with a {@code $tb} beyond all revisions and keeps
  * the rest of the metadata. It is written only if neither the stream nor its metadata have changed
- * meanwhile. As in KurrentDB, a stream that never existed cannot be deleted, whatever the client
- * expects: the metadata would hide it once it exists.
+ * meanwhile. As in KurrentDB, a stream with neither events nor metadata cannot be deleted, whatever
+ * the client expects.
  */
 final class Deletes {
 
@@ -43,7 +45,6 @@ final class Deletes {
             EventId.random(services.randomness()));
     Replies.send(
         services
-            .writer()
             .write(command)
             .thenApply(result -> response.apply(position(stream, expected, result))),
         observer);
@@ -86,25 +87,27 @@ final class Deletes {
     boolean met =
         expected.equals(ExpectedRevision.ANY) || expected.equals(ExpectedRevision.NO_STREAM);
     if (met && neverExisted(stream)) {
-      throw Failures.wrongRevision(stream, expected, StreamState.ABSENT);
+      throw Failures.nothingToDelete(stream, expected);
     }
     var guard = new StreamAppend(stream, expected, List.of());
     return position(
         stream,
         expected,
         truncation.write(
-            services.writer(),
-            guard,
-            StreamMetadata.DELETED,
-            services.clock().currentTimeMillis()));
+            services::write, guard, StreamMetadata.DELETED, services.clock().currentTimeMillis()));
   }
 
   /** Whether no node had the stream when the call came. */
   private boolean neverExisted(String stream) {
-    if (services.reader().state(stream).kind() != StreamState.Kind.ABSENT) {
+    if (isKnown(stream)) {
       return false;
     }
-    services.barrier().reached().join();
-    return services.reader().state(stream).kind() == StreamState.Kind.ABSENT;
+    services.awaitLatest();
+    return !isKnown(stream);
+  }
+
+  private boolean isKnown(String stream) {
+    return Stream.of(stream, StreamNames.metadataOf(stream))
+        .anyMatch(name -> services.reader().state(name).kind() != StreamState.Kind.ABSENT);
   }
 }

@@ -2,6 +2,8 @@ package dev.trimaran.events.node.api;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.CallThreads;
@@ -10,12 +12,18 @@ import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.ReadBarrier;
+import dev.trimaran.events.node.write.MetadataOnlyWriter;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +44,27 @@ public record EventServices(
     EventLimits limits,
     CallThreads callers,
     ApiConfig config) {
+
+  /** Writes a command of KurrentDB's protocol, where metadata alone makes a stream exist. */
+  CompletableFuture<CommandResult> write(EventCommand command) {
+    return new MetadataOnlyWriter(writer, reader).write(command);
+  }
+
+  /**
+   * Blocks until this node has applied all that was committed; fails when no leader confirms it.
+   */
+  void awaitLatest() {
+    try {
+      barrier.reached().get(config.writeTimeout().toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw new CompletionException(e.getCause());
+    } catch (TimeoutException e) {
+      throw Failures.notLeader(null);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw Failures.notReady("this node is stopping");
+    }
+  }
 
   /** The service of persistent subscriptions. */
   public BindableService persistentSubscriptions(PersistentGroups groups) {
@@ -70,7 +99,7 @@ public record EventServices(
     definitions.add(new FeaturesService(config.version(), definitions).bindService());
     definitions.add(
         new ProjectionsService()
-            .bindService()); // added after the features list, because it supports nothing
+            .bindService()); // not among the features, because it runs no projections of clients
     return definitions.stream()
         .map(definition -> ServerInterceptors.intercept(definition, new CallHeaders()))
         .toList();

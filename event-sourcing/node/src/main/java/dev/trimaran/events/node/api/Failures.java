@@ -9,17 +9,20 @@ import dev.trimaran.raft.node.RaftException;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Errors as KurrentDB's clients expect them: a status, and trailers, of which {@code exception} has
- * the kind. The Python client recognizes some kinds only by words of the status's description, so
- * those texts are KurrentDB's.
+ * the kind. The Python client and many applications recognize a kind by the status's description,
+ * so each description begins with KurrentDB's text. An explanation may follow it.
  */
 public final class Failures {
 
   private static final Metadata.Key<String> EXCEPTION = key("exception");
+
+  private static final String NOT_READY = "Server Is Not Ready";
 
   private Failures() {}
 
@@ -48,9 +51,7 @@ public final class Failures {
   /** Another node leads. Clients connect to the address in the trailers. */
   public static StatusRuntimeException notLeader(ClusterView.@Nullable Member leader) {
     if (leader == null) {
-      return Status.UNAVAILABLE
-          .withDescription("no leader is known yet; try again in a moment")
-          .asRuntimeException();
+      return notReady("no leader is known yet; try again in a moment");
     }
     return failure(
         Status.NOT_FOUND,
@@ -62,11 +63,42 @@ public final class Failures {
         Integer.toString(leader.port()));
   }
 
+  /** This node cannot serve the call now, but it or another node may soon. */
+  static StatusRuntimeException notReady(String why) {
+    return Status.UNAVAILABLE.withDescription(NOT_READY + ": " + why).asRuntimeException();
+  }
+
+  /**
+   * This node cannot report on groups now. The status must not be NOT_FOUND as for other calls at a
+   * follower, because the Python client takes that for an empty list. The Java client follows the
+   * leader's address in the trailers; the other clients discover the leader again.
+   */
+  static StatusRuntimeException groupsUnknown(String why, ClusterView.@Nullable Member leader) {
+    var trailers = new Metadata();
+    trailers.put(key("reason"), ascii(why));
+    if (leader != null) {
+      trailers.put(key("leader-endpoint-host"), ascii(leader.host()));
+      trailers.put(key("leader-endpoint-port"), Integer.toString(leader.port()));
+    }
+    return Status.UNAVAILABLE.withDescription(NOT_READY).asRuntimeException(trailers);
+  }
+
+  /** A reader begins at a position or revision beyond the end of what it reads. */
+  static StatusRuntimeException invalidPosition(String start, String source) {
+    return invalid(
+        "Trying to read from an invalid position. The "
+            + start
+            + " is beyond the end of "
+            + source
+            + ". A checkpoint from another store, or from before a restore, is not valid here;"
+            + " reset it and read from the start.");
+  }
+
   public static StatusRuntimeException streamDeleted(String stream) {
     return failure(
         Status.FAILED_PRECONDITION,
         "stream-deleted",
-        "the stream " + stream + " is deleted",
+        "Event stream '" + stream + "' is deleted.",
         "stream-name",
         stream);
   }
@@ -75,7 +107,7 @@ public final class Failures {
     return failure(
         Status.NOT_FOUND,
         "stream-not-found",
-        "there is no stream " + stream,
+        "Event stream '" + stream + "' is not found.",
         "stream-name",
         stream);
   }
@@ -90,20 +122,35 @@ public final class Failures {
   }
 
   /**
-   * The stream has another revision. Expectations are numbers for clients: -2 any, -1 no stream, -4
+   * A delete found another revision. Expectations are numbers for clients: -2 any, -1 no stream, -4
    * exists.
    */
   static StatusRuntimeException wrongRevision(
       String stream, ExpectedRevision expected, StreamState actual) {
+    return wrongRevision(stream, expected, actual, "");
+  }
+
+  /** A delete found no stream. The revisions alone would not explain the error. */
+  static StatusRuntimeException nothingToDelete(String stream, ExpectedRevision expected) {
+    return wrongRevision(
+        stream,
+        expected,
+        StreamState.ABSENT,
+        ". The stream has neither events nor metadata, so there is nothing to delete.");
+  }
+
+  private static StatusRuntimeException wrongRevision(
+      String stream, ExpectedRevision expected, StreamState actual, String explanation) {
     return failure(
         Status.FAILED_PRECONDITION,
         "wrong-expected-version",
-        "WrongExpectedVersion. Stream: "
+        "Delete failed due to WrongExpectedVersion. Stream: "
             + stream
             + ", Expected version: "
             + Revisions.number(expected)
             + ", Actual version: "
-            + actual.revision(),
+            + actual.revision()
+            + explanation,
         "stream-name",
         stream,
         "expected-version",
@@ -113,33 +160,37 @@ public final class Failures {
   }
 
   public static StatusRuntimeException accessDenied(String text) {
-    return failure(Status.PERMISSION_DENIED, "access-denied", text);
+    return failure(Status.PERMISSION_DENIED, "access-denied", "Access Denied: " + text);
   }
 
   public static StatusRuntimeException userNotFound(String login) {
     return failure(
-        Status.NOT_FOUND, "user-not-found", "there is no user " + login, "login-name", login);
+        Status.NOT_FOUND,
+        "user-not-found",
+        "User '" + login + "' is not found.",
+        "login-name",
+        login);
   }
 
   public static StatusRuntimeException userConflict(String login) {
     return failure(
         Status.FAILED_PRECONDITION,
         "user-conflict",
-        "the user " + login + " is there already, or was changed by another at the same time",
+        "Conflict. The user " + login + " exists already, or was changed at the same time.",
         "login-name",
         login);
   }
 
   public static StatusRuntimeException scavengeNotFound(String id) {
     return failure(
-        Status.NOT_FOUND, "scavenge-not-found", "no scavenge " + id + " runs", "scavenge-id", id);
+        Status.NOT_FOUND, "scavenge-not-found", "Scavenge id was invalid.", "scavenge-id", id);
   }
 
   static StatusRuntimeException appendTooLarge(int limit) {
     return failure(
         Status.INVALID_ARGUMENT,
         "maximum-append-size-exceeded",
-        "an append has up to " + limit + " bytes; append in parts",
+        "Maximum Append Size of " + limit + " Exceeded.",
         "maximum-append-size",
         Integer.toString(limit));
   }
@@ -148,7 +199,13 @@ public final class Failures {
     return failure(
         Status.INVALID_ARGUMENT,
         "maximum-append-event-size-exceeded",
-        "the event " + id + " has " + bytes + " bytes, an event has up to " + limit,
+        "Event with Id: "
+            + id
+            + ", Size: "
+            + bytes
+            + ", exceeds Maximum Append Event Size of "
+            + limit
+            + ".",
         "maximum-append-event-size",
         Integer.toString(limit),
         "event-id",
@@ -161,7 +218,7 @@ public final class Failures {
     return failure(
         Status.INVALID_ARGUMENT,
         "missing-required-metadata-property",
-        "an event's metadata has no " + property,
+        "Required Metadata Property '" + property + "' is missing",
         "required-metadata-properties",
         "type,content-type");
   }
@@ -172,16 +229,20 @@ public final class Failures {
     String text = String.valueOf(refusal.getMessage());
     return switch (refusal.reason()) {
       case NOT_LEADER -> notLeader(leader);
-      case NOT_READY -> Status.UNAVAILABLE.withDescription(text).asRuntimeException();
+      case NOT_READY -> notReady(text);
       case DOES_NOT_EXIST ->
-          group(Status.NOT_FOUND, "persistent-subscription-does-not-exist", text, refusal.key());
+          group(
+              Status.NOT_FOUND,
+              "persistent-subscription-does-not-exist",
+              "does not exist.",
+              refusal.key());
       case EXISTS ->
-          group(Status.ALREADY_EXISTS, "persistent-subscription-exists", text, refusal.key());
+          group(Status.ALREADY_EXISTS, "persistent-subscription-exists", "exists.", refusal.key());
       case FAILED ->
           failure(
               Status.INTERNAL,
               "persistent-subscription-failed",
-              text,
+              "Subscription " + named(refusal.key()) + " failed: '" + text + "'",
               "stream-name",
               refusal.key().stream(),
               "group-name",
@@ -192,31 +253,35 @@ public final class Failures {
   }
 
   static StatusRuntimeException groupDropped(GroupKey key) {
-    return group(
-        Status.CANCELLED,
-        "persistent-subscription-dropped",
-        "the group " + key.id() + " was deleted or changed",
-        key);
+    return group(Status.CANCELLED, "persistent-subscription-dropped", "was dropped.", key);
   }
 
   static StatusRuntimeException tooManyConsumers(GroupKey key) {
-    return group(
+    return failure(
         Status.FAILED_PRECONDITION,
         "maximum-subscribers-reached",
-        "Maximum subscriptions reached for the group " + key.id(),
-        key);
+        "Maximum subscriptions reached for subscription " + named(key) + ".",
+        "stream-name",
+        key.stream(),
+        "group-name",
+        key.name());
   }
 
   private static StatusRuntimeException group(
-      Status status, String kind, String text, GroupKey key) {
+      Status status, String kind, String predicate, GroupKey key) {
+    String text = "Subscription " + named(key) + " " + predicate;
     return failure(status, kind, text, "stream-name", key.stream(), "group-name", key.name());
+  }
+
+  private static String named(GroupKey key) {
+    return "group " + key.name() + " on stream " + key.stream();
   }
 
   /** Slow clients use up all memory that is reserved for them. */
   static StatusRuntimeException busy(String held) {
     return Status.UNAVAILABLE
         .withDescription(
-            "this node is too busy: its memory for "
+            "Server Is Too Busy: this node is too busy because its memory for "
                 + held
                 + " is used up; try again in a moment, or another node")
         .asRuntimeException();
@@ -233,6 +298,8 @@ public final class Failures {
       case StatusRuntimeException known -> known;
       case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case RaftException raft -> of(raft);
+      case UncheckedIOException unreadable ->
+          notReady("this node cannot read: " + unreadable.getMessage());
       case IllegalArgumentException refused -> invalid(String.valueOf(refused.getMessage()));
       default ->
           Status.INTERNAL
@@ -259,12 +326,14 @@ public final class Failures {
   }
 
   private static StatusRuntimeException of(RaftException failure) {
-    Status status =
-        switch (failure.reason()) {
-          case TIMEOUT -> Status.ABORTED;
-          case NO_LEADER, OVERLOADED, DISK_FULL, TRANSFER, STOPPED -> Status.UNAVAILABLE;
-          case TOO_LARGE -> Status.INVALID_ARGUMENT;
-        };
-    return status.withDescription(failure.getMessage()).asRuntimeException();
+    String text = String.valueOf(failure.getMessage());
+    return switch (failure.reason()) {
+      case TIMEOUT ->
+          Status.ABORTED.withDescription("Operation timed out: " + text).asRuntimeException();
+      case OVERLOADED ->
+          Status.UNAVAILABLE.withDescription("Server Is Too Busy: " + text).asRuntimeException();
+      case NO_LEADER, DISK_FULL, TRANSFER, STOPPED -> notReady(text);
+      case TOO_LARGE -> invalid(text);
+    };
   }
 }

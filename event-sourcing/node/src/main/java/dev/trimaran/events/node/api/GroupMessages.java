@@ -78,7 +78,8 @@ final class GroupMessages {
             .setEventSource(key.stream())
             .setGroupName(key.name())
             .setStatus(figures.live() ? "Live" : "Behind")
-            .setLastCheckpointedEventPosition(place(key, figures.checkpoint()))
+            .setLastCheckpointedEventPosition(
+                group.hasCheckpoint() ? place(key, figures.checkpoint()) : "")
             .setLastKnownEventPosition(place(key, group.last()))
             .setStartFrom(group.definition().startFrom())
             .setReadBufferCount(figures.live() ? 0 : figures.waiting())

@@ -8,12 +8,14 @@ import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.group.ConsumerStrategy;
 import dev.trimaran.events.core.group.GroupSettings;
 import dev.trimaran.events.core.model.EventLimits;
+import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.group.GroupDefinition;
 import dev.trimaran.events.node.group.GroupFilter;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.model.Ticks;
+import java.util.List;
 import java.util.function.Function;
 
 /** Reads the options of a group from requests. */
@@ -162,9 +164,35 @@ final class GroupOptions {
       EventFilter.Subject subject, CreateReq.AllOptions.FilterOptions.Expression expression) {
     String regex = expression.getRegex();
     if (regex.isEmpty()) {
-      return new GroupFilter.Prefix(subject, expression.getPrefixList());
+      List<String> prefixes = expression.getPrefixList();
+      return ReadOptions.namesIndex(subject, prefixes)
+          ? index(prefixes.getFirst())
+          : new GroupFilter.Prefix(subject, prefixes);
     }
     Expressions.check(regex);
     return new GroupFilter.Regex(subject, regex);
+  }
+
+  /** An ordinary filter that selects the events of an index, so that every release can run it. */
+  private static GroupFilter index(String index) {
+    IndexedName name = IndexedName.parse(index);
+    if (name == null) {
+      throw Failures.indexNotFound(index);
+    }
+    if (name.kind() == IndexedName.Kind.TYPE) {
+      String literal = name.of().replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
+      Expressions.check(literal);
+      return new GroupFilter.Regex(EventFilter.Subject.TYPE, "\\A" + literal + "\\z");
+    }
+    String prefix = name.of() + "-";
+    if (name.kind() == IndexedName.Kind.CATEGORY
+        && StreamNames.category(prefix).equals(name.of())) {
+      return new GroupFilter.Prefix(EventFilter.Subject.STREAM, List.of(prefix));
+    }
+    throw Failures.invalid(
+        "a group cannot read the index "
+            + index
+            + "; use $idx-ce-<category> (without a dash in the category), $idx-et-<type>, or a"
+            + " filter that excludes system events");
   }
 }

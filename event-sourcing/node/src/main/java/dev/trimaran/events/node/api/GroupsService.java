@@ -21,6 +21,7 @@ import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.group.GroupConsumer;
+import dev.trimaran.events.node.group.GroupDefinition;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.group.GroupRefusal;
@@ -71,7 +72,9 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
             observer.onError(Failures.of(e.getCause() == null ? e : e.getCause()));
             return;
           } catch (TimeoutException e) {
-            observer.onError(ReadCall.leaderChanged());
+            observer.onError(
+                Failures.notReady(
+                    "the group did not answer in time, perhaps because the leader changed; try again"));
             return;
           } catch (InterruptedException | IOException | RuntimeException e) {
             observer.onError(Failures.of(e));
@@ -87,8 +90,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
     answer(
         observer,
         () -> {
-          groups.create(
-              GroupOptions.definition(request.getOptions(), services.limits(), this::end));
+          groups.create(definition(request.getOptions()));
           return CreateResp.getDefaultInstance();
         });
   }
@@ -99,9 +101,54 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         observer,
         () -> {
           CreateReq.Options options = GroupOptions.asCreation(request.getOptions());
-          groups.update(GroupOptions.definition(options, services.limits(), this::end));
+          groups.update(definition(options));
           return UpdateResp.getDefaultInstance();
         });
+  }
+
+  /** The group that a request defines, if its start and its source exist in this store. */
+  private GroupDefinition definition(CreateReq.Options options) throws GroupRefusal {
+    groups.awaitReady(); // before that, this node's end may be behind the real one
+    GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
+    var views = new ReadableStreams(services);
+    long start = definition.settings().start();
+    if (definition.key().all()) {
+      views.checkPosition(start, 1);
+    } else {
+      views.checkSubscribable(definition.key().stream(), start - 1);
+    }
+    return definition;
+  }
+
+  /** Answers a question about groups, which only a node that still leads can do. */
+  private <R> void report(StreamObserver<R> observer, Work<R> work) {
+    answer(
+        observer,
+        () -> {
+          try {
+            if (services.cluster().leads()) {
+              wait(services.barrier().reached()); // a deposed leader would miss newer groups
+            }
+            return work.done();
+          } catch (GroupRefusal e) {
+            String why = String.valueOf(e.getMessage());
+            throw switch (e.reason()) {
+              case NOT_LEADER -> Failures.groupsUnknown(why, services.cluster().leader());
+              case NOT_READY -> Failures.groupsUnknown(why, null);
+              case DOES_NOT_EXIST, EXISTS, FAILED -> Failures.of(e, null);
+            };
+          } catch (ExecutionException | TimeoutException e) {
+            throw Failures.groupsUnknown(
+                "this node cannot confirm the state of the groups: " + e, null);
+          }
+        });
+  }
+
+  private static long stopAt(boolean limited, long revision) {
+    if (limited && revision < 0) {
+      throw Failures.invalid("stop_at is " + revision + "; it must be 0 or more, or no_limit");
+    }
+    return limited ? revision : Long.MAX_VALUE;
   }
 
   private GroupKey key(boolean all, StreamIdentifier stream, String group) {
@@ -138,7 +185,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   @Override
   public void getInfo(GetInfoReq request, StreamObserver<GetInfoResp> observer) {
     GetInfoReq.Options options = request.getOptions();
-    answer(
+    report(
         observer,
         () -> {
           GroupKey key =
@@ -162,12 +209,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         () -> {
           GroupKey key =
               key(options.hasAll(), options.getStreamIdentifier(), options.getGroupName());
-          long stop =
-              switch (options.getStopAtOptionCase()) {
-                case STOP_AT -> options.getStopAt();
-                case NO_LIMIT, STOPATOPTION_NOT_SET -> Long.MAX_VALUE;
-              };
-          groups.replayParked(key, stop);
+          wait(groups.replayParked(key, stopAt(options.hasStopAt(), options.getStopAt())));
           return ReplayParkedResp.getDefaultInstance();
         });
   }
@@ -181,12 +223,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         () -> {
           GroupKey key =
               key(options.hasAll(), options.getStreamIdentifier(), options.getGroupName());
-          long stop =
-              switch (options.getStopAtOptionCase()) {
-                case STOP_AT -> options.getStopAt();
-                case NO_LIMIT, STOPATOPTION_NOT_SET -> Long.MAX_VALUE;
-              };
-          wait(groups.truncateParked(key, stop));
+          wait(groups.truncateParked(key, stopAt(options.hasStopAt(), options.getStopAt())));
           return TruncateParkedResp.getDefaultInstance();
         });
   }
@@ -194,7 +231,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   @Override
   public void list(ListReq request, StreamObserver<ListResp> observer) {
     ListReq.Options options = request.getOptions();
-    answer(
+    report(
         observer,
         () -> {
           var response = ListResp.newBuilder();

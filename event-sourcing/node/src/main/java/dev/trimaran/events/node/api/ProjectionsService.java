@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.api;
 
+import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
 import dev.trimaran.events.client.projections.CreateReq;
 import dev.trimaran.events.client.projections.CreateResp;
 import dev.trimaran.events.client.projections.DeleteReq;
@@ -23,16 +25,102 @@ import dev.trimaran.events.client.shared.Empty;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 
-/** The server runs no projections. Every call returns an error that names the alternatives. */
+/**
+ * The server runs no projections, but its index provides the streams of three of KurrentDB's system
+ * projections. Those are reported as running, and requests that leave them so succeed. Every other
+ * request returns an error that names the alternatives.
+ */
 final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
+  private static final String BY_CATEGORY = "$by_category";
+
+  /** The system projections whose streams the index provides. */
+  private static final List<String> BUILT_IN = List.of(BY_CATEGORY, "$by_event_type", "$streams");
+
+  /** The configuration of {@code $by_category} that the index implements, word by word. */
+  private static final List<String> CATEGORY_RULE = List.of("first", "-");
+
+  private static final Value NO_STATE =
+      Value.newBuilder().setStructValue(Struct.getDefaultInstance()).build();
+
+  /** A system projection whose streams do not exist here, with the prefix of their names. */
+  private record Unsupported(String name, String prefix, String alternative) {
+
+    StatusRuntimeException failure() {
+      return unimplemented(
+          "the system projection "
+              + name
+              + " is unsupported, so the streams "
+              + prefix
+              + "* get no events; "
+              + alternative);
+    }
+  }
+
+  private static final List<Unsupported> UNSUPPORTED =
+      List.of(
+          new Unsupported("$stream_by_category", "$category-", "read $streams and filter by name"),
+          new Unsupported(
+              "$by_correlation_id",
+              "$bc-",
+              "tag events with the correlation id and query the tag"));
+
+  /** Rejects the name of a stream that only an unsupported system projection would write. */
+  static void checkProduced(String stream) {
+    for (Unsupported projection : UNSUPPORTED) {
+      if (stream.startsWith(projection.prefix)) {
+        throw projection.failure();
+      }
+    }
+  }
+
+  private static StatusRuntimeException unimplemented(String text) {
+    return Status.UNIMPLEMENTED.withDescription(text).asRuntimeException();
+  }
+
   private static StatusRuntimeException none() {
-    return Status.UNIMPLEMENTED
+    return unimplemented(
+        "this server runs no projections; streams $ce-CATEGORY and $et-TYPE are there without"
+            + " them, others are made by a subscriber");
+  }
+
+  /** The error for a name that is not that of a built-in projection. */
+  private static StatusRuntimeException unknown(String name) {
+    for (Unsupported projection : UNSUPPORTED) {
+      if (projection.name.equals(name)) {
+        return projection.failure();
+      }
+    }
+    return Status.NOT_FOUND
         .withDescription(
-            "this server runs no projections; streams $ce-CATEGORY and $et-TYPE are there without"
-                + " them, others are made by a subscriber")
+            "Projection '"
+                + name
+                + "' not found; this server has only "
+                + String.join(", ", BUILT_IN))
         .asRuntimeException();
+  }
+
+  private static <R> void succeed(String name, R response, StreamObserver<R> observer) {
+    if (BUILT_IN.contains(name)) {
+      observer.onNext(response);
+      observer.onCompleted();
+    } else {
+      observer.onError(unknown(name));
+    }
+  }
+
+  private static void reject(String name, String action, StreamObserver<?> observer) {
+    observer.onError(
+        BUILT_IN.contains(name)
+            ? unimplemented(
+                name
+                    + " cannot be "
+                    + action
+                    + ": its streams are part of the index and always exist,"
+                    + " and a category ends at the first dash")
+            : unknown(name));
   }
 
   @Override
@@ -42,42 +130,80 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
   @Override
   public void update(UpdateReq request, StreamObserver<UpdateResp> observer) {
-    observer.onError(none());
+    UpdateReq.Options options = request.getOptions();
+    String query = options.getQuery();
+    boolean same =
+        options.getName().equals(BY_CATEGORY)
+            ? query.strip().lines().toList().equals(CATEGORY_RULE)
+            : query.isBlank();
+    if (same && (!options.hasEmitEnabled() || options.getEmitEnabled())) {
+      succeed(options.getName(), UpdateResp.getDefaultInstance(), observer);
+    } else {
+      reject(options.getName(), "changed", observer);
+    }
   }
 
   @Override
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
-    observer.onError(none());
+    reject(request.getOptions().getName(), "deleted", observer);
   }
 
   @Override
   public void statistics(StatisticsReq request, StreamObserver<StatisticsResp> observer) {
-    observer.onError(none());
+    StatisticsReq.Options options = request.getOptions();
+    switch (options.getModeCase()) {
+      case NAME -> succeed(options.getName(), running(options.getName()), observer);
+      case ALL, CONTINUOUS, MODE_NOT_SET -> {
+        BUILT_IN.forEach(name -> observer.onNext(running(name)));
+        observer.onCompleted();
+      }
+      case TRANSIENT, ONE_TIME -> observer.onCompleted();
+    }
+  }
+
+  /** The index is updated with each event, so a built-in projection is never behind. */
+  private static StatisticsResp running(String name) {
+    return StatisticsResp.newBuilder()
+        .setDetails(
+            StatisticsResp.Details.newBuilder()
+                .setName(name)
+                .setEffectiveName(name)
+                .setMode("Continuous")
+                .setStatus("Running")
+                .setProgress(100))
+        .build();
   }
 
   @Override
   public void disable(DisableReq request, StreamObserver<DisableResp> observer) {
-    observer.onError(none());
+    reject(request.getOptions().getName(), "disabled", observer);
   }
 
   @Override
   public void enable(EnableReq request, StreamObserver<EnableResp> observer) {
-    observer.onError(none());
+    succeed(request.getOptions().getName(), EnableResp.getDefaultInstance(), observer);
   }
 
+  /** A reset rebuilds the streams from the log, and they always equal that result. */
   @Override
   public void reset(ResetReq request, StreamObserver<ResetResp> observer) {
-    observer.onError(none());
+    succeed(request.getOptions().getName(), ResetResp.getDefaultInstance(), observer);
   }
 
   @Override
   public void state(StateReq request, StreamObserver<StateResp> observer) {
-    observer.onError(none());
+    succeed(
+        request.getOptions().getName(),
+        StateResp.newBuilder().setState(NO_STATE).build(),
+        observer);
   }
 
   @Override
   public void result(ResultReq request, StreamObserver<ResultResp> observer) {
-    observer.onError(none());
+    succeed(
+        request.getOptions().getName(),
+        ResultResp.newBuilder().setResult(NO_STATE).build(),
+        observer);
   }
 
   @Override

@@ -150,6 +150,9 @@ final class ReadCall implements ReadThreads.ReadTask {
 
   private void readAll(ReadReplies replies) throws IOException, InterruptedException {
     boolean forwards = options.direction() == Direction.FORWARDS;
+    if (forwards) {
+      views.checkPosition(options.from(), 1); // a reader goes on at the position after its last
+    }
     long from = forwards ? Math.max(0, options.from()) : below(options.from());
     long left = options.count();
     EventFilter filter = views.rest(options.filter());

@@ -163,19 +163,17 @@ record ReadOptions(
       return Expressions.filter(subject, expression.getRegex());
     }
     List<String> prefixes = expression.getPrefixList();
-    if (subject == EventFilter.Subject.STREAM && prefixes.size() == 1) {
-      checkIndex(prefixes.getFirst());
+    // Without this check a subscriber to an unknown index would wait for ever.
+    if (namesIndex(subject, prefixes) && IndexedName.parse(prefixes.getFirst()) == null) {
+      throw Failures.indexNotFound(prefixes.getFirst());
     }
     return new EventFilter.Prefix(subject, prefixes);
   }
 
-  /**
-   * Checks that an index exists if the filter's only prefix names one. Without the check a
-   * subscriber would wait for ever.
-   */
-  private static void checkIndex(String name) {
-    if (name.startsWith(INDEX) && IndexedName.parse(name) == null) {
-      throw Failures.indexNotFound(name);
-    }
+  /** Whether a filter asks for an index, which it does by a single stream prefix. */
+  static boolean namesIndex(EventFilter.Subject subject, List<String> prefixes) {
+    return subject == EventFilter.Subject.STREAM
+        && prefixes.size() == 1
+        && prefixes.getFirst().startsWith(INDEX);
   }
 }

@@ -24,6 +24,7 @@ final class ReadReplies {
   private static final int AROUND_BYTES = 256;
 
   private final EventReader reader;
+  private final LinkReader links;
   private final int heldBytes;
   private final boolean resolve;
   private final FlowControlledSender<PackedMessages> out;
@@ -48,6 +49,7 @@ final class ReadReplies {
       int heldBytes) {
     this.heldBytes = heldBytes;
     this.reader = services.reader();
+    this.links = services.links();
     this.buffer = new ReplyBuffer(services.config().packMark());
     this.resolve = options.resolveLinks();
     this.out = out;
@@ -105,8 +107,6 @@ final class ReadReplies {
 
   private @Nullable RecordedEvent target(RecordedEvent link) throws IOException {
     LinkTarget target = LinkTarget.parse(link.event().data());
-    return target != null && readRight.sees(target.stream())
-        ? reader.event(target.stream(), target.revision())
-        : null;
+    return target != null && readRight.sees(target.stream()) ? target.read(reader, links) : null;
   }
 }

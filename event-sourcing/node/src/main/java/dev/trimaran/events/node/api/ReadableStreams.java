@@ -3,11 +3,14 @@ package dev.trimaran.events.node.api;
 import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.LinkReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Reads what clients can name: ordinary streams, the system's streams of links, which exist only in
@@ -17,15 +20,77 @@ final class ReadableStreams {
 
   private final EventReader reader;
   private final LinkReader links;
+  private final EventServices services;
 
   ReadableStreams(EventServices services) {
     this.reader = services.reader();
     this.links = services.links();
+    this.services = services;
   }
 
   /** The present state of a stream. */
   StreamState state(String stream) throws IOException {
     return links.isLinkStream(stream) ? links.linkState(stream) : reader.state(stream);
+  }
+
+  /**
+   * Rejects a position that no node has reached. Such a position comes from another store, or from
+   * this store before it was restored from a backup; its reader would silently miss new events.
+   *
+   * @param position as the client named it, converted
+   * @param slack how far beyond the last event the position may be
+   */
+  void checkPosition(long position, int slack) {
+    if (position != Long.MAX_VALUE && isBeyond(position - slack, () -> reader.nextPosition() - 1)) {
+      throw Failures.invalidPosition(
+          "position " + Positions.toClient(position),
+          "the log, whose last position is " + Positions.toClient(reader.nextPosition() - 1));
+    }
+  }
+
+  /**
+   * Rejects a subscription or group that would wait for ever or skip events without notice.
+   *
+   * @param revision of the last event that the subscriber does not want; -1 for none
+   */
+  void checkSubscribable(String stream, long revision) {
+    if (links.isIndex(stream)) {
+      throw Failures.invalid(
+          stream
+              + " is an index, not a stream; subscribe to $all with this name as the only"
+              + " stream prefix of the filter");
+    }
+    if (stream.equals(StreamNames.ALL)) {
+      throw Failures.invalid("$all is read by position; use the client's call to subscribe to all");
+    }
+    if (reader.state(stream).kind() == StreamState.Kind.ABSENT) {
+      ProjectionsService.checkProduced(stream);
+    }
+    // Revisions of ordinary streams survive a migration; the numbering of links does not.
+    if (links.isLinkStream(stream)
+        && revision > 0
+        && revision != Long.MAX_VALUE
+        && isBeyond(revision, () -> last(stream))) {
+      throw Failures.invalidPosition(
+          "revision " + revision, stream + ", whose last revision is " + last(stream));
+    }
+  }
+
+  private long last(String stream) {
+    try {
+      return state(stream).revision();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The client may come from a node that has applied more, so this node catches up first. */
+  private boolean isBeyond(long place, LongSupplier last) {
+    if (place <= last.getAsLong()) {
+      return false;
+    }
+    services.awaitLatest();
+    return place > last.getAsLong();
   }
 
   /** A page of a stream; links are not resolved. */
@@ -36,7 +101,7 @@ final class ReadableStreams {
     }
     LinkReader.LinkPage page = links.readLinks(stream, from, direction, most, maxBytes);
     List<RecordedEvent> events = page.links().stream().map(LinkReader.Link::record).toList();
-    return new EventReader.StreamPage(page.state(), events, page.next(), 0, page.end());
+    return new EventReader.StreamPage(page.state(), events, page.next(), page.first(), page.end());
   }
 
   /** A page of {@code $all}, or of the index that a filter names. */

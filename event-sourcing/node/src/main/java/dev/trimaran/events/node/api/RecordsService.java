@@ -45,7 +45,7 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
     }
     try {
       RecordsAppend append = RecordsAppend.of(request, services);
-      Replies.send(services.writer().write(append.command()).thenApply(append::response), answer);
+      Replies.send(services.write(append.command()).thenApply(append::response), answer);
     } catch (StatusRuntimeException | IllegalArgumentException e) {
       answer.onError(Failures.of(e));
     }

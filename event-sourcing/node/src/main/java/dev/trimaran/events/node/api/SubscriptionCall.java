@@ -15,6 +15,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A subscription: a confirmation, then events without end. It ends when the client leaves, when the
@@ -45,6 +46,8 @@ final class SubscriptionCall implements SubscriptionSink {
   }
 
   void run() throws IOException, InterruptedException {
+    // The end is found before the confirmation: the client may append as soon as it has that.
+    long after = after();
     send(
         ReadResp.newBuilder()
             .setConfirmation(
@@ -53,16 +56,25 @@ final class SubscriptionCall implements SubscriptionSink {
             .build());
     replies.send();
     if (options.all()) {
-      followAll();
+      followAll(after);
     } else {
-      followStream();
+      followStream(after);
     }
   }
 
-  private void followAll() throws IOException, InterruptedException {
+  /** The position or revision after which the subscription begins. */
+  private long after() throws IOException {
+    boolean fromEnd = options.from() == Long.MAX_VALUE;
+    if (options.all()) {
+      views.checkPosition(options.from(), 0);
+      return fromEnd ? services.reader().nextPosition() - 1 : options.from();
+    }
+    views.checkSubscribable(options.stream(), options.from());
+    return fromEnd ? views.state(options.stream()).revision() : options.from();
+  }
+
+  private void followAll(long after) throws IOException, InterruptedException {
     EventReader reader = services.reader();
-    // A client may come from a node that has applied more: then it receives nothing twice.
-    long after = options.from() == Long.MAX_VALUE ? reader.nextPosition() - 1 : options.from();
     var subscription = new AllSubscription(after, views.rest(options.filter()), options.interval());
     while (going()) {
       int bytes = out.nextPage(services.config().pageBytes());
@@ -84,11 +96,9 @@ final class SubscriptionCall implements SubscriptionSink {
     }
   }
 
-  private void followStream() throws IOException, InterruptedException {
+  private void followStream(long after) throws IOException, InterruptedException {
     EventReader reader = services.reader();
-    StreamState state = views.state(options.stream());
-    long after = options.from() == Long.MAX_VALUE ? state.revision() : options.from();
-    if (state.kind() == StreamState.Kind.TOMBSTONED) {
+    if (views.state(options.stream()).kind() == StreamState.Kind.TOMBSTONED) {
       throw Failures.streamDeleted(options.stream());
     }
     var subscription = new StreamSubscription(after);
@@ -106,7 +116,7 @@ final class SubscriptionCall implements SubscriptionSink {
       switch (page.state().kind()) {
         case TOMBSTONED -> throw Failures.streamDeleted(options.stream());
         case ABSENT, SOFT_DELETED ->
-            subscription.page(java.util.List.of(), subscription.next(), true, -1, this);
+            subscription.page(List.of(), subscription.next(), true, page.state().revision(), this);
         case LIVE ->
             subscription.page(
                 page.events(), page.next(), page.end(), page.state().revision(), this);

@@ -2,10 +2,13 @@ package dev.trimaran.events.node.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.group.ConsumerStrategy;
 import dev.trimaran.events.core.group.GroupCheckpoint;
 import dev.trimaran.events.core.group.GroupSettings;
+import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +23,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The JSON documents that groups write into their streams. */
+/**
+ * The JSON documents that groups write into their streams. Any release may lead next and must read
+ * them: one definition that it rejects stops all its groups. So a value that an earlier release
+ * would reject is either stored in an equivalent form, or reported by {@link #minVersion}.
+ */
 final class GroupDocuments {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -44,6 +51,18 @@ final class GroupDocuments {
     return bytes(document);
   }
 
+  /** The {@link CommandVersion} of the first release that can run a group. */
+  static int minVersion(GroupDefinition definition) {
+    if (definition.filter() instanceof GroupFilter.Regex regex) {
+      try {
+        Pattern.compile(regex.expression()); // release 0.1.0 has only RE2's syntax
+      } catch (PatternSyntaxException e) {
+        return CommandVersion.IDS_BEHIND_EXPECTED;
+      }
+    }
+    return CommandVersion.FIRST;
+  }
+
   private static void write(GroupDefinition definition, ObjectNode entry) {
     GroupSettings settings = definition.settings();
     entry
@@ -59,7 +78,11 @@ final class GroupDocuments {
         .put("readBatchSize", settings.readBatchSize())
         .put("historyBufferSize", settings.historyBufferSize())
         .put("checkpointAfterMs", settings.checkpointAfterMs())
-        .put("minCheckpointCount", settings.minCheckpointCount())
+        // Release 0.1.0 rejects a minimum above the maximum, where it has no effect anyway.
+        .put(
+            "minCheckpointCount",
+            Math.min(settings.minCheckpointCount(), settings.maxCheckpointCount()))
+        .put("requestedMinCheckpointCount", settings.minCheckpointCount())
         .put("maxCheckpointCount", settings.maxCheckpointCount())
         .put("maxSubscriberCount", settings.maxSubscriberCount())
         .put("strategy", settings.strategy().text());
@@ -103,7 +126,9 @@ final class GroupDocuments {
             entry.path("readBatchSize").asInt(),
             entry.path("historyBufferSize").asInt(),
             entry.path("checkpointAfterMs").asInt(),
-            entry.path("minCheckpointCount").asInt(),
+            entry
+                .path("requestedMinCheckpointCount")
+                .asInt(entry.path("minCheckpointCount").asInt()),
             entry.path("maxCheckpointCount").asInt(),
             entry.path("maxSubscriberCount").asInt(),
             ConsumerStrategy.of(entry.path("strategy").asString())

@@ -1,11 +1,13 @@
 package dev.trimaran.events.node.group;
 
 import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -87,6 +89,7 @@ final class GroupRegistry {
     write(
         key,
         changed,
+        GroupDocuments.minVersion(definition),
         List.of(
             metadata(key.checkpoints(), GroupDocuments.latest(CHECKPOINTS, checkpoints)),
             metadata(key.parked(), GroupDocuments.truncatedBefore(parked))));
@@ -96,7 +99,7 @@ final class GroupRegistry {
   void update(GroupDefinition definition) throws GroupRefusal {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(definition.key().id(), definition);
-    write(definition.key(), changed, List.of());
+    write(definition.key(), changed, CommandVersion.FIRST, List.of());
   }
 
   /** Removes a group. */
@@ -104,7 +107,11 @@ final class GroupRegistry {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.remove(key.id());
     byte[] gone = GroupDocuments.truncatedBefore(StreamMetadata.DELETED);
-    write(key, changed, List.of(metadata(key.checkpoints(), gone), metadata(key.parked(), gone)));
+    write(
+        key,
+        changed,
+        CommandVersion.FIRST,
+        List.of(metadata(key.checkpoints(), gone), metadata(key.parked(), gone)));
   }
 
   private StreamAppend metadata(String stream, byte[] document) {
@@ -114,7 +121,11 @@ final class GroupRegistry {
         List.of(context.json(StreamMetadata.EVENT_TYPE, document, new byte[0])));
   }
 
-  private void write(GroupKey key, Map<String, GroupDefinition> changed, List<StreamAppend> besides)
+  private void write(
+      GroupKey key,
+      Map<String, GroupDefinition> changed,
+      int minVersion,
+      List<StreamAppend> besides)
       throws GroupRefusal {
     List<StreamAppend> writes = new ArrayList<>();
     byte[] document = GroupDocuments.configuration(changed.values());
@@ -122,11 +133,26 @@ final class GroupRegistry {
     writes.addAll(besides);
     CommandResult result;
     try {
-      result = context.writer().write(context.append(writes)).join();
+      result = context.writer().write(context.append(writes), minVersion).join();
+    } catch (OlderMemberException e) {
+      throw new GroupRefusal(
+          GroupRefusal.Reason.NOT_READY,
+          key,
+          "release 0.1.0 cannot evaluate the regular expression of this group's filter, and a"
+              + " member still runs that release or does not answer; create the group when all"
+              + " members are upgraded and running, or use prefixes or an expression in RE2's syntax");
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       inDoubt = cause instanceof RaftException raft && !raft.definite();
-      throw new GroupRefusal(GroupRefusal.Reason.FAILED, key, String.valueOf(cause.getMessage()));
+      // A change of leader or a full disk says nothing about the group: the client may try again.
+      boolean transitory =
+          cause instanceof RaftException raft
+              && raft.definite()
+              && raft.reason() != RaftException.Reason.TOO_LARGE;
+      throw new GroupRefusal(
+          transitory ? GroupRefusal.Reason.NOT_READY : GroupRefusal.Reason.FAILED,
+          key,
+          String.valueOf(cause.getMessage()));
     }
     if (!(result instanceof CommandResult.Written written)) {
       inDoubt = true;

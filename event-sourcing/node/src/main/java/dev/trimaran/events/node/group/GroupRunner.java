@@ -196,7 +196,8 @@ final class GroupRunner {
         GroupStatistics statistics = group.measure(context.now());
         Map<Long, GroupConsumer.Identity> identities = new HashMap<>();
         consumers.forEach((number, consumer) -> identities.put(number, consumer.identity()));
-        info.complete(new GroupInfo(definition, statistics, source.last(), identities));
+        boolean stored = StoredGroup.hasCheckpoint(definition.key(), context.reader());
+        info.complete(new GroupInfo(definition, statistics, stored, source.last(), identities));
       } catch (IOException e) {
         info.completeExceptionally(e);
       }

@@ -143,7 +143,7 @@ final class GroupSource {
         reader.readStream(definition.key().parked(), from, Direction.FORWARDS, most, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.events().size());
     for (RecordedEvent parked : page.events()) {
-      RecordedEvent target = delivered(parked);
+      RecordedEvent target = target(parked);
       if (target != null) {
         events.add(
             new GroupEvent(
@@ -154,29 +154,10 @@ final class GroupSource {
     return new GroupInput.ParkedPage(events, Math.max(asked, page.next()));
   }
 
-  /**
-   * The event that consumers received before it was parked: an ordinary one, or a link of the
-   * system.
-   */
-  private @Nullable RecordedEvent delivered(RecordedEvent parked) throws IOException {
-    LinkTarget target = LinkTarget.parse(parked.event().data());
-    if (target == null || !links.isLinkStream(target.stream())) {
-      return target(parked);
-    }
-    long revision = target.revision();
-    LinkReader.LinkPage page =
-        links.readLinks(target.stream(), revision, Direction.FORWARDS, 1, PAGE_BYTES);
-    return page.links().stream()
-        .filter(link -> link.revision() == revision)
-        .findFirst()
-        .map(LinkReader.Link::record)
-        .orElse(null);
-  }
-
   /** The target of a link; null when it does not exist any more. */
   private @Nullable RecordedEvent target(RecordedEvent link) throws IOException {
     LinkTarget target = LinkTarget.parse(link.event().data());
-    return target == null ? null : reader.event(target.stream(), target.revision());
+    return target == null ? null : target.read(reader, links);
   }
 
   private String pin(RecordedEvent event) {

@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.group;
 
 import dev.trimaran.events.core.group.GroupInput;
+import dev.trimaran.events.core.group.GroupSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -199,16 +200,24 @@ public final class PersistentGroups implements AutoCloseable {
   private GroupRunner runner(GroupKey key) throws GroupRefusal {
     lock.lock();
     try {
-      begin(registry(key).get(key));
-      GroupRunner runner = runners.get(key.id());
-      if (runner == null || runner.over()) {
-        throw new GroupRefusal(
-            GroupRefusal.Reason.NOT_READY, key, "this node cannot read the group; try again");
-      }
-      return runner;
+      return running(registry(key).get(key));
     } finally {
       lock.unlock();
     }
+  }
+
+  /** The runner of a group that exists. Call it with the lock. */
+  private GroupRunner running(GroupDefinition definition) throws GroupRefusal {
+    begin(definition);
+    GroupKey key = definition.key();
+    GroupRunner runner = runners.get(key.id());
+    if (runner == null || runner.over()) {
+      throw new GroupRefusal(
+          GroupRefusal.Reason.NOT_READY,
+          key,
+          "this node cannot read the group " + key.id() + "; try again");
+    }
+    return runner;
   }
 
   /** A change to the registry. */
@@ -228,6 +237,16 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   // ---- requests of clients
+
+  /** Returns once this node leads and has applied all that earlier leaders committed. */
+  public void awaitReady() throws GroupRefusal {
+    lock.lock();
+    try {
+      registry(new GroupKey("", ""));
+    } finally {
+      lock.unlock();
+    }
+  }
 
   /** The place that the next event of the group's stream will get. */
   public long end(GroupKey key) throws IOException {
@@ -269,9 +288,13 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       GroupRegistry loaded = registry(key);
-      GroupDefinition now =
-          new GroupDefinition(
-              key, definition.settings(), definition.startFrom(), loaded.get(key).filter());
+      GroupDefinition before = loaded.get(key);
+      // "The end" stays where it was, or a group without a checkpoint would skip its messages.
+      GroupSettings settings =
+          definition.startFrom().equals(before.startFrom())
+              ? definition.settings().withStart(before.settings().start())
+              : definition.settings();
+      var now = new GroupDefinition(key, settings, definition.startFrom(), before.filter());
       change(loaded, () -> loaded.update(now));
       drop(key);
       begin(now);
@@ -321,18 +344,18 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * All groups, or those on a stream.
+   * All groups, or those on a stream, ordered by id. Fails rather than leave out a group.
    *
    * @param stream null: all
    */
   public List<CompletableFuture<GroupInfo>> list(@Nullable String stream) throws GroupRefusal {
     lock.lock();
     try {
-      registry(new GroupKey(stream == null ? "" : stream, ""));
+      GroupRegistry loaded = registry(new GroupKey(stream == null ? "" : stream, ""));
       List<CompletableFuture<GroupInfo>> infos = new ArrayList<>();
-      for (GroupRunner runner : runners.values()) {
-        if (stream == null || runner.definition().key().stream().equals(stream)) {
-          infos.add(runner.info());
+      for (GroupDefinition definition : loaded.all()) {
+        if (stream == null || definition.key().stream().equals(stream)) {
+          infos.add(running(definition).info());
         }
       }
       return infos;
@@ -360,9 +383,12 @@ public final class PersistentGroups implements AutoCloseable {
    * Replays parked messages.
    *
    * @param stop revision in the stream of parked messages, exclusive; {@link Long#MAX_VALUE}: all
+   * @return completes when the replay has begun; never if the group ends before
    */
-  public void replayParked(GroupKey key, long stop) throws GroupRefusal {
-    runner(key).submit(new GroupInput.Replay(stop), () -> {});
+  public CompletableFuture<Void> replayParked(GroupKey key, long stop) throws GroupRefusal {
+    var begun = new CompletableFuture<Void>();
+    runner(key).submit(new GroupInput.Replay(stop), () -> begun.complete(null));
+    return begun;
   }
 
   /**

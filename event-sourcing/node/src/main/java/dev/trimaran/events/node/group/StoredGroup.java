@@ -32,6 +32,12 @@ final class StoredGroup {
     return new GroupStart(checkpoint, first, end);
   }
 
+  /** Whether a group has a checkpoint. Those of a deleted group of the same name are hidden. */
+  static boolean hasCheckpoint(GroupKey key, EventReader reader) {
+    return reader.state(key.checkpoints()).revision()
+        >= reader.metadata(key.checkpoints()).truncateBefore();
+  }
+
   static Optional<RecordedEvent> last(String stream, EventReader reader) throws IOException {
     return reader
         .readStream(stream, Long.MAX_VALUE, Direction.BACKWARDS, 1, PAGE_BYTES)

@@ -2,6 +2,7 @@ package dev.trimaran.events.node.model;
 
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import java.io.IOException;
@@ -35,6 +36,9 @@ public interface EventReader {
 
   /** The present state of a stream, from memory. */
   StreamState state(String stream);
+
+  /** The limits in a stream's present metadata, from memory. */
+  StreamMetadata metadata(String stream);
 
   /**
    * Reads {@code $all}, without scavenged events.

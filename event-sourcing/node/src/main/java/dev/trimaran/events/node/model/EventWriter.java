@@ -17,4 +17,16 @@ public interface EventWriter {
    *     dev.trimaran.events.core.model.EventLimits}; the message names the limit
    */
   CompletableFuture<CommandResult> write(EventCommand command);
+
+  /**
+   * Writes a command whose events only some releases understand. The default suits a writer without
+   * other members; a writer that wraps another must pass the version on.
+   *
+   * @param version the {@link dev.trimaran.events.core.model.CommandVersion} of the first release
+   *     that understands the events
+   * @throws OlderMemberException when a member may run an earlier release; nothing is written
+   */
+  default CompletableFuture<CommandResult> write(EventCommand command, int version) {
+    return write(command);
+  }
 }

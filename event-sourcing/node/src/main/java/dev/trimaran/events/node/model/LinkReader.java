@@ -1,13 +1,20 @@
 package dev.trimaran.events.node.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventId;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Reads the system's streams of links. They exist only in the index; the log has no links. {@code
@@ -26,8 +33,8 @@ public interface LinkReader {
   StreamState linkState(String stream) throws IOException;
 
   /**
-   * Reads a stream of links. Links to scavenged events are left out, except in {@code $streams};
-   * the others keep their revisions.
+   * Reads the visible links of a stream, which its metadata limits as in any stream. Links to
+   * scavenged events are left out, except in {@code $streams}; the others keep their revisions.
    *
    * @param from revision, inclusive in both directions; backwards from {@code Long.MAX_VALUE}
    *     begins at the end
@@ -36,6 +43,17 @@ public interface LinkReader {
    */
   LinkPage readLinks(String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException;
+
+  /** The link with a revision; null when it is hidden or does not exist. */
+  default @Nullable RecordedEvent link(String stream, long revision) throws IOException {
+    if (revision < 0) {
+      return null;
+    }
+    List<Link> found = readLinks(stream, revision, Direction.FORWARDS, 1, 1).links();
+    return found.isEmpty() || found.getFirst().revision() != revision
+        ? null
+        : found.getFirst().record();
+  }
 
   /**
    * Reads an index.
@@ -50,9 +68,10 @@ public interface LinkReader {
    * A page of a stream of links.
    *
    * @param next the revision where the next page begins; -1 beyond the start
+   * @param first the oldest revision that the stream's metadata leaves visible
    * @param end whether nothing is left in this direction at the moment
    */
-  record LinkPage(StreamState state, List<Link> links, long next, boolean end) {
+  record LinkPage(StreamState state, List<Link> links, long next, long first, boolean end) {
     public LinkPage {
       links = List.copyOf(links);
     }
@@ -70,10 +89,18 @@ public interface LinkReader {
     /** The type of links. */
     public static final String TYPE = "$>";
 
-    /** The link as KurrentDB would have written it. Its id is derived from the target's. */
+    /**
+     * The link as KurrentDB would have written it. Its id is derived from the target's. Readers
+     * follow only one link, so a category's link to another link points where that one does.
+     */
     public RecordedEvent record() {
       EventId id = target.event().id();
-      byte[] data = new LinkTarget(target.stream(), target.revision()).encode();
+      IndexedName name = IndexedName.parse(stream);
+      boolean category = name != null && name.kind() == IndexedName.Kind.CATEGORY_LINKS;
+      byte[] data =
+          category && target.type().equals(TYPE)
+              ? target.event().data()
+              : new LinkTarget(target.stream(), target.revision()).encode();
       ProposedEvent link =
           new ProposedEvent(
               EventId.ofBits(
@@ -81,9 +108,20 @@ public interface LinkReader {
               TYPE,
               ContentType.BINARY,
               data,
-              new byte[0],
+              metadata(category),
               List.of());
       return new RecordedEvent(target.position(), stream, revision, target.created(), link);
+    }
+
+    /** The properties by which subscribers of KurrentDB tell where a link comes from. */
+    private byte[] metadata(boolean category) {
+      EventId id = target.event().id();
+      var json = new StringBuilder("{\"$causedBy\":\"").append(new UUID(id.most(), id.least()));
+      if (category) {
+        JsonStringEncoder.getInstance().quoteAsString(target.stream(), json.append("\",\"$o\":\""));
+      }
+      boolean tombstone = target.revision() == ExpectedRevision.TOMBSTONE;
+      return json.append(tombstone ? "\",\"$deleted\":-1}" : "\"}").toString().getBytes(UTF_8);
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.trimaran.events.node.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.events.core.model.RecordedEvent;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The target of a link, which its data has as {@code revision@stream}. */
@@ -19,6 +21,13 @@ public record LinkTarget(String stream, long revision) {
     } catch (NumberFormatException e) {
       return null;
     }
+  }
+
+  /** The target, in an ordinary stream or a stream of links; null when it is not visible. */
+  public @Nullable RecordedEvent read(EventReader reader, LinkReader links) throws IOException {
+    return links.isLinkStream(stream)
+        ? links.link(stream, revision)
+        : reader.event(stream, revision);
   }
 
   /** The data of a link to this target. */

@@ -4,6 +4,7 @@ import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader.AllPage;
 import dev.trimaran.events.node.model.LinkReader.Link;
@@ -36,28 +37,43 @@ final class LinkReads {
     return count == 0 ? StreamState.ABSENT : new StreamState(StreamState.Kind.LIVE, count - 1);
   }
 
-  LinkPage byRevision(IndexView view, LinkRequest asked) throws IOException {
+  /**
+   * What the metadata of a stream of links hides.
+   *
+   * @param metadata with {@code $maxCount} and {@code $tb}
+   * @param oldest the earliest visible creation time, milliseconds since 1970
+   * @param deletedBefore the position of a soft delete; 0 without one
+   */
+  record Limits(StreamMetadata metadata, long oldest, long deletedBefore) {}
+
+  LinkPage byRevision(IndexView view, LinkRequest asked, Limits limits) throws IOException {
     StreamState state = state(view, asked.term);
-    Piece piece = piece(view, asked, asked.from, state.revision());
+    long last = state.revision();
+    long hidden = Math.max(limits.deletedBefore, view.expiredBefore(limits.oldest));
+    long first =
+        Math.max(limits.metadata.first(last), hidden == 0 ? 0 : rank(view, asked.term, hidden));
+    if (last >= 0
+        && limits.deletedBefore > 0
+        && rank(view, asked.term, limits.deletedBefore) > last) {
+      state = new StreamState(StreamState.Kind.SOFT_DELETED, last);
+    }
+    boolean forwards = asked.direction == Direction.FORWARDS;
+    // A $tb beyond the end must not move the reader past links that a later $tb may show.
+    long from = forwards ? Math.max(asked.from, Math.min(first, last + 1)) : asked.from;
+    Piece piece = piece(view, asked, from, last);
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < piece.fetched.size(); i++) {
-      long revision = asked.direction == Direction.FORWARDS ? piece.first + i : piece.first - i;
+      FetchedEvent one = piece.fetched.get(i);
+      long revision = forwards ? piece.first + i : piece.first - i;
       // A stream whose first events were scavenged still exists and has its link.
-      if (!piece.fetched.get(i).scavenged() || asked.term.equals(IndexTerm.STREAM_START)) {
-        links.add(new Link(asked.name, revision, piece.fetched.get(i).event()));
+      boolean exists = !one.scavenged() || asked.term.equals(IndexTerm.STREAM_START);
+      if (exists && revision >= first && one.event().created() >= limits.oldest) {
+        links.add(new Link(asked.name, revision, one.event()));
       }
     }
-    long read = piece.fetched.size();
-    return switch (asked.direction) {
-      case FORWARDS -> {
-        long next = piece.first + read;
-        yield new LinkPage(state, links, next, next > state.revision());
-      }
-      case BACKWARDS -> {
-        long next = piece.first - read;
-        yield new LinkPage(state, links, next, next < 0);
-      }
-    };
+    long next = forwards ? piece.first + piece.fetched.size() : piece.first - piece.fetched.size();
+    boolean end = forwards ? next > last : next < first;
+    return new LinkPage(state, links, end && !forwards ? -1 : next, first, end);
   }
 
   AllPage byPosition(IndexView view, LinkRequest asked) throws IOException {

@@ -6,6 +6,7 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.Heads;
@@ -15,6 +16,7 @@ import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.raft.node.LogReader;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   private final StreamReads byStream;
   private final LinkReads links;
   private final QueryReads queries;
+  private final LongSupplier nowMillis;
 
   /**
    * @param log of the group, which keeps all entries
@@ -40,6 +43,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
     this.byStream = new StreamReads(index, heads, fetcher, nowMillis);
     this.links = new LinkReads(fetcher);
     this.queries = new QueryReads(fetcher);
+    this.nowMillis = nowMillis;
   }
 
   @Override
@@ -61,6 +65,11 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   @Override
   public StreamState state(String stream) {
     return heads.head(stream).state();
+  }
+
+  @Override
+  public StreamMetadata metadata(String stream) {
+    return heads.head(stream).metadata();
   }
 
   @Override
@@ -113,10 +122,24 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
       String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
     check(from, maxEvents, maxBytes);
+    LinkReads.Limits limits = limits(stream);
     return links.byRevision(
-        index.view(),
+        index.view(), // taken after the limits, so that the index has the event that set them
         new LinkReads.LinkRequest(
-            stream, known(linked(stream)), from, direction, maxEvents, maxBytes));
+            stream, known(linked(stream)), from, direction, maxEvents, maxBytes),
+        limits);
+  }
+
+  private LinkReads.Limits limits(String stream) throws IOException {
+    StreamMetadata metadata = metadata(stream);
+    long oldest = metadata.oldestMillis(nowMillis.getAsLong());
+    if (metadata.truncateBefore() != StreamMetadata.DELETED) {
+      return new LinkReads.Limits(metadata, oldest, 0);
+    }
+    // As in any stream, a soft delete hides only what was written before it.
+    List<RecordedEvent> deletion = description(stream).events();
+    long position = deletion.isEmpty() ? 0 : deletion.getFirst().position();
+    return new LinkReads.Limits(metadata.withTruncateBefore(0), oldest, position);
   }
 
   @Override

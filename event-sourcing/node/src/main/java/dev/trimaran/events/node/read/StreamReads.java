@@ -1,6 +1,5 @@
 package dev.trimaran.events.node.read;
 
-import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
@@ -175,9 +174,7 @@ final class StreamReads {
   }
 
   private long oldest(StreamMetadata metadata) {
-    long seconds = metadata.maxAgeSeconds();
-    long now = nowMillis.getAsLong();
-    return seconds == 0 || seconds > now / 1000 ? Long.MIN_VALUE : now - seconds * 1000;
+    return metadata.oldestMillis(nowMillis.getAsLong());
   }
 
   /**
@@ -186,13 +183,7 @@ final class StreamReads {
    */
   private long firstYoung(IndexView view, String stream, long first, StreamState state, long oldest)
       throws IOException {
-    long position = 0;
-    for (Segment<IOException> segment : view.segments()) {
-      if (segment.latestCreated() >= oldest || segment.end() >= view.next()) {
-        break;
-      }
-      position = segment.end();
-    }
+    long position = view.expiredBefore(oldest);
     long low = first;
     long high = state.revision() + 1;
     if (position == 0 || low >= high || !isBefore(view, stream, low, position)) {

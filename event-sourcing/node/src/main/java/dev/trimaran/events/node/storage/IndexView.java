@@ -23,4 +23,21 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
     Checks.argument(position >= 0 && position < next, "the position is in the index");
     return segments.get((int) (position / segmentEvents));
   }
+
+  /**
+   * The position before which all events were created earlier than a time. It is the end of a full
+   * segment, or 0, so later events may be that old too.
+   *
+   * @param oldest milliseconds since 1970
+   */
+  public long expiredBefore(long oldest) {
+    long position = 0;
+    for (Segment<IOException> segment : segments()) {
+      if (segment.latestCreated() >= oldest || segment.end() >= next()) {
+        break;
+      }
+      position = segment.end();
+    }
+    return position;
+  }
 }

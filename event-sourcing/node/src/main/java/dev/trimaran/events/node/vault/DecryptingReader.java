@@ -4,6 +4,7 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.LinkReader;
@@ -111,6 +112,11 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   }
 
   @Override
+  public StreamMetadata metadata(String stream) {
+    return events.metadata(stream);
+  }
+
+  @Override
   public AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
     return open(events.readAll(from, direction, maxEvents, maxBytes));
@@ -159,7 +165,7 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
     for (Link link : page.links()) {
       opened.add(new Link(link.stream(), link.revision(), open(link.target())));
     }
-    return new LinkPage(page.state(), opened, page.next(), page.end());
+    return new LinkPage(page.state(), opened, page.next(), page.first(), page.end());
   }
 
   @Override

@@ -4,10 +4,12 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.core.append.CommandLimits;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.machine.EventResult;
 import dev.trimaran.events.node.model.EventWriter;
+import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.RaftNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
@@ -31,8 +33,17 @@ public final class LogWriter implements EventWriter {
 
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
+    return write(command, CommandVersion.FIRST);
+  }
+
+  @Override
+  public CompletableFuture<CommandResult> write(EventCommand command, int minVersion) {
     CommandLimits.check(command, limits);
-    byte[] bytes = CommandCodec.encode(command, version.getAsInt());
+    int agreed = version.getAsInt();
+    if (agreed < minVersion) {
+      throw new OlderMemberException(minVersion);
+    }
+    byte[] bytes = CommandCodec.encode(command, agreed);
     Checks.argument(
         bytes.length <= limits.appendBytes(),
         "an append of " + bytes.length + " bytes: appendBytes allows " + limits.appendBytes());

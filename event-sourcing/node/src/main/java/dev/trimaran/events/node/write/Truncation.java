@@ -101,7 +101,7 @@ public final class Truncation {
         : null;
   }
 
-  private static RaftException busy(String stream) {
+  static RaftException busy(String stream) {
     return new RaftException(
         RaftException.Reason.OVERLOADED,
         "the metadata of " + stream + " changes all the time; try again");

@@ -3,8 +3,8 @@ package dev.trimaran.events.node.write;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
-import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import java.io.IOException;
@@ -136,11 +136,20 @@ public final class UndeletingWriter implements EventWriter {
     for (StreamAppend write : append.writes()) {
       if (!write.events().isEmpty()
           && !StreamNames.isMetadata(write.stream())
-          && reader.state(write.stream()).kind() == StreamState.Kind.SOFT_DELETED) {
+          && isDeleted(write.stream())) {
         deleted = deleted.isEmpty() ? new ArrayList<>() : deleted;
         deleted.add(write.stream());
       }
     }
     return deleted;
+  }
+
+  /** A stream that was deleted while it had only metadata is absent, yet marked as deleted. */
+  private boolean isDeleted(String stream) {
+    return switch (reader.state(stream).kind()) {
+      case SOFT_DELETED -> true;
+      case ABSENT -> reader.metadata(stream).truncateBefore() == StreamMetadata.DELETED;
+      case LIVE, TOMBSTONED -> false;
+    };
   }
 }

@@ -90,6 +90,9 @@ final class ApiFixture implements AutoCloseable {
   /** Who gave gRPC the latest of them. */
   volatile @Nullable Thread sender;
 
+  /** Runs when a service waits for this node to catch up; it stands for what the node then gets. */
+  volatile Runnable catchingUp = () -> {};
+
   private volatile UnaryOperator<EventWriter> writing = writer -> writer;
 
   ApiFixture(Path directory) throws IOException {
@@ -158,7 +161,10 @@ final class ApiFixture implements AutoCloseable {
             new IdempotentWriter(writer, node.reader()),
             node.reader(),
             new Truncation(node.reader(), new SeededRandomness(3))),
-        node.raft()::readIndex,
+        () -> {
+          catchingUp.run();
+          return node.raft().readIndex();
+        },
         new View(),
         real.world().clock(),
         new SeededRandomness(1),

@@ -214,7 +214,7 @@ final class BatchAppendTest {
     BatchAppendResp answer = answers.next();
     assertThat(answer.getError().getCode()).isEqualTo(Code.INVALID_ARGUMENT);
     assertThat(answer.getError().getDetails().unpack(BadRequest.class).getMessage())
-        .isEqualTo("an event's metadata has no type");
+        .isEqualTo("Required Metadata Property 'type' is missing");
   }
 
   @Test
@@ -342,7 +342,7 @@ final class BatchAppendTest {
     call().onNext(whole(1, ANY, 1));
     Status status = answers.failure().getStatus();
     assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-    assertThat(status.getDescription()).isEqualTo("told to fail");
+    assertThat(status.getDescription()).isEqualTo("Server Is Not Ready: told to fail");
   }
 
   private void failing(RaftException.Reason reason) {

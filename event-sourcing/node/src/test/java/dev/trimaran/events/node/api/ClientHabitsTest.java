@@ -241,6 +241,6 @@ final class ClientHabitsTest {
         () -> groups.calls.list(ListReq.newBuilder().setOptions(none).build()),
         Code.NOT_FOUND,
         "persistent-subscription-does-not-exist",
-        "there is no group");
+        "Subscription group  on stream s does not exist.");
   }
 }

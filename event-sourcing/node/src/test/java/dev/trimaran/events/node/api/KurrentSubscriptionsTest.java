@@ -186,11 +186,18 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   @Test
   void afterAPositionThatIsYetToCome() {
     append("a", 0, 3);
+    var barriers = new AtomicInteger();
+    fixture.node.catchingUp =
+        () -> {
+          if (barriers.incrementAndGet() == 2) { // the first one is for requires-leader
+            append("a", 3, 5);
+          }
+        };
     RecordingListener received =
         subscribe(SubscribeToAllOptions.get().fromPosition(new Position(5, 5)));
     assertThat(received.word()).isEqualTo("confirmed");
     assertThat(received.word()).startsWith("caught up after 0");
-    append("a", 3, 8);
+    append("a", 5, 8);
     assertThat(received.numbers(3)).isEqualTo(range(5, 8));
   }
 

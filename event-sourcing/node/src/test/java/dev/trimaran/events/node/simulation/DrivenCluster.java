@@ -5,6 +5,7 @@ import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.model.EventReader;
@@ -79,6 +80,11 @@ final class DrivenCluster {
     public boolean awaitBeyond(long position, Duration timeout)
         throws IOException, InterruptedException {
       return reader.awaitBeyond(position, timeout);
+    }
+
+    @Override
+    public StreamMetadata metadata(String stream) {
+      return reader.metadata(stream);
     }
 
     @Override

@@ -1,11 +1,16 @@
 package dev.trimaran.events.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.core.codec.CommandCodec;
+import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
+import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.node.EventNode;
+import dev.trimaran.events.node.model.EventWriter;
+import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.LogReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +53,21 @@ class RollingUpgradeTest {
     EventCluster.IDS.forEach(story.cluster::crash);
     EventCluster.IDS.subList(0, 2).forEach(story.cluster::start);
     assertThat(written(FIRST)).as("after a restart").isEqualTo(CommandVersion.LATEST);
+  }
+
+  @Test
+  void eventsThatAnOldMemberCannotUseAreNotWritten() throws IOException {
+    isOfTheFirstRelease(LAST);
+    assertThat(written(FIRST)).isEqualTo(CommandVersion.FIRST);
+    EventWriter writer = story.node(FIRST).writer();
+    EventCommand command = ClusterStory.event("s", ++ids);
+    assertThatThrownBy(() -> writer.write(command, CommandVersion.LATEST))
+        .isInstanceOf(OlderMemberException.class);
+    story.cluster.crash(LAST);
+    story.cluster.start(LAST);
+    story.simulation.run(Duration.ofSeconds(5));
+    assertThat(story.get(writer.write(command, CommandVersion.LATEST)))
+        .isInstanceOf(CommandResult.Written.class);
   }
 
   /** All had answered, and nobody had written since. */

@@ -1,0 +1,152 @@
+package dev.trimaran.events.node.write;
+
+import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.CommandResult.Violation;
+import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.core.model.StreamMetadata;
+import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.events.node.model.EventWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Lets a stream that has metadata but no events meet the expectation that it exists, as KurrentDB
+ * does. In the log only a stream with events exists, and every release must decide alike. So this
+ * writer replaces the expectation by a guard that the stream's metadata is unchanged: without new
+ * metadata the stream cannot have been soft-deleted meanwhile.
+ */
+public final class MetadataOnlyWriter implements EventWriter {
+
+  /** The maximum number of attempts, in case the metadata changes all the time. */
+  private static final int MAX_ATTEMPTS = 10;
+
+  private static final StreamState DELETED = new StreamState(StreamState.Kind.SOFT_DELETED, -1);
+
+  private final EventWriter writer;
+  private final EventReader reader;
+
+  public MetadataOnlyWriter(EventWriter writer, EventReader reader) {
+    this.writer = writer;
+    this.reader = reader;
+  }
+
+  @Override
+  public CompletableFuture<CommandResult> write(EventCommand command) {
+    return switch (command) {
+      case EventCommand.Append append
+          when append.writes().stream().anyMatch(write -> exists(write.expected())) ->
+          append(append, MAX_ATTEMPTS);
+      case EventCommand.Tombstone tombstone when exists(tombstone.expected()) ->
+          tombstone(tombstone);
+      case EventCommand.Append _, EventCommand.Tombstone _ -> writer.write(command);
+    };
+  }
+
+  private static boolean exists(ExpectedRevision expected) {
+    return expected instanceof ExpectedRevision.StreamExists;
+  }
+
+  private CompletableFuture<CommandResult> append(EventCommand.Append append, int attempts) {
+    List<StreamAppend> writes = new ArrayList<>(append.writes());
+    int own = writes.size();
+    for (int i = 0; i < own; i++) {
+      StreamAppend write = writes.get(i);
+      long revision = exists(write.expected()) ? metadataOnly(write.stream()) : -1;
+      if (revision >= 0) {
+        String metadata = StreamNames.metadataOf(write.stream());
+        writes.set(i, new StreamAppend(write.stream(), ExpectedRevision.ANY, write.events()));
+        writes.add(new StreamAppend(metadata, ExpectedRevision.exactly(revision), List.of()));
+      }
+    }
+    return writer
+        .write(new EventCommand.Append(append.created(), writes, append.condition()))
+        .thenComposeAsync(
+            result ->
+                result instanceof CommandResult.Refused refused && isOutdated(refused, own)
+                    ? again(append, attempts - 1)
+                    : CompletableFuture.completedFuture(asAsked(result, append.writes())),
+            Thread::startVirtualThread);
+  }
+
+  private CompletableFuture<CommandResult> again(EventCommand.Append append, int attempts) {
+    if (attempts == 0) {
+      throw Truncation.busy(append.writes().getFirst().stream());
+    }
+    return append(append, attempts);
+  }
+
+  /**
+   * Whether the metadata was not what this node knew when it proposed the command. The node has
+   * applied the refused command by now, and with it that metadata.
+   */
+  private boolean isOutdated(CommandResult.Refused refused, int own) {
+    return refused.violations().stream().anyMatch(one -> one.index() >= own || isOverlooked(one));
+  }
+
+  private boolean isOverlooked(Violation violation) {
+    return exists(violation.expected())
+        && violation.actual().kind() == StreamState.Kind.ABSENT
+        && reader.state(StreamNames.metadataOf(violation.stream())).kind() == StreamState.Kind.LIVE
+        && !isMarkedDeleted(violation.stream());
+  }
+
+  /** The result for the client's own writes and expectations. */
+  private CommandResult asAsked(CommandResult result, List<StreamAppend> asked) {
+    return switch (result) {
+      case CommandResult.Written written ->
+          new CommandResult.Written(
+              written.written().subList(0, asked.size()), written.position(), written.repeated());
+      case CommandResult.Refused refused ->
+          new CommandResult.Refused(
+              refused.violations().stream()
+                  .map(one -> asAsked(one, asked.get(one.index()).expected()))
+                  .toList());
+      case CommandResult.ConditionFailed failed -> failed;
+    };
+  }
+
+  private Violation asAsked(Violation violation, ExpectedRevision expected) {
+    boolean deleted =
+        exists(expected)
+            && violation.actual().kind() == StreamState.Kind.ABSENT
+            && isMarkedDeleted(violation.stream());
+    return new Violation(
+        violation.index(), violation.stream(), expected, deleted ? DELETED : violation.actual());
+  }
+
+  /** A tombstone has no guard. It ends the stream whatever has been appended meanwhile. */
+  private CompletableFuture<CommandResult> tombstone(EventCommand.Tombstone asked) {
+    var unconditional =
+        new EventCommand.Tombstone(
+            asked.created(), asked.stream(), ExpectedRevision.ANY, asked.id());
+    return writer
+        .write(asked)
+        .thenComposeAsync(
+            result ->
+                result instanceof CommandResult.Refused refused
+                        && isOverlooked(refused.violations().getFirst())
+                    ? writer.write(unconditional)
+                    : CompletableFuture.completedFuture(result),
+            Thread::startVirtualThread);
+  }
+
+  /** The revision of the metadata of a stream that has nothing else; -1 for any other stream. */
+  private long metadataOnly(String stream) {
+    // The revision is read first: if the metadata changes afterwards, the guard fails.
+    StreamState metadata = reader.state(StreamNames.metadataOf(stream));
+    boolean only =
+        metadata.kind() == StreamState.Kind.LIVE
+            && reader.state(stream).kind() == StreamState.Kind.ABSENT
+            && !isMarkedDeleted(stream);
+    return only ? metadata.revision() : -1;
+  }
+
+  private boolean isMarkedDeleted(String stream) {
+    return reader.metadata(stream).truncateBefore() == StreamMetadata.DELETED;
+  }
+}
