@@ -12,6 +12,7 @@ import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.node.EventRestore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,9 +31,12 @@ class StartupErrorsTest {
   @TempDir Path directory;
 
   private ServerConfig config(String... more) {
+    return configIn(directory, more);
+  }
+
+  private static ServerConfig configIn(Path data, String... more) {
     List<String> words =
-        new ArrayList<>(
-            List.of("--name=n1", "--data-dir=" + directory, "--listen-client=127.0.0.1:0"));
+        new ArrayList<>(List.of("--name=n1", "--data-dir=" + data, "--listen-client=127.0.0.1:0"));
     words.addAll(List.of(more));
     return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
   }
@@ -62,6 +66,14 @@ class StartupErrorsTest {
           .doesNotContain("empty");
       startAndStop(advised);
     }
+  }
+
+  @Test
+  void restoringFromTheDirectoryOfAServerAdvisesABackup(@TempDir Path target) throws IOException {
+    String[] flags = {"--listen-peer=127.0.0.1:0", "--roles=events", "--events-listen=127.0.0.1:0"};
+    startAndStop(configIn(directory, flags));
+    assertThat(catchException(() -> EventRestore.run(configIn(target, flags), directory)))
+        .hasMessageContaining("run trimaran stream backup");
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.EntrySource;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.WrongDirectoryException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,13 @@ final class RestoreSource implements EntrySource, Closeable {
     try {
       EntrySource log = RaftGroups.exportLog(disk, EventNodeConfig.of(alone).raft());
       return new RestoreSource(log, disk, UNKNOWN);
+    } catch (WrongDirectoryException e) {
+      disk.close();
+      throw new IOException(
+          source
+              + " is the data directory of a server, not a backup or an embedded store. Start that"
+              + " server, run trimaran stream backup against it, and restore the backup",
+          e);
     } catch (IOException | RuntimeException e) {
       disk.close();
       throw e;
