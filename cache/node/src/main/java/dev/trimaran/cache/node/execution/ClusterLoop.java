@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.execution;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.core.cluster.ClusterHost;
@@ -123,7 +125,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       clusterId = id == null ? 0 : HexFormat.fromHexDigitsToLong(id.strip());
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          ID_FILE + " in the cache's directory is damaged; copy that of another node", e);
+          requireNonNull(disk).describe(ID_FILE) + " is damaged; copy that of another node", e);
     }
     node.holdings().belongsTo(clusterId);
     TableGroup group = setup.group();

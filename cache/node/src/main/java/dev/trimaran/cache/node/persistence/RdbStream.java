@@ -40,6 +40,7 @@ final class RdbStream {
   private static final int MOST_BYTES = 512 << 20;
 
   private final DiskFile file;
+  private final String fullName;
   private final byte[] window = new byte[WINDOW_BYTES];
   private int at;
   private int end;
@@ -48,7 +49,8 @@ final class RdbStream {
   private byte[] record = new byte[1024];
   private int recorded = -1;
 
-  RdbStream(DiskFile file) {
+  RdbStream(DiskFile file, String fullName) {
+    this.fullName = fullName;
     this.file = file;
   }
 
@@ -331,7 +333,7 @@ final class RdbStream {
   private IOException damaged(String why) {
     return new IOException(
         "%s cannot be read, at offset %s: %s; put a sound one in its place, or move it away to begin"
-                .formatted(file.path(), position + at, why)
+                .formatted(fullName, position + at, why)
             + " with an empty cache");
   }
 }

@@ -73,7 +73,7 @@ final class RedisFile {
       ByteBuffer magic = ByteBuffer.allocate(MAGIC.length);
       file.read(0, magic);
       if (magic.flip().equals(ByteBuffer.wrap(MAGIC))) {
-        new RedisFile(new RdbStream(file), target, nowMs).read(disk.place());
+        new RedisFile(new RdbStream(file, disk.describe(NAME)), target, nowMs).read(disk.place());
       } else {
         Recovery.readCopy(disk, NAME, target);
         LOG.info("the cache begins with its snapshot in {}/{}", disk.place(), NAME);
