@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the version of Redis that had it first
  * @param summary one sentence, ours
  * @param syntax its arguments, as in {@code key [EX seconds|PX milliseconds]}
- * @param subcommands in the order of their registration
+ * @param subcommands in the order of their registration, and then {@code HELP}
  * @param handler runs it; the handler of a container does not run subcommands
  * @param stats counts and times of its calls
  */
@@ -157,6 +157,10 @@ public record CommandSpec(
     }
 
     private CommandSpec made(@Nullable Handler handler) {
+      List<CommandSpec> all = new ArrayList<>(subcommands);
+      if (!all.isEmpty()) {
+        all.add(Help.of(name, group, since, subcommands));
+      }
       return new CommandSpec(
           name,
           arity,
@@ -166,7 +170,7 @@ public record CommandSpec(
           since,
           summary,
           syntax,
-          subcommands,
+          all,
           handler,
           new CommandStats());
     }

@@ -66,9 +66,6 @@ final class Dispatcher {
   }
 
   private static CommandSpec subcommand(CommandSpec container, Arguments request) {
-    if (Help.isAskedFor(request)) {
-      return Help.of(container);
-    }
     String name = container.name() + "|" + request.text(1);
     for (CommandSpec each : container.subcommands()) {
       if (each.name().equalsIgnoreCase(name)) {

@@ -98,6 +98,6 @@ final class Complexity {
 
   /** Null for a command that has others inside. */
   static @Nullable String of(String command) {
-    return OF.get(command);
+    return command.endsWith("|help") ? "O(1)" : OF.get(command);
   }
 }

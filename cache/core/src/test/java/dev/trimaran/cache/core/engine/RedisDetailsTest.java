@@ -64,6 +64,17 @@ final class RedisDetailsTest {
   }
 
   @Test
+  void helpIsASubcommandThatRulesCanName() {
+    assertThat(user.run("COMMAND LIST")).contains(" client|help ");
+    assertThat(user.run("ACL SETUSER u on nopass +client|help +config")).isEqualTo("+OK");
+    user.run("AUTH u any");
+
+    assertThat(user.run("CLIENT HELP")).contains("Subcommands are");
+    assertThat(user.run("CONFIG HELP")).contains("Subcommands are");
+    assertThat(user.run("ACL HELP")).startsWith("-NOPERM");
+  }
+
+  @Test
   void anErrorRepeatsUtf8AndCountsItsBytes() {
     assertThat(user.run("CONFIG été")).isEqualTo("-ERR unknown subcommand 'été'. Try CONFIG HELP.");
     assertThat(user.run("été " + "é".repeat(100) + " more"))

@@ -49,6 +49,7 @@ final class CommandPageTest {
 
   private static void collect(Answer info, Set<String> names) {
     names.add(info.items().get(0).string().toUpperCase(Locale.ROOT));
+    names.removeIf(name -> name.endsWith("|HELP"));
     info.items().get(9).items().forEach(subcommand -> collect(subcommand, names));
   }
 
