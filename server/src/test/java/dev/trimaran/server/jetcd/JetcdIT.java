@@ -8,9 +8,14 @@ import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Election;
 import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.Lock;
 import io.etcd.jetcd.cluster.Member;
 import io.etcd.jetcd.common.exception.CompactedException;
+import io.etcd.jetcd.election.LeaderKey;
+import io.etcd.jetcd.election.NoLeaderException;
+import io.etcd.jetcd.election.NotLeaderException;
 import io.etcd.jetcd.kv.DeleteResponse;
 import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.kv.TxnResponse;
@@ -23,6 +28,7 @@ import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
+import io.etcd.jetcd.support.Observers;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
 import io.grpc.stub.StreamObserver;
@@ -36,10 +42,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class JetcdIT {
 
   private static final boolean SELF = Boolean.getBoolean("differential.self");
@@ -254,6 +264,91 @@ class JetcdIT {
       var status = get(client.getMaintenanceClient().statusMember("http://" + endpoint));
       assertThat(status.getVersion()).startsWith("3.");
       assertThat(members.stream().map(Member::getId)).contains(status.getLeader());
+    }
+  }
+
+  /** The example of docs/etcd.md. */
+  @Test
+  void aLockFencesTheWritesOfAFormerHolder() {
+    long lease = grant();
+    ByteSequence key;
+    try (var _ = client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}))) {
+      key = get(client.getLockClient().lock(bytes("deploy"), lease)).getKey();
+    }
+    var held = new Cmp(key, Cmp.Op.GREATER, CmpTarget.createRevision(0));
+    var write = Op.put(bytes("release"), bytes("42"), PutOption.DEFAULT);
+    assertThat(get(client.getKVClient().txn().If(held).Then(write).commit()).isSucceeded())
+        .isTrue();
+    get(client.getLeaseClient().revoke(lease));
+    assertThat(get(client.getKVClient().txn().If(held).Then(write).commit()).isSucceeded())
+        .isFalse();
+    assertThatThrownBy(() -> get(client.getLockClient().lock(bytes("deploy"), lease)))
+        .hasStackTraceContaining("etcdserver: requested lease not found");
+  }
+
+  @Test
+  void anElectionReportsItsErrorsAsJetcdExpects() {
+    Election election = client.getElectionClient();
+    assertThatThrownBy(() -> get(election.leader(bytes("mayor"))))
+        .hasCauseInstanceOf(NoLeaderException.class);
+    LeaderKey leader = get(election.campaign(bytes("mayor"), grant(), bytes("a"))).getLeader();
+    get(election.proclaim(leader, bytes("b")));
+    assertThat(get(election.leader(bytes("mayor"))).getKv().getValue()).isEqualTo(bytes("b"));
+    get(election.resign(leader));
+    assertThatThrownBy(() -> get(election.proclaim(leader, bytes("c"))))
+        .hasCauseInstanceOf(NotLeaderException.class);
+  }
+
+  /** Runs last, because it kills a node of the shared cluster. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void holdersAndWaitersSurviveTheLossOfTheRaftLeader() throws InterruptedException {
+    int leader = raftLeader();
+    String follower = "http://" + cluster.endpoints().get((leader + 1) % 3);
+    long first = grant();
+    long second = grant();
+    try (Client survivor = Client.builder().endpoints(follower).build()) {
+      Lock locks = survivor.getLockClient();
+      Election election = survivor.getElectionClient();
+      ByteSequence held = get(locks.lock(bytes("ha/lock"), first)).getKey();
+      var won = get(election.campaign(bytes("ha/vote"), first, bytes("first")));
+      BlockingQueue<WatchEvent> joined = new LinkedBlockingQueue<>();
+      var later =
+          WatchOption.builder().isPrefix(true).withRevision(won.getLeader().getRevision() + 1);
+      survivor
+          .getWatchClient()
+          .watch(bytes("ha/"), later.build(), news -> joined.addAll(news.getEvents()));
+      var waiter = locks.lock(bytes("ha/lock"), second);
+      var candidate = election.campaign(bytes("ha/vote"), second, bytes("second"));
+      joined.take();
+      joined.take();
+
+      cluster.kill(leader);
+      get(survivor.getKVClient().get(bytes("ha"))); // Completes under the next Raft leader.
+
+      assertThat(waiter).isNotDone();
+      assertThat(candidate).isNotDone();
+      get(locks.unlock(held));
+      assertThat(get(waiter).getKey()).isEqualTo(bytes("ha/lock/" + Long.toHexString(second)));
+      get(election.resign(won.getLeader()));
+      assertThat(get(candidate).getLeader().getLease()).isEqualTo(second);
+    }
+  }
+
+  private static long grant() {
+    return get(client.getLeaseClient().grant(600)).getID();
+  }
+
+  private static int raftLeader() {
+    for (int node = 0; ; node = (node + 1) % 3) {
+      var status =
+          get(
+              client
+                  .getMaintenanceClient()
+                  .statusMember("http://" + cluster.endpoints().get(node)));
+      if (status.getLeader() == status.getHeader().getMemberId()) {
+        return node;
+      }
     }
   }
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,19 +52,20 @@ public final class KvApi implements AutoCloseable {
     PhysicalCompaction physicalCompaction = new PhysicalCompaction(services);
     Quota quota = new Quota(services);
     LeaderGuard guard = new LeaderGuard(leader);
-    List<ServerServiceDefinition> served =
+    KvService kv = new KvService(services, quota, physicalCompaction);
+    LeaseService leaseService = new LeaseService(services, leases, quota, leader, randomness);
+    LocalClient store = new LocalClient(kv, leaseService);
+    BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader);
+    definitions =
         List.of(
-            ServerInterceptors.intercept(
-                new KvService(services, quota, physicalCompaction),
-                guard,
-                new ReplyMemory(ApiLimits.replyBytes())),
+            ServerInterceptors.intercept(kv, guard, new ReplyMemory(ApiLimits.replyBytes())),
             ServerInterceptors.intercept(watches, guard),
-            ServerInterceptors.intercept(
-                new LeaseService(services, leases, quota, leader, randomness), guard),
+            ServerInterceptors.intercept(leaseService, guard),
             ServerInterceptors.intercept(new ClusterService(services, membership), guard),
             ServerInterceptors.intercept(new MaintenanceService(services, config.version()), guard),
-            ServerInterceptors.intercept(new AuthService(services), guard));
-    definitions = Stream.concat(served.stream(), NotServed.services().stream()).toList();
+            ServerInterceptors.intercept(new AuthService(services), guard),
+            ServerInterceptors.intercept(new LockService(store, calls), guard),
+            ServerInterceptors.intercept(new ElectionService(store, calls), guard));
     every(TICK_MS, leases::tick);
     every(TICK_MS, physicalCompaction::tick);
     every(TICK_MS, quota::tick);

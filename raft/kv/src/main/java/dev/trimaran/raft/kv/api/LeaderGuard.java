@@ -39,9 +39,6 @@ final class LeaderGuard implements ServerInterceptor {
       call.close(Statuses.asStatus(KvError.NO_LEADER), new Metadata());
       return new ServerCall.Listener<>() {};
     }
-    if (single) {
-      return next.startCall(call, headers);
-    }
     return Contexts.interceptCall(Context.current().withValue(REQUIRED, true), call, headers, next);
   }
 }

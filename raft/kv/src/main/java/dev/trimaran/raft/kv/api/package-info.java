@@ -8,7 +8,9 @@
  * </pre>
  *
  * <p>Handlers never block: the thread that completes the future of a call also writes the reply.
- * Only long ranges run on a virtual thread.
+ * Only long ranges and the calls of the Lock and Election services run on a virtual thread. Those
+ * two services have no command of their own: they are clients of the others (see {@code
+ * WaitQueue}).
  */
 @NullMarked
 package dev.trimaran.raft.kv.api;

@@ -3,10 +3,6 @@ package dev.trimaran.raft.kv.api;
 import static dev.trimaran.raft.kv.api.ApiFixture.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.election.CampaignRequest;
-import dev.trimaran.raft.client.election.ElectionGrpc;
-import dev.trimaran.raft.client.election.LeaderRequest;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
 import dev.trimaran.raft.client.etcd.MemberAddRequest;
@@ -14,9 +10,6 @@ import dev.trimaran.raft.client.etcd.MemberPromoteRequest;
 import dev.trimaran.raft.client.etcd.MemberRemoveRequest;
 import dev.trimaran.raft.client.etcd.MemberUpdateRequest;
 import dev.trimaran.raft.client.etcd.SnapshotRequest;
-import dev.trimaran.raft.client.lock.LockGrpc;
-import dev.trimaran.raft.client.lock.LockRequest;
-import dev.trimaran.raft.client.lock.UnlockRequest;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.util.HashSet;
@@ -43,21 +36,6 @@ class NotServedTest {
   private static void assertNotServed(String text, ThrowingCallable call) {
     assertThat(text).startsWith("trimaran: ");
     assertRefused(Code.UNIMPLEMENTED, text, call);
-  }
-
-  @Test
-  void lockAndElectionNameTheOtherWay() {
-    var lock = LockGrpc.newBlockingStub(fixture.channel);
-    var name = ByteString.copyFromUtf8("a");
-    var wanted = LockRequest.newBuilder().setName(name).build();
-    assertNotServed(NotServed.LOCK, () -> lock.lock(wanted));
-    var held = UnlockRequest.newBuilder().setKey(name).build();
-    assertNotServed(NotServed.LOCK, () -> lock.unlock(held));
-    var election = ElectionGrpc.newBlockingStub(fixture.channel);
-    var campaign = CampaignRequest.newBuilder().setName(name).build();
-    assertNotServed(NotServed.ELECTION, () -> election.campaign(campaign));
-    var observed = election.observe(LeaderRequest.newBuilder().setName(name).build());
-    assertNotServed(NotServed.ELECTION, observed::hasNext);
   }
 
   @Test

@@ -1,0 +1,160 @@
+package dev.trimaran.raft.kv.api;
+
+import dev.trimaran.raft.client.mvcc.Event;
+import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.watch.WatchHub;
+import dev.trimaran.raft.kv.watch.WatchSink;
+import dev.trimaran.raft.kv.watch.WatchSpec;
+import dev.trimaran.raft.kv.watch.Watcher;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * A call of the Lock or Election service. It runs as blocking code on a virtual thread, because it
+ * takes several requests to the store and may wait between them.
+ *
+ * <p>A call is <em>aborted</em> when its client cancels it, when it fails, or when it requires a
+ * leader and this node has lost its leader. Aborting ends the waits of this class. It does not
+ * interrupt a write, because the call must learn whether it has a key to remove.
+ */
+final class BlockingCall<R> {
+
+  private final ServerCallStreamObserver<R> observer;
+  private final WatchHub hub;
+  private final CompletableFuture<Status> aborted = new CompletableFuture<>();
+
+  /** Released after each change of something that {@link #await} may be waiting for. */
+  private final Semaphore wakeUps = new Semaphore(0);
+
+  private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub) {
+    this.observer = observer;
+    this.hub = hub;
+  }
+
+  /** Starts calls at one node. */
+  record Starter(WatchHub hub, LeaderMonitor leader) {
+
+    /** Must be called by the gRPC handler itself. The call ends when {@code body} does. */
+    <R> void start(StreamObserver<R> observer, Consumer<BlockingCall<R>> body) {
+      var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, hub);
+      call.observer.setOnCancelHandler(() -> call.abort(Status.CANCELLED));
+      call.observer.setOnReadyHandler(call::wakeUp);
+      Runnable leaderLost = () -> call.abort(Statuses.asStatus(KvError.NO_LEADER));
+      if (LeaderGuard.required()) {
+        leader.watch(leaderLost);
+      }
+      Thread.startVirtualThread(() -> {
+        try {
+          call.run(body);
+        } finally {
+          leader.forget(leaderLost);
+        }
+      });
+    }
+  }
+
+  private void run(Consumer<BlockingCall<R>> body) {
+    try {
+      body.accept(this);
+      observer.onCompleted();
+    } catch (RuntimeException e) {
+      Status status = Statuses.of(e).getStatus();
+      abort(status);
+      observer.onError(reported(status).asRuntimeException());
+    }
+  }
+
+  /**
+   * etcd's two services are clients of its store, and report the store's errors as UNKNOWN with the
+   * original text. UNAVAILABLE is kept, so that clients try another node.
+   */
+  private static Status reported(Status status) {
+    return status.getCode() == Status.Code.UNAVAILABLE
+        ? status
+        : Status.UNKNOWN.withDescription(status.getDescription());
+  }
+
+  private void abort(Status reason) {
+    aborted.complete(reason);
+    wakeUp();
+  }
+
+  private void wakeUp() {
+    if (wakeUps.availablePermits() == 0) {
+      wakeUps.release();
+    }
+  }
+
+  /** Runs {@code cleanUp} on a thread of its own if the call is aborted, or already has been. */
+  void onAbort(Runnable cleanUp) {
+    var unused = aborted.thenRun(() -> Thread.startVirtualThread(cleanUp));
+  }
+
+  /** Throws if the call was aborted. */
+  void checkActive() {
+    if (aborted.isDone()) {
+      throw aborted.join().asRuntimeException();
+    }
+  }
+
+  private void await(BooleanSupplier condition) {
+    checkActive();
+    while (!condition.getAsBoolean()) {
+      wakeUps.acquireUninterruptibly();
+      checkActive();
+    }
+  }
+
+  /** Sends the response of a unary call. */
+  void reply(R response) {
+    observer.onNext(response);
+  }
+
+  /** Sends a message of a stream once the client has room for it. */
+  void send(R message) {
+    await(observer::isReady);
+    observer.onNext(message);
+  }
+
+  /**
+   * Waits for the first event of any of these watches.
+   *
+   * @return its revision, or the current revision if a compaction may have removed the event
+   */
+  long awaitEvent(List<WatchSpec> watches) {
+    var first = new CompletableFuture<Long>();
+    var unused = first.thenRun(this::wakeUp);
+    var sink = new FirstEvent(first);
+    List<Watcher> registered = watches.stream().map(spec -> hub.register(spec, sink)).toList();
+    try {
+      await(first::isDone);
+      return first.join();
+    } finally {
+      registered.forEach(hub::cancel);
+    }
+  }
+
+  private record FirstEvent(CompletableFuture<Long> first) implements WatchSink {
+
+    @Override
+    public boolean ready() {
+      return !first.isDone();
+    }
+
+    @Override
+    public void events(Watcher watch, List<Event> events, long revision) {
+      first.complete(events.getFirst().getKv().getModRevision());
+    }
+
+    @Override
+    public void compacted(Watcher watch, long compactRevision, long revision) {
+      first.complete(revision);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.trimaran.raft.kv.api;
+
+import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
+import dev.trimaran.raft.client.etcd.DeleteRangeResponse;
+import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.client.etcd.TxnResponse;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+
+/**
+ * Blocking calls to this node's own services, which check them like the requests of any client
+ * (size, quota, alarms). Errors are thrown as {@link io.grpc.StatusRuntimeException}.
+ */
+record LocalClient(KvService kv, LeaseService leases) {
+
+  RangeResponse range(RangeRequest request) {
+    return call(kv::range, request);
+  }
+
+  TxnResponse txn(TxnRequest request) {
+    return call(kv::txn, request);
+  }
+
+  DeleteRangeResponse deleteRange(DeleteRangeRequest request) {
+    return call(kv::deleteRange, request);
+  }
+
+  /** Returns the id of a new lease. */
+  long grantLease(long ttlSeconds) {
+    var request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
+    return call(leases::leaseGrant, request).getID();
+  }
+
+  private static <Q, R> R call(BiConsumer<Q, StreamObserver<R>> method, Q request) {
+    var response = new CompletableFuture<R>();
+    method.accept(
+        request,
+        new StreamObserver<R>() {
+          @Override
+          public void onNext(R value) {
+            response.complete(value);
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            response.completeExceptionally(failure);
+          }
+
+          @Override
+          public void onCompleted() {}
+        });
+    try {
+      return response.join();
+    } catch (CompletionException e) {
+      throw Statuses.of(e);
+    }
+  }
+}

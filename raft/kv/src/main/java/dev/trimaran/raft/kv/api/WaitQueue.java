@@ -1,0 +1,208 @@
+package dev.trimaran.raft.kv.api;
+
+import com.google.protobuf.ByteString;
+import dev.trimaran.raft.client.etcd.Compare;
+import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
+import dev.trimaran.raft.client.etcd.PutRequest;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeRequest.SortOrder;
+import dev.trimaran.raft.client.etcd.RangeRequest.SortTarget;
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.RequestOp;
+import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.mvcc.KeySpan;
+import dev.trimaran.raft.kv.txn.Ranges;
+import dev.trimaran.raft.kv.watch.WatchSpec;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The contenders for one lock or election. Each has the key {@code name/LEASE}, with the lease id
+ * in hexadecimal, and the key with the lowest create revision is the owner. etcd's client libraries
+ * and {@code etcdctl lock} use the same keys, so they and these services exclude each other.
+ *
+ * <p>The queue is entirely in the store, so it survives a leader change and the loss of any node. A
+ * waiter watches only its predecessor and its own key, so a release wakes up one waiter.
+ */
+final class WaitQueue {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WaitQueue.class);
+
+  /** TTL of the lease that a request without a lease gets, as in etcd. Nobody renews it. */
+  private static final long DEFAULT_TTL_SECONDS = 60;
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  /** etcd's error for a waiter whose key was deleted, usually because its lease has expired. */
+  private static final Status KEY_LOST =
+      Status.UNKNOWN.withDescription("mutex: session is expired");
+
+  private final LocalClient store;
+  private final ByteString prefix;
+  private final ByteString prefixEnd;
+
+  WaitQueue(LocalClient store, ByteString name) {
+    this.store = store;
+    this.prefix = name.concat(ByteString.copyFromUtf8("/"));
+    this.prefixEnd = name.concat(ByteString.copyFromUtf8("0")); // The byte after '/'.
+  }
+
+  /** The owner's key, and the header of a response in which it was the owner. */
+  record Ownership(KeyValue key, ResponseHeader header) {}
+
+  /**
+   * Joins the queue and waits until the key is the owner. A lease that is already in the queue
+   * keeps its position, so a client can repeat a failed call at any node.
+   *
+   * <p>The key is written even if it exists. Its new mod revision disarms the {@link #remove} of an
+   * earlier, cancelled call, which could otherwise delete the key after this call has returned it.
+   */
+  Ownership acquire(BlockingCall<?> call, long requestedLease, ByteString value) {
+    long lease = requestedLease == 0 ? store.grantLease(DEFAULT_TTL_SECONDS) : requestedLease;
+    ByteString key = prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
+    var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
+    TxnResponse joined =
+        store.txn(
+            TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                .addSuccess(read(RangeRequest.newBuilder().setKey(key).setKeysOnly(true)))
+                .addSuccess(read(first(SortOrder.ASCEND).setKeysOnly(true)))
+                .build());
+    KeyValue own = joined.getResponses(1).getResponseRange().getKvs(0);
+    boolean owns = joined.getResponses(2).getResponseRange().getKvs(0).getKey().equals(key);
+    boolean ownedBefore = owns && own.getVersion() > 1;
+    if (!ownedBefore) {
+      call.onAbort(() -> remove(own));
+    }
+    return new Ownership(own, owns ? joined.getHeader() : awaitTurn(call, own));
+  }
+
+  /** The reads are linearizable: a lagging node must not grant a lock to an expired lease. */
+  private ResponseHeader awaitTurn(BlockingCall<?> call, KeyValue own) {
+    var predecessor = first(SortOrder.DESCEND).setMaxCreateRevision(own.getCreateRevision() - 1);
+    TxnRequest check =
+        TxnRequest.newBuilder()
+            .addCompare(createdAt(own.getKey(), own.getCreateRevision()))
+            .addSuccess(read(predecessor.setKeysOnly(true)))
+            .build();
+    while (true) {
+      TxnResponse state = retrying(check, call::checkActive);
+      if (!state.getSucceeded()) {
+        throw KEY_LOST.asRuntimeException();
+      }
+      RangeResponse ahead = state.getResponses(0).getResponseRange();
+      if (ahead.getKvsCount() == 0) {
+        return state.getHeader();
+      }
+      long next = state.getHeader().getRevision() + 1;
+      call.awaitEvent(List.of(deletion(ahead.getKvs(0), next), deletion(own, next)));
+    }
+  }
+
+  /** Deletes the key of an aborted call, unless a later call has written it since. */
+  private void remove(KeyValue own) {
+    var unchanged =
+        Compare.newBuilder()
+            .setKey(own.getKey())
+            .setTarget(Compare.CompareTarget.MOD)
+            .setModRevision(own.getModRevision());
+    try {
+      retrying(
+          TxnRequest.newBuilder().addCompare(unchanged).addSuccess(delete(own.getKey())).build(),
+          () -> {});
+    } catch (StatusRuntimeException e) {
+      LOG.debug("the key of an aborted call stays until its lease ends: {}", e.getMessage());
+    }
+  }
+
+  /** Repeats an idempotent transaction for as long as the cluster has no leader or is too busy. */
+  private TxnResponse retrying(TxnRequest request, Runnable beforeAttempt) {
+    while (true) {
+      beforeAttempt.run();
+      try {
+        return store.txn(request);
+      } catch (StatusRuntimeException e) {
+        if (!is(e, KvError.TIMEOUT)
+            && !is(e, KvError.LEADER_CHANGED)
+            && !is(e, KvError.TOO_MANY_REQUESTS)) {
+          throw e;
+        }
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+      }
+    }
+  }
+
+  /** Reads the owner linearizably; the response has no key if the queue is empty. */
+  RangeResponse owner() {
+    return store.range(first(SortOrder.ASCEND).build());
+  }
+
+  /**
+   * Waits for the first revision after {@code seen} that may have changed the owner or its value,
+   * and reads the owner at that revision. Revisions that were compacted meanwhile are skipped.
+   *
+   * @param seen a result of this method or of {@link #owner}
+   */
+  RangeResponse nextOwner(BlockingCall<?> call, RangeResponse seen) {
+    KeySpan keys = seen.getKvsCount() == 0 ? Ranges.span(prefix, prefixEnd) : span(seen.getKvs(0));
+    long next = seen.getHeader().getRevision() + 1;
+    long revision = call.awaitEvent(List.of(new WatchSpec(keys, next, false, false, false)));
+    try {
+      RangeResponse then =
+          store.range(first(SortOrder.ASCEND).setRevision(revision).setSerializable(true).build());
+      return then.toBuilder().setHeader(then.getHeader().toBuilder().setRevision(revision)).build();
+    } catch (StatusRuntimeException e) {
+      if (!is(e, KvError.COMPACTED)) {
+        throw e;
+      }
+      return store.range(first(SortOrder.ASCEND).setSerializable(true).build());
+    }
+  }
+
+  private RangeRequest.Builder first(SortOrder byCreateRevision) {
+    return RangeRequest.newBuilder()
+        .setKey(prefix)
+        .setRangeEnd(prefixEnd)
+        .setSortTarget(SortTarget.CREATE)
+        .setSortOrder(byCreateRevision)
+        .setLimit(1);
+  }
+
+  private static boolean is(StatusRuntimeException failure, KvError error) {
+    return error.text().equals(failure.getStatus().getDescription());
+  }
+
+  private static WatchSpec deletion(KeyValue key, long fromRevision) {
+    return new WatchSpec(span(key), fromRevision, /* noPut= */ true, false, false);
+  }
+
+  private static KeySpan span(KeyValue key) {
+    return Ranges.span(key.getKey(), ByteString.EMPTY);
+  }
+
+  private static RequestOp.Builder read(RangeRequest.Builder range) {
+    return RequestOp.newBuilder().setRequestRange(range);
+  }
+
+  static RequestOp.Builder delete(ByteString key) {
+    return RequestOp.newBuilder()
+        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
+  }
+
+  /** Holds while the key that was created at this revision exists. */
+  static Compare.Builder createdAt(ByteString key, long revision) {
+    return Compare.newBuilder()
+        .setKey(key)
+        .setTarget(Compare.CompareTarget.CREATE)
+        .setCreateRevision(revision == 0 ? -1 : revision); // 0 would match an absent key.
+  }
+}
