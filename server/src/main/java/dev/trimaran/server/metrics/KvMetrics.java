@@ -3,6 +3,7 @@ package dev.trimaran.server.metrics;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.api.KvApi;
 import dev.trimaran.raft.kv.machine.KvReader;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -13,6 +14,7 @@ import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /** The metrics of one server; every number is read when it is scraped. */
@@ -44,12 +46,45 @@ public final class KvMetrics {
     server();
     store();
     registry.register((Collector) this::syncs);
+    operations();
+    label(
+        "etcd_server_version",
+        "Version of etcd whose behaviour is served",
+        "server_version",
+        version);
+    String cluster = version.substring(0, version.lastIndexOf('.'));
+    label("etcd_cluster_version", "Its major and minor version", "cluster_version", cluster);
+    String id = Long.toHexString(from.node().view().self().value());
+    label("etcd_server_id", "The member id of this node", "server_id", id);
+  }
+
+  /** A gauge that is always 1, and carries its information in a label. */
+  private void label(String name, String help, String label, String value) {
     GaugeWithCallback.builder()
-        .name("etcd_server_version")
-        .help("Version of etcd whose behaviour is served; always 1.")
-        .labelNames("server_version")
-        .callback(callback -> callback.call(1, version))
+        .name(name)
+        .help(help + "; always 1.")
+        .labelNames(label)
+        .callback(callback -> callback.call(1, value))
         .register(registry);
+  }
+
+  private void operations() {
+    // etcd 3.4 exports these three under two names; later versions keep only the shorter one.
+    for (String prefix : List.of("etcd_mvcc_", "etcd_debugging_mvcc_")) {
+      counter(prefix + "put", "Puts applied.", Counter.PUTS);
+      counter(prefix + "delete", "Deletes applied.", Counter.DELETES);
+      counter(prefix + "range", "Ranges read.", Counter.RANGES);
+    }
+    counter("etcd_debugging_mvcc_events", "Events sent to watches.", Counter.WATCH_EVENTS);
+    counter("etcd_debugging_lease_granted", "Leases granted.", Counter.LEASES_GRANTED);
+    counter("etcd_debugging_lease_revoked", "Leases revoked or expired.", Counter.LEASES_REVOKED);
+    counter("etcd_debugging_lease_renewed", "Leases renewed as leader.", Counter.LEASES_RENEWED);
+    counter(
+        "etcd_debugging_server_lease_expired", "Leases expired as leader.", Counter.LEASES_EXPIRED);
+  }
+
+  private void counter(String name, String help, Counter counter) {
+    counter(name, help, s -> s.reader().counters().get(counter));
   }
 
   private void server() {
@@ -117,11 +152,16 @@ public final class KvMetrics {
     gauge(
         "etcd_mvcc_db_total_size_in_bytes",
         "Bytes of keys and values kept.",
-        s -> s.reader().sizeBytes());
+        s -> s.reader().reportedSizeBytes());
     gauge(
         "etcd_mvcc_db_total_size_in_use_in_bytes",
         "Bytes of keys and values kept.",
-        s -> s.reader().sizeBytes());
+        s -> s.reader().reportedSizeBytes());
+    gauge(
+        "etcd_debugging_mvcc_db_total_size_in_bytes",
+        "Bytes of keys and values kept.",
+        s -> s.reader().reportedSizeBytes());
+    gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.", s -> s.reader().keyCount());
     gauge("etcd_debugging_mvcc_current_revision", "The revision.", s -> s.reader().revision());
     gauge(
         "etcd_debugging_mvcc_compact_revision",

@@ -135,9 +135,8 @@ final class Generator {
     }
     int replies = 1;
     if (dice.percent(45)) {
-      long start = dice.revision(known);
-      // A negative start before any compaction: what is told first is a matter of chance.
-      start = known.compacted <= 0 ? Math.max(0, start) : start;
+      // No negative start: we reject it, as etcd does since 3.4.38.
+      long start = Math.max(0, dice.revision(known));
       // Of the compacted revision itself etcd 3.4 tells what was put, but not what was deleted.
       create.setStartRevision(start == known.compacted ? start + 1 : start);
     }

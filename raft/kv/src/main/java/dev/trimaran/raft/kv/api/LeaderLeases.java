@@ -13,6 +13,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +83,7 @@ final class LeaderLeases implements LeaseTable.Listener {
     long term = services.node().view().term();
     for (long id : leases.expired(now, REVOKED_PER_TICK)) {
       services.node().propose(KvCommand.leaseExpire(term, id));
+      services.reader().counters().add(Counter.LEASES_EXPIRED, 1);
     }
     List<LeaseCheckpoint> checkpoints = leases.checkpoints(now, CHECKPOINTS_PER_TICK);
     if (!checkpoints.isEmpty()) {
@@ -209,6 +211,9 @@ final class LeaderLeases implements LeaseTable.Listener {
       return response.setTTL(-1).build();
     }
     response.setTTL(left.getAsLong()).setGrantedTTL(lease.ttlSeconds());
+    if (kind == RENEW) {
+      services.reader().counters().add(Counter.LEASES_RENEWED, 1);
+    }
     if (kind == RENEW && lease.remainingSeconds() > 0) {
       // Otherwise the next leader would start from a checkpoint that is older than the renewal.
       checkpoint(List.of(LeaseCheckpoint.newBuilder().setID(id).build()));

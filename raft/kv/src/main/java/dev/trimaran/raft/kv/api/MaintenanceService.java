@@ -40,7 +40,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
     View view = services.node().view();
     NodeId leader = view.leader();
-    long size = services.reader().sizeBytes();
+    long size = services.reader().reportedSizeBytes();
     StatusResponse.Builder response =
         StatusResponse.newBuilder()
             .setHeader(services.headers().at(services.reader().revision()))

@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import dev.trimaran.raft.kv.watch.WatchSink;
 import dev.trimaran.raft.kv.watch.Watcher;
@@ -66,6 +67,7 @@ final class WatchResponder implements WatchSink {
   @Override
   public void events(Watcher watch, List<Event> events, long revision) {
     quiet = false;
+    stream.services().reader().counters().add(Counter.WATCH_EVENTS, events.size());
     WatchResponse response =
         WatchResponse.newBuilder()
             .setHeader(stream.services().headers().at(revision))

@@ -127,6 +127,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   private @Nullable String refusal(WatchCreateRequest request) {
+    if (request.getStartRevision() < 0) {
+      return KvError.COMPACTED.text(); // As etcd does since 3.4.38.
+    }
     ByteString end = request.getRangeEnd();
     ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
     if (!end.isEmpty()

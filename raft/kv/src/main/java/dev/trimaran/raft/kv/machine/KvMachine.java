@@ -1,7 +1,6 @@
 package dev.trimaran.raft.kv.machine;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
@@ -22,6 +21,7 @@ import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.kv.lease.LeaseTable;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.txn.Outcome;
@@ -35,6 +35,8 @@ import java.util.List;
 
 /** The key-value machine. One thread applies commands to it, in the order of the log. */
 public final class KvMachine implements StateMachine {
+
+  private static final int MAX_RESPONSE_DEPTH = 101;
 
   private final KvLimits limits;
   private final MvccStore store = new MvccStore();
@@ -142,6 +144,7 @@ public final class KvMachine implements StateMachine {
       return refused(kind, KvError.TOO_MANY_REQUESTS);
     }
     leases.set(new LeaseTable.Lease(request.getID(), request.getTTL(), 0));
+    store.counters().add(Counter.LEASES_GRANTED, 1);
     var response = LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(request.getTTL());
     return ok(kind, response.build());
   }
@@ -161,6 +164,7 @@ public final class KvMachine implements StateMachine {
     }
     List<byte[]> keys = leases.keys(id);
     leases.remove(id);
+    store.counters().add(Counter.LEASES_REVOKED, 1);
     long revision = writes.deleteKeys(keys);
     return new KvResult(kind, revision, LeaseRevokeResponse.getDefaultInstance(), null);
   }
@@ -215,7 +219,7 @@ public final class KvMachine implements StateMachine {
       return switch (kind) {
         case KvCommand.PUT -> PutResponse.parseFrom(body);
         case KvCommand.DELETE_RANGE -> DeleteRangeResponse.parseFrom(body);
-        case KvCommand.TXN -> TxnResponse.parseFrom(body);
+        case KvCommand.TXN -> txnResponse(body);
         case KvCommand.COMPACT -> CompactionResponse.parseFrom(body);
         case KvCommand.LEASE_GRANT -> LeaseGrantResponse.parseFrom(body);
         case KvCommand.LEASE_REVOKE, KvCommand.LEASE_EXPIRE -> LeaseRevokeResponse.parseFrom(body);
@@ -223,9 +227,16 @@ public final class KvMachine implements StateMachine {
         case KvCommand.ALARM, KvCommand.PUBLISH_MEMBER -> AlarmResponse.parseFrom(body);
         default -> throw new InvariantViolation("a result of unknown kind " + kind);
       };
-    } catch (InvalidProtocolBufferException e) {
+    } catch (IOException e) {
       throw new InvariantViolation("a stored result of kind " + kind + " is garbled: " + e);
     }
+  }
+
+  /** A response is nested one level deeper than its request, which may be at protobuf's limit. */
+  private static TxnResponse txnResponse(byte[] body) throws IOException {
+    CodedInputStream in = CodedInputStream.newInstance(body);
+    in.setRecursionLimit(MAX_RESPONSE_DEPTH);
+    return TxnResponse.parseFrom(in);
   }
 
   // ---- batches and snapshots

@@ -6,6 +6,7 @@ import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.kv.lease.LeaseTable;
+import dev.trimaran.raft.kv.model.KvCounters;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Version;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads of the applied state, for any thread; a refusal is a result, never an exception. */
 public final class KvReader {
+
+  /** The reported size of an empty store: one page. It does not count against the quota. */
+  private static final long EMPTY_STORE_BYTES = 4096;
 
   private final MvccStore store;
   private final LeaseTable leases;
@@ -41,6 +45,23 @@ public final class KvReader {
 
   public long sizeBytes() {
     return store.sizeBytes();
+  }
+
+  /**
+   * The size for Status and metrics. It is never 0, because etcd's database file is never empty and
+   * monitoring tools divide by its size.
+   */
+  public long reportedSizeBytes() {
+    return EMPTY_STORE_BYTES + store.sizeBytes();
+  }
+
+  /** The number of keys that exist. */
+  public long keyCount() {
+    return store.keyCount();
+  }
+
+  public KvCounters counters() {
+    return store.counters();
   }
 
   /** Whether the memory of all compacted versions is free. */

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.kv.mvcc;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.raft.kv.model.KvCounters;
 import dev.trimaran.raft.kv.mvcc.Version.Lineage;
 import dev.trimaran.raft.kv.mvcc.Version.Revision;
 import java.util.Arrays;
@@ -34,6 +35,8 @@ public final class MvccStore {
   private final RevisionLog log = new RevisionLog();
   private final ReentrantReadWriteLock compacting = new ReentrantReadWriteLock();
   private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong liveKeys = new AtomicLong();
+  private final KvCounters counters = new KvCounters();
   private final Pins pins = new Pins();
   private final Compactor compactor = new Compactor(index, log, bytes);
 
@@ -65,6 +68,15 @@ public final class MvccStore {
   /** Bytes of keys and values kept, with their overhead. */
   public long sizeBytes() {
     return bytes.get();
+  }
+
+  /** The number of keys that exist at the writer's revision. */
+  public long keyCount() {
+    return liveKeys.get();
+  }
+
+  public KvCounters counters() {
+    return counters;
   }
 
   /**
@@ -264,6 +276,7 @@ public final class MvccStore {
     log.dropBefore(log.end());
     compactor.reset();
     bytes.set(0);
+    liveKeys.set(0);
     current = FIRST_REVISION;
     compacted = -1;
   }
@@ -277,7 +290,7 @@ public final class MvccStore {
     var at = new Revision(numbers[0], (int) numbers[1]);
     var lineage = new Lineage(numbers[2], numbers[3], numbers[4]);
     Version version = new Version(before == null ? key : before.key(), value, at, lineage, before);
-    index.put(version.key(), version);
+    index(version);
     bytes.addAndGet(version.bytes());
   }
 
@@ -302,9 +315,17 @@ public final class MvccStore {
   }
 
   void add(Version version) {
-    index.put(version.key(), version);
+    index(version);
     log.append(version);
     bytes.addAndGet(version.bytes());
+  }
+
+  private void index(Version version) {
+    Version before = index.put(version.key(), version);
+    boolean existed = before != null && !before.tombstone();
+    if (existed == version.tombstone()) {
+      liveKeys.addAndGet(existed ? -1 : 1);
+    }
   }
 
   void ended(long revision) {

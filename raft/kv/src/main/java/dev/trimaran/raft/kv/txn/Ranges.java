@@ -7,6 +7,7 @@ import dev.trimaran.raft.client.etcd.RangeRequest.SortOrder;
 import dev.trimaran.raft.client.etcd.RangeRequest.SortTarget;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
@@ -55,6 +56,7 @@ public final class Ranges {
    */
   public static RangeResponse.Builder read(MvccStore store, RangeRequest request, long now) {
     long at = request.getRevision() > 0 ? request.getRevision() : now;
+    store.counters().add(Counter.RANGES, 1);
     var found = new Found(request);
     store.scan(span(request.getKey(), request.getRangeEnd()), at, found);
     var response = RangeResponse.newBuilder().setCount(found.count);
@@ -138,7 +140,8 @@ public final class Ranges {
               || request.getMaxModRevision() != 0
               || request.getMinCreateRevision() != 0
               || request.getMaxCreateRevision() != 0;
-      this.atMost = all || request.getLimit() <= 0 ? Long.MAX_VALUE : request.getLimit() + 1;
+      long limit = request.getLimit();
+      this.atMost = all || limit <= 0 || limit == Long.MAX_VALUE ? Long.MAX_VALUE : limit + 1;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.trimaran.raft.client.etcd.ResponseOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.kv.lease.LeaseTable;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
@@ -54,6 +55,7 @@ public final class Writes {
 
   /** Deletes the keys of a revoked lease, in one revision, in their order. */
   public long deleteKeys(List<byte[]> sortedKeys) {
+    store.counters().add(Counter.DELETES, sortedKeys.size());
     try (WriteTransaction transaction = store.begin()) {
       for (byte[] key : sortedKeys) {
         Version live = transaction.get(key);
@@ -222,6 +224,7 @@ public final class Writes {
             ? Ranges.valueOf(before)
             : put.getValue().toByteArray();
     transaction.put(key, value, lease);
+    store.counters().add(Counter.PUTS, 1);
     leases.moved(key, before == null ? 0 : before.lease(), lease);
     var response = PutResponse.newBuilder();
     if (put.getPrevKv() && before != null) {
@@ -233,6 +236,7 @@ public final class Writes {
   private DeleteRangeResponse.Builder deleteRange(
       WriteTransaction transaction, DeleteRangeRequest request) {
     KeySpan span = Ranges.span(request.getKey(), request.getRangeEnd());
+    store.counters().add(Counter.DELETES, 1);
     List<Version> victims = new ArrayList<>();
     store.scan(span, transaction.writeRevision(), victims::add);
     var response = DeleteRangeResponse.newBuilder().setDeleted(victims.size());
