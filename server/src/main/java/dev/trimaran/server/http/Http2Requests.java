@@ -74,7 +74,8 @@ final class Http2Requests extends Http2FrameListenerDecorator {
                 method.toString(),
                 path.toString(),
                 authorization == null ? "" : authorization.toString())
-            .thenAcceptAsync(reply -> write(ctx, stream, reply.response(head)), ctx.executor());
+            .thenAcceptAsync(
+                reply -> write(ctx, stream, HttpHandler.response(reply, head)), ctx.executor());
     return true;
   }
 

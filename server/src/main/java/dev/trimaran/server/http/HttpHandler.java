@@ -4,8 +4,10 @@ import static io.netty.handler.codec.http.HttpHeaderNames.CONNECTION;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.TooLongFrameException;
@@ -17,6 +19,11 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.timeout.IdleStateEvent;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -53,32 +60,45 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     String method = request.method().name();
     String uri = request.uri();
     String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
-    reads.begun(ctx);
-    if (request.method().equals(HttpMethod.POST) && routes.posts().serves(uri)) {
-      post(ctx, request, keepAlive);
+    String path = RequestTarget.parse(uri).path();
+    boolean post = request.method().equals(HttpMethod.POST) && routes.posts().serves(path);
+    reads.begun(ctx, post);
+    if (post) {
+      post(ctx, request, path);
       return;
     }
     last =
         last.thenCompose(_ -> answer(routes, method, uri, authorization))
-            .thenAccept(
-                reply -> write(ctx, reply, head, keepAlive).addListener(_ -> reads.answered(ctx)));
+            .thenCompose(reply -> {
+              var written = new CompletableFuture<Void>();
+              write(ctx, reply, head, keepAlive)
+                  .addListener(_ -> {
+                    reads.answered(ctx);
+                    written.complete(null);
+                  });
+              return written;
+            });
   }
 
   /** What a web page sends is refused: it could write to the store of whoever looks at it. */
-  private void post(ChannelHandlerContext ctx, FullHttpRequest request, boolean keepAlive) {
-    String path = request.uri();
+  private void post(ChannelHandlerContext ctx, FullHttpRequest request, String path) {
     byte[] body = ByteBufUtil.getBytes(request.content());
-    boolean ofPage = request.headers().contains(HttpHeaderNames.ORIGIN);
+    Map<String, String> headers = new HashMap<>();
+    for (Map.Entry<String, String> header : request.headers()) {
+      headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue());
+    }
+    var next = new HttpResponseStream(ctx, request, reads);
     last =
         last.thenCompose(
                 _ -> {
-                  HttpResponseStream next = new HttpResponseStream(ctx, keepAlive);
                   answer = next;
                   try {
-                    if (ofPage) {
+                    if (!ctx.channel().isActive()) {
+                      return CompletableFuture.completedFuture(null); // Nobody would get a reply.
+                    } else if (headers.containsKey("origin")) {
                       next.whole(HttpReply.text(403, "requests of web pages are not served\n"));
                     } else {
-                      routes.posts().post(path, body, next);
+                      routes.posts().post(path, headers, body, next);
                     }
                   } catch (RuntimeException e) {
                     next.whole(failed(e));
@@ -86,6 +106,31 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                   return next.done();
                 })
             .thenRun(() -> reads.answered(ctx));
+  }
+
+  /**
+   * A handler for the end of the pipeline that delays {@code Channel.close()}, which is how a
+   * stopping gRPC server ends its connections, until the requests received so far are answered.
+   * {@link SharedPort#close} and this class close connections past it.
+   */
+  ChannelHandler gracefulClose() {
+    return new ChannelOutboundHandlerAdapter() {
+      @Override
+      public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+        last.whenComplete((_, _) -> ctx.close(promise));
+      }
+    };
+  }
+
+  /** A client that waits for a lock or for the events of a watch is not idle. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+    HttpResponseStream current = answer;
+    if (!(event instanceof IdleStateEvent)) {
+      super.userEventTriggered(ctx, event);
+    } else if (current == null || current.isComplete()) {
+      ctx.close();
+    }
   }
 
   @Override
@@ -117,17 +162,28 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     };
   }
 
+  /** A reply of the routes, for either version of HTTP. */
+  static FullHttpResponse response(HttpReply reply, boolean head) {
+    FullHttpResponse response = reply.response(head);
+    if (reply.status() == HttpRoutes.MOVED_PERMANENTLY) {
+      String location = new String(reply.body(), StandardCharsets.UTF_8);
+      response.headers().set(HttpHeaderNames.LOCATION, location);
+    }
+    return response;
+  }
+
   static ChannelFuture write(
       ChannelHandlerContext ctx, HttpReply reply, boolean head, boolean keepAlive) {
-    FullHttpResponse response = reply.response(head);
+    FullHttpResponse response = response(reply, head);
     if (keepAlive) {
+      response.headers().set(CONNECTION, HttpHeaderValues.KEEP_ALIVE); // HTTP/1.0 needs it.
       return ctx.writeAndFlush(response);
     }
     response.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
-    return ctx.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+    return ctx.writeAndFlush(response).addListener(_ -> ctx.close());
   }
 
-  /** A peer that resets its connection, or is silent for too long, is its own affair. */
+  /** A peer that resets its connection is its own affair. */
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     LOG.debug("an HTTP connection ended: {}", cause.toString());

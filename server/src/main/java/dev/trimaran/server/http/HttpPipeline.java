@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.netty.handler.timeout.IdleStateHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -45,10 +45,11 @@ final class HttpPipeline {
             .setMaxHeaderSize(limits.headerBytes());
     HttpBackpressure reads = new HttpBackpressure();
     pipeline.addLast(reads);
-    pipeline.addLast(new ReadTimeoutHandler(limits.idle().toMillis(), TimeUnit.MILLISECONDS));
+    pipeline.addLast(new IdleStateHandler(0, 0, limits.idle().toMillis(), TimeUnit.MILLISECONDS));
     pipeline.addLast(new HttpServerCodec(config));
     pipeline.addLast(new HttpObjectAggregator(limits.bodyBytes()));
-    pipeline.addLast(new HttpHandler(routes, reads));
+    HttpHandler handler = new HttpHandler(routes, reads);
+    pipeline.addLast(handler, handler.gracefulClose());
   }
 
   /** For a port that speaks HTTP/1.1 alone. */

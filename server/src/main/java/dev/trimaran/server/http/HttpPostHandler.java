@@ -1,5 +1,7 @@
 package dev.trimaran.server.http;
 
+import java.util.Map;
+
 /** Answers POST requests, at once or piece by piece for as long as the client stays. */
 public interface HttpPostHandler {
 
@@ -21,6 +23,15 @@ public interface HttpPostHandler {
 
   /** Begins to answer a path that is served; never blocks. */
   void post(String path, byte[] body, ResponseStream answer);
+
+  /**
+   * The same for a request with headers.
+   *
+   * @param headers by name in lower case
+   */
+  default void post(String path, Map<String, String> headers, byte[] body, ResponseStream answer) {
+    post(path, body, answer);
+  }
 
   /** Where the answer goes; its methods may be called by any thread, one at a time. */
   interface ResponseStream {

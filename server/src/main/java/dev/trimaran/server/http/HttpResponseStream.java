@@ -8,11 +8,12 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.util.concurrent.CompletableFuture;
 
 /** The answer to one POST request. One that came in pieces ends its connection. */
@@ -20,13 +21,26 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
 
   private final ChannelHandlerContext ctx;
   private final boolean keepAlive;
+  private final HttpBackpressure reads;
+
+  /** HTTP/1.0 has no chunks: there the end of the connection ends the body. */
+  private final boolean chunked;
+
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile Runnable ready = () -> {};
   private boolean begun;
+  private volatile boolean complete;
 
-  HttpResponseStream(ChannelHandlerContext ctx, boolean keepAlive) {
+  HttpResponseStream(ChannelHandlerContext ctx, HttpRequest request, HttpBackpressure reads) {
     this.ctx = ctx;
-    this.keepAlive = keepAlive;
+    this.keepAlive = HttpUtil.isKeepAlive(request);
+    this.chunked = !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
+    this.reads = reads;
+  }
+
+  /** Whether the handler has produced the whole response, which the client may not have read. */
+  boolean isComplete() {
+    return complete;
   }
 
   /** Completes when all is written, or the client has gone. */
@@ -58,16 +72,13 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
     }
   }
 
-  /** A client that listens may be silent for as long as it likes. */
   private void begin() {
-    if (ctx.pipeline().get(ReadTimeoutHandler.class) != null) {
-      ctx.pipeline().remove(ReadTimeoutHandler.class);
-    }
+    reads.discardInput(ctx);
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers()
         .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
-        .set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED)
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+    HttpUtil.setTransferEncodingChunked(head, chunked);
     ctx.write(head);
   }
 
@@ -78,10 +89,11 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
         .execute(() ->
             finish(
                 ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
-                    .addListener(ChannelFutureListener.CLOSE)));
+                    .addListener(_ -> ctx.close())));
   }
 
   private void finish(ChannelFuture written) {
+    complete = true;
     written.addListener(_ -> done.complete(null));
   }
 

@@ -13,6 +13,9 @@ import java.util.concurrent.CompletionStage;
  */
 public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPostHandler posts) {
 
+  /** The body of a reply with this status is the new location. */
+  static final int MOVED_PERMANENTLY = 301;
+
   /** Without POST requests. */
   public HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard) {
     this(routes, guard, HttpPostHandler.NONE);
@@ -33,20 +36,26 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
   }
 
   CompletionStage<HttpReply> answer(String method, String uri, String authorization) {
-    int question = uri.indexOf('?');
-    String path = question < 0 ? uri : uri.substring(0, question);
+    RequestTarget target = RequestTarget.parse(uri);
+    String path = target.path();
+    String query = target.query();
     HttpRoute route = routes.get(path);
     if (route == null && posts.serves(path)) {
       return CompletableFuture.completedFuture(HttpReply.text(405, "Method Not Allowed\n"));
     }
     if (route == null) {
+      String canonical = target.canonicalPath();
+      if (routes.containsKey(canonical) || posts.serves(canonical)) { // As Go's servers do.
+        return CompletableFuture.completedFuture(
+            HttpReply.text(
+                MOVED_PERMANENTLY, query.isEmpty() ? canonical : canonical + "?" + query));
+      }
       return CompletableFuture.completedFuture(
           HttpReply.text(404, "404 page not found; served: " + served() + "\n"));
     }
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return CompletableFuture.completedFuture(HttpReply.text(405, "Method Not Allowed\n"));
     }
-    String query = question < 0 ? "" : uri.substring(question + 1);
     return guard
         .admits(path, authorization)
         .thenCompose(admitted ->

@@ -1,17 +1,22 @@
 package dev.trimaran.server.node;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageOrBuilder;
+import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
+import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
@@ -28,27 +33,63 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
   private final MethodDescriptor<Q, R> method;
   private final HttpPostHandler.ResponseStream answer;
+  private final ServerStreamTracer tracer;
+  private final Status finalStatus;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private @Nullable String single;
   private boolean streams;
   private boolean closed;
-  private volatile boolean gone;
 
-  GatewayCall(MethodDescriptor<Q, R> method, HttpPostHandler.ResponseStream answer) {
+  /** Whether the call was ended by something other than its service. */
+  private volatile boolean cancelled;
+
+  /**
+   * @param finalStatus what the client gets when the service ends the call with OK
+   */
+  GatewayCall(
+      MethodDescriptor<Q, R> method,
+      HttpPostHandler.ResponseStream answer,
+      ServerStreamTracer tracer,
+      Status finalStatus) {
     this.method = method;
     this.answer = answer;
+    this.tracer = tracer;
+    this.finalStatus = finalStatus;
   }
 
-  /** The answer is written, or the client has gone; the service gives back what the call took. */
+  /** The response is written, or the client has gone; the service releases what the call took. */
   void over(Listener<Q> listener) {
     synchronized (this) {
-      gone = !closed;
-      closed = true;
+      if (!closed) {
+        closed = true;
+        cancelled = true;
+        tracer.streamClosed(Status.CANCELLED);
+      }
     }
-    if (gone) {
+    ended.complete(null);
+    if (cancelled) {
       listener.onCancel();
     } else {
       listener.onComplete();
     }
+  }
+
+  /** Ends the call with an error. To the service it looks as if the client had cancelled it. */
+  synchronized void abort(Status status) {
+    if (!closed) {
+      cancelled = true;
+      close(status, new Metadata());
+    }
+  }
+
+  void abortAfter(Duration timeout) {
+    var unused =
+        ended
+            .orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
+            .exceptionally(_ -> {
+              abort(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
+              return null;
+            });
   }
 
   @Override
@@ -62,7 +103,9 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     if (closed) {
       return;
     }
-    String json = json((MessageOrBuilder) message);
+    tracer.outboundMessage(0);
+    tracer.outboundWireSize(((Message) message).getSerializedSize());
+    String json = json((Message) message);
     if (method.getType().serverSendsOneMessage()) {
       single = json;
     } else {
@@ -71,7 +114,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     }
   }
 
-  private static String json(MessageOrBuilder message) {
+  private static String json(Message message) {
     try {
       return PRINTER.print(message);
     } catch (InvalidProtocolBufferException e) {
@@ -80,15 +123,17 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   @Override
-  public synchronized void close(Status status, Metadata trailers) {
+  public synchronized void close(Status ofService, Metadata trailers) {
     if (closed) {
       return;
     }
     closed = true;
+    Status status = ofService.isOk() ? finalStatus : ofService;
+    tracer.streamClosed(status);
     if (!status.isOk() && !streams) {
-      answer.whole(HttpReply.json(http(status.getCode()), error(status)));
+      answer.whole(errorReply(status));
     } else if (!status.isOk()) {
-      answer.piece(("{\"error\":" + error(status) + "}\n").getBytes(StandardCharsets.UTF_8));
+      answer.piece(streamError(status).getBytes(StandardCharsets.UTF_8));
       answer.end();
     } else if (single != null) {
       answer.whole(HttpReply.json(200, single));
@@ -97,13 +142,28 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     }
   }
 
-  private static String error(Status status) {
+  static HttpReply errorReply(Status status) {
+    return HttpReply.json(http(status.getCode()), ERRORS.writeValueAsString(error(status)));
+  }
+
+  /** The last line of a stream has the fields of etcd 3.4 and those of any other error. */
+  private static String streamError(Status status) {
+    int http = http(status.getCode());
+    Map<String, Object> error = new LinkedHashMap<>();
+    error.put("grpc_code", status.getCode().value());
+    error.put("http_code", http);
+    error.put("http_status", HttpResponseStatus.valueOf(http).reasonPhrase());
+    error.putAll(error(status));
+    return ERRORS.writeValueAsString(Map.of("error", error)) + "\n";
+  }
+
+  private static Map<String, Object> error(Status status) {
     String text = String.valueOf(status.getDescription());
     Map<String, Object> error = new LinkedHashMap<>();
     error.put("error", text);
     error.put("message", text);
     error.put("code", status.getCode().value());
-    return ERRORS.writeValueAsString(error);
+    return error;
   }
 
   /** As etcd 3.4's gateway translates them. */
@@ -132,7 +192,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public boolean isCancelled() {
-    return gone;
+    return cancelled;
   }
 
   @Override

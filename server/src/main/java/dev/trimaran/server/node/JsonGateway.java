@@ -1,41 +1,82 @@
 package dev.trimaran.server.node;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
+import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.server.http.HttpPostHandler;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerCall;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
-import java.nio.charset.StandardCharsets;
+import io.grpc.StatusException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * etcd's calls as POST requests in JSON, for clients without gRPC (Patroni, APISIX, curl): the body
  * is the request in protobuf's mapping to JSON, with bytes in base64 and long numbers as strings.
+ * The body of a watch or of a keep-alive may hold several requests, one after another.
  */
 final class JsonGateway implements HttpPostHandler {
 
-  private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
+  /** All requests of a body are served at once, so this bounds the responses that are buffered. */
+  static final int MAX_REQUESTS_PER_BODY = 10_000;
+
+  /** An HTTP header with this prefix is gRPC metadata, such as {@code hasleader}. */
+  private static final Pattern METADATA = Pattern.compile("grpc-metadata-([a-z0-9_.-]+)(?<!-bin)");
+
+  /** The form of {@code grpc-timeout} (gRPC over HTTP/2, "Requests"). */
+  private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
+
+  private static final Map<String, ChronoUnit> TIMEOUT_UNITS =
+      Map.of(
+          "H", ChronoUnit.HOURS,
+          "M", ChronoUnit.MINUTES,
+          "S", ChronoUnit.SECONDS,
+          "m", ChronoUnit.MILLIS,
+          "u", ChronoUnit.MICROS,
+          "n", ChronoUnit.NANOS);
 
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+  private final OpenStreams streams = new OpenStreams();
+  private final ServerStreamTracer.Factory tracers;
+  private final int maxMessageBytes;
 
-  JsonGateway(List<ServerServiceDefinition> services) {
+  /**
+   * @param tracers count the calls, as they do those over gRPC
+   * @param maxMessageBytes largest request, in protobuf's binary encoding
+   */
+  JsonGateway(
+      List<ServerServiceDefinition> services,
+      ServerStreamTracer.Factory tracers,
+      int maxMessageBytes) {
+    this.tracers = tracers;
+    this.maxMessageBytes = maxMessageBytes;
     Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
-    services.forEach(service ->
-        service
-            .getMethods()
-            .forEach(
-                method -> byName.put(method.getMethodDescriptor().getFullMethodName(), method)));
+    for (ServerServiceDefinition service : services) {
+      for (var method : ServerInterceptors.intercept(service, streams).getMethods()) {
+        byName.put(method.getMethodDescriptor().getFullMethodName(), method);
+      }
+    }
     GatewayPaths.methods()
         .forEach((path, name) -> methods.put(path, Objects.requireNonNull(byName.get(name), name)));
+  }
+
+  /** Ends all streams and waiting calls with UNAVAILABLE, because the server is stopping. */
+  void drain() {
+    streams.end();
   }
 
   @Override
@@ -45,41 +86,118 @@ final class JsonGateway implements HttpPostHandler {
 
   @Override
   public void post(String path, byte[] body, ResponseStream answer) {
-    call(
-        Objects.requireNonNull(methods.get(path)),
-        new String(body, StandardCharsets.UTF_8),
-        answer);
+    post(path, Map.of(), body, answer);
   }
 
-  private static <Q, R> void call(
-      ServerMethodDefinition<Q, R> method, String body, ResponseStream answer) {
-    MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
-    GatewayCall<Q, R> call = new GatewayCall<>(descriptor, answer);
-    Q request;
+  @Override
+  public void post(String path, Map<String, String> headers, byte[] body, ResponseStream answer) {
     try {
-      request = parse(descriptor, body);
-    } catch (InvalidProtocolBufferException e) {
-      call.close(
-          Status.INVALID_ARGUMENT.withDescription(String.valueOf(e.getMessage())), new Metadata());
-      return;
+      call(Objects.requireNonNull(methods.get(path)), headers, body, answer);
+    } catch (StatusException e) {
+      answer.whole(GatewayCall.errorReply(e.getStatus()));
     }
-    ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, new Metadata());
-    answer.onReady(listener::onReady);
-    answer.onOver(() -> call.over(listener));
-    listener.onMessage(request);
-    listener.onHalfClose();
   }
 
-  /** An empty body is an empty request. */
-  @SuppressWarnings("unchecked")
-  private static <Q> Q parse(MethodDescriptor<Q, ?> method, String body)
-      throws InvalidProtocolBufferException {
-    var marshaller = (PrototypeMarshaller<Q>) method.getRequestMarshaller();
-    Message.Builder request =
-        ((Message) Objects.requireNonNull(marshaller.getMessagePrototype())).newBuilderForType();
-    if (!body.isBlank()) {
-      PARSER.merge(body, request);
+  @SuppressWarnings("unchecked") // The requests are built from the method's own prototype.
+  private <Q, R> void call(
+      ServerMethodDefinition<Q, R> method,
+      Map<String, String> headers,
+      byte[] body,
+      ResponseStream answer)
+      throws StatusException {
+    MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
+    Duration timeout = timeout(headers);
+    Requests requests = read(descriptor, body);
+    Metadata metadata = metadata(headers);
+    var tracer = tracers.newServerStreamTracer(descriptor.getFullMethodName(), metadata);
+    var call = new GatewayCall<>(descriptor, answer, tracer, requests.rest());
+    ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, metadata);
+    answer.onReady(listener::onReady);
+    for (Message request : requests.valid()) {
+      tracer.inboundMessage(0);
+      tracer.inboundWireSize(request.getSerializedSize());
+      listener.onMessage((Q) request);
     }
-    return (Q) request.build();
+    listener.onHalfClose();
+    answer.onOver(() -> call.over(listener));
+    if (!requests.rest().isOk() && descriptor.equals(WatchGrpc.getWatchMethod())) {
+      call.abort(requests.rest()); // A watch stream never ends by itself.
+    }
+    if (timeout != null) {
+      call.abortAfter(timeout);
+    }
+  }
+
+  /**
+   * The requests of a body.
+   *
+   * @param rest OK, or why the body cannot be served beyond the valid requests. The stream ends
+   *     with this error, where etcd would leave the client waiting.
+   */
+  private record Requests(List<Message> valid, Status rest) {}
+
+  /** As in etcd, a method with one request reads one JSON value, and none is an empty request. */
+  private Requests read(MethodDescriptor<?, ?> method, byte[] body) throws StatusException {
+    var marshaller = (PrototypeMarshaller<?>) method.getRequestMarshaller();
+    var prototype = (Message) Objects.requireNonNull(marshaller.getMessagePrototype());
+    List<Message> valid = new ArrayList<>();
+    try (var json = new JsonRequests(body, prototype)) {
+      if (method.getType().clientSendsOneMessage()) {
+        valid.add(checked(Objects.requireNonNullElse(json.next(), prototype), 0));
+      } else {
+        for (Message request = json.next(); request != null; request = json.next()) {
+          valid.add(checked(request, valid.size()));
+        }
+      }
+      return new Requests(valid, Status.OK);
+    } catch (StatusException e) {
+      if (valid.isEmpty()) {
+        throw e;
+      }
+      return new Requests(valid, e.getStatus());
+    }
+  }
+
+  private Message checked(Message request, int earlierRequests) throws StatusException {
+    if (earlierRequests == MAX_REQUESTS_PER_BODY) {
+      throw Status.RESOURCE_EXHAUSTED
+          .withDescription(
+              "a body may hold %s requests; send the others in another HTTP request"
+                  .formatted(MAX_REQUESTS_PER_BODY))
+          .asException();
+    }
+    if (request.getSerializedSize() > maxMessageBytes) {
+      throw Status.RESOURCE_EXHAUSTED
+          .withDescription(
+              "grpc: received message larger than max (%s vs. %s)"
+                  .formatted(request.getSerializedSize(), maxMessageBytes))
+          .asException();
+    }
+    return request;
+  }
+
+  private static Metadata metadata(Map<String, String> headers) {
+    Metadata metadata = new Metadata();
+    headers.forEach((name, value) -> {
+      Matcher key = METADATA.matcher(name);
+      if (key.matches()) {
+        metadata.put(Metadata.Key.of(key.group(1), Metadata.ASCII_STRING_MARSHALLER), value);
+      }
+    });
+    return metadata;
+  }
+
+  private static @Nullable Duration timeout(Map<String, String> headers) throws StatusException {
+    String text = headers.getOrDefault("grpc-timeout", "");
+    if (text.isEmpty()) {
+      return null;
+    }
+    Matcher timeout = TIMEOUT.matcher(text);
+    if (!timeout.matches()) {
+      throw Status.INVALID_ARGUMENT.withDescription("invalid grpc-timeout: " + text).asException();
+    }
+    return Duration.of(
+        Long.parseLong(timeout.group(1)),
+        Objects.requireNonNull(TIMEOUT_UNITS.get(timeout.group(2))));
   }
 }

@@ -18,8 +18,11 @@ import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.GrpcMetrics;
 import dev.trimaran.server.metrics.KvMetrics;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.protobuf.services.HealthStatusManager;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,8 @@ public final class KvServer implements AutoCloseable {
   private final RaftNode node;
   private final KvApi api;
   private final Health health;
-  private final HttpPostHandler gateway;
+  private final HealthStatusManager grpcHealth = new HealthStatusManager();
+  private final JsonGateway gateway;
   private final Ports ports;
   private final Topology topology;
   private final ServerConfig config;
@@ -88,7 +92,9 @@ public final class KvServer implements AutoCloseable {
     this.health = new Health(node, machine.reader(), checks);
     KvMetrics metrics =
         new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), ETCD_VERSION);
-    GrpcMetrics calls = new GrpcMetrics(api.services());
+    List<ServerServiceDefinition> services = new ArrayList<>(api.services());
+    services.add(grpcHealth.getHealthService().bindService());
+    GrpcMetrics calls = new GrpcMetrics(services);
     Exposition exposition =
         new Exposition(registry -> {
           metrics.register(registry);
@@ -96,7 +102,7 @@ public final class KvServer implements AutoCloseable {
           registry.register(host.peers());
           others.forEach(other -> other.accept(registry));
         });
-    this.gateway = new JsonGateway(api.services());
+    this.gateway = new JsonGateway(services, calls, apiLimits(config).maxMessageBytes());
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());
     routes.put("/version", _ -> CompletableFuture.completedFuture(HttpReply.json(200, VERSIONS)));
     routes.put("/metrics", _ -> CompletableFuture.completedFuture(exposition.scrape()));
@@ -105,7 +111,7 @@ public final class KvServer implements AutoCloseable {
           Ports.open(
               ClientLoops.start(),
               door(config, calls),
-              api.services(),
+              services,
               new HttpRoutes(routes, HttpGuard.OPEN, gateway));
     } catch (IOException e) {
       api.close();
@@ -235,6 +241,8 @@ public final class KvServer implements AutoCloseable {
   @Override
   public void close() {
     health.drain();
+    grpcHealth.enterTerminalState();
+    gateway.drain();
     ports.drain();
     node.close();
     ports.close();

@@ -1,8 +1,11 @@
 package dev.trimaran.server.node;
 
+import dev.trimaran.raft.client.election.ElectionGrpc;
+import dev.trimaran.raft.client.lock.LockGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -20,13 +23,20 @@ final class OpenStreams implements ServerInterceptor {
   private static final Status STOPPING =
       Status.UNAVAILABLE.withDescription("this server is stopping; ask another one");
 
+  /** Unary calls that may wait indefinitely, and are ended like streams. */
+  private static final Set<String> WAITING =
+      Set.of(
+          LockGrpc.getLockMethod().getFullMethodName(),
+          ElectionGrpc.getCampaignMethod().getFullMethodName());
+
   private final Set<Stream<?, ?>> open = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+    if (method.getType().serverSendsOneMessage() && !WAITING.contains(method.getFullMethodName())) {
       return next.startCall(call, headers);
     }
     Stream<Q, R> stream = new Stream<>(call);

@@ -43,6 +43,12 @@ final class Comparison implements AutoCloseable {
     this.names = first.name() + " (first) and " + second.name() + " (second)";
   }
 
+  /** Sends the unary calls through the JSON gateways from now on. */
+  void useGateways(JsonCalls ofFirst, JsonCalls ofSecond) {
+    first.useGateway(ofFirst);
+    second.useGateway(ofSecond);
+  }
+
   /** Runs random operations, then compares the whole state. */
   void run(long withSeed, int operations) {
     seed = withSeed;

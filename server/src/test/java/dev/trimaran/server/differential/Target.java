@@ -33,6 +33,7 @@ final class Target implements AutoCloseable {
   private final List<ManagedChannel> channels;
   private final LeaseNames leases = new LeaseNames();
   private final Object lock;
+  private @Nullable JsonCalls json;
   private WatchLog log;
   private StreamObserver<WatchRequest> watches;
 
@@ -55,6 +56,11 @@ final class Target implements AutoCloseable {
     watches = WatchGrpc.newStub(channels.getFirst()).watch(log);
   }
 
+  /** Sends the unary calls through the JSON gateway from now on. */
+  void useGateway(JsonCalls calls) {
+    json = calls;
+  }
+
   int nodes() {
     return channels.size();
   }
@@ -68,6 +74,9 @@ final class Target implements AutoCloseable {
     ManagedChannel channel = channels.get(node % channels.size());
     return ready(rpc, channel)
         .thenCompose(any -> {
+          if (json != null) {
+            return json.call(rpc, leases.toServer(request));
+          }
           var call =
               channel.newCall(
                   rpc.method(),

@@ -2,6 +2,9 @@
  * The differential test: seeded random operations are sent to a real etcd and to our server, and
  * the replies are compared field by field, error codes and texts and watch events included.
  *
+ * <p>{@code GatewayIT} does the same through the JSON gateway, and compares unusual requests, the
+ * end of streams and metrics.
+ *
  * <p>What is not compared, because it must differ or is a matter of chance in etcd itself:
  *
  * <ul>
@@ -13,7 +16,8 @@
  *   <li>in sorted ranges of more than twelve keys, the order of those that are equal by what was
  *       sorted, and which of them a limit cuts off;
  *   <li>how events are grouped into watch responses, and the header's revision of those;
- *   <li>the text of gRPC's own refusal of a message above its limit: the code alone.
+ *   <li>the text of gRPC's own refusal of a message above its limit: the code alone;
+ *   <li>the text with which Go's JSON library rejects a body: the HTTP status and the code alone.
  * </ul>
  */
 @NullMarked

@@ -1,0 +1,40 @@
+package dev.trimaran.server.http;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.regex.Pattern;
+
+/**
+ * The target of a request (RFC 9112 section 3.2).
+ *
+ * @param path with percent-encoding decoded
+ * @param query as it was sent, without the question mark
+ */
+record RequestTarget(String path, String query) {
+
+  /** Clients that are configured for a proxy send the whole URL. */
+  private static final Pattern SCHEME_AND_HOST = Pattern.compile("^(?i)https?://[^/?]*");
+
+  static RequestTarget parse(String uri) {
+    var parts = new QueryStringDecoder(SCHEME_AND_HOST.matcher(uri).replaceFirst(""));
+    try {
+      return new RequestTarget(parts.path(), parts.rawQuery());
+    } catch (IllegalArgumentException malformedEscape) {
+      return new RequestTarget(parts.rawPath(), parts.rawQuery()); // Matches no route.
+    }
+  }
+
+  /** The path without repeated slashes and without the segments {@code .} and {@code ..}. */
+  String canonicalPath() {
+    Deque<String> segments = new ArrayDeque<>();
+    for (String segment : path.split("/", -1)) {
+      if (segment.equals("..")) {
+        segments.pollLast();
+      } else if (!segment.isEmpty() && !segment.equals(".")) {
+        segments.addLast(segment);
+      }
+    }
+    return "/" + String.join("/", segments) + (path.endsWith("/") ? "/" : "");
+  }
+}

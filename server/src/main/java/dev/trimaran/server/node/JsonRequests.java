@@ -1,0 +1,206 @@
+package dev.trimaran.server.node;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads the requests in an HTTP body by the rules of etcd 3.4's gateway: unknown fields and nulls
+ * are ignored, and a known field with a value of the wrong form is an error.
+ *
+ * <p>Protobuf's {@code JsonFormat} cannot do that. When it ignores unknown fields it also drops
+ * unknown enum names, which turns one comparison into another. It also accepts malformed JSON, and
+ * rejects the line breaks that many base64 encoders write.
+ */
+final class JsonRequests implements AutoCloseable {
+
+  /** Protobuf's parser has this limit, so a deeper request could not be read back from the log. */
+  static final int MAX_DEPTH = 100;
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+
+  private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9][0-9]{0,19})");
+
+  private final JsonParser parser;
+  private final Message prototype;
+
+  JsonRequests(byte[] body, Message prototype) {
+    this.parser = JSON.createParser(new String(body, StandardCharsets.UTF_8));
+    this.prototype = prototype;
+  }
+
+  /**
+   * Returns the next request, or null at the end of the body.
+   *
+   * @throws StatusException with INVALID_ARGUMENT if the request is malformed
+   */
+  @Nullable Message next() throws StatusException {
+    JsonNode json;
+    try {
+      if (parser.nextToken() == null) {
+        return null;
+      }
+      json = JSON.readTree(parser);
+    } catch (JacksonException e) {
+      throw invalid("the request is not valid JSON: " + e.getOriginalMessage());
+    }
+    return json.isNull() ? prototype : message(json, prototype.newBuilderForType(), 0);
+  }
+
+  private static Message message(JsonNode json, Message.Builder message, int depth)
+      throws StatusException {
+    String type = message.getDescriptorForType().getFullName();
+    if (!json.isObject()) {
+      throw invalid(type + " must be a JSON object");
+    }
+    if (depth > MAX_DEPTH) {
+      throw invalid("the request is nested more than " + MAX_DEPTH + " messages deep");
+    }
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+      JsonNode value =
+          json.path(json.has(field.getJsonName()) ? field.getJsonName() : field.getName());
+      if (!value.isMissingNode() && !value.isNull()) {
+        set(message, field, value, depth);
+      }
+    }
+    return message.build();
+  }
+
+  private static void set(Message.Builder message, FieldDescriptor field, JsonNode json, int depth)
+      throws StatusException {
+    OneofDescriptor oneof = field.getContainingOneof();
+    if (oneof != null && message.hasOneof(oneof)) { // etcd picks one of them at random.
+      String other = message.getOneofFieldDescriptor(oneof).getName();
+      throw expected(field, "left out when \"" + other + "\" is given");
+    }
+    if (!field.isRepeated()) {
+      message.setField(field, value(message, field, json, depth));
+      return;
+    }
+    if (!json.isArray()) {
+      throw expected(field, "an array");
+    }
+    for (JsonNode element : json) {
+      message.addRepeatedField(field, value(message, field, element, depth));
+    }
+  }
+
+  private static Object value(
+      Message.Builder parent, FieldDescriptor field, JsonNode json, int depth)
+      throws StatusException {
+    return switch (field.getJavaType()) {
+      case MESSAGE -> message(json, parent.newBuilderForField(field), depth + 1);
+      case BYTE_STRING -> json.isArray() ? byteArray(field, json) : base64(field, json);
+      case ENUM -> enumValue(field, json);
+      case LONG -> int64(field, json);
+      case BOOLEAN -> {
+        if (!json.isBoolean()) {
+          throw expected(field, "true or false, without quotes");
+        }
+        yield json.booleanValue();
+      }
+      case STRING -> {
+        if (!json.isString()) {
+          throw expected(field, "a string");
+        }
+        yield json.stringValue();
+      }
+      case INT, FLOAT, DOUBLE ->
+          throw new IllegalStateException("no request of etcd has a field like " + field);
+    };
+  }
+
+  private static long int64(FieldDescriptor field, JsonNode json) throws StatusException {
+    boolean unsigned = field.getType() == FieldDescriptor.Type.UINT64;
+    String digits = json.isString() || json.isIntegralNumber() ? json.asString().strip() : "";
+    if (INTEGER.matcher(digits).matches()) {
+      BigInteger number = new BigInteger(digits);
+      if (unsigned ? number.signum() >= 0 && number.bitLength() <= 64 : number.bitLength() < 64) {
+        return number.longValue();
+      }
+    }
+    throw expected(field, (unsigned ? "an unsigned" : "a") + " 64-bit integer in decimal digits");
+  }
+
+  /** A number that the enum lacks is passed on, as it is over gRPC. */
+  private static EnumValueDescriptor enumValue(FieldDescriptor field, JsonNode json)
+      throws StatusException {
+    EnumDescriptor type = field.getEnumType();
+    if (json.isInt()) {
+      return type.findValueByNumberCreatingIfUnknown(json.intValue());
+    }
+    EnumValueDescriptor value = json.isString() ? type.findValueByName(json.stringValue()) : null;
+    if (value == null) {
+      throw invalid(
+          "unknown value %s for enum %s; use one of %s"
+              .formatted(
+                  json,
+                  type.getFullName(),
+                  type.getValues().stream().map(EnumValueDescriptor::getName).toList()));
+    }
+    return value;
+  }
+
+  /** Padding is required, which exposes most text that was not encoded at all. */
+  private static ByteString base64(FieldDescriptor field, JsonNode json) throws StatusException {
+    if (!json.isString()) {
+      throw expected(field, "a string in base64");
+    }
+    String text = json.stringValue().replace("\n", "").replace("\r", "");
+    String problem = "its length is not a multiple of 4";
+    if (text.length() % 4 == 0) {
+      try {
+        return ByteString.copyFrom(Base64.getDecoder().decode(text));
+      } catch (IllegalArgumentException e) {
+        problem = e.getMessage();
+      }
+    }
+    throw invalid(
+        "illegal base64 data in field \"%s\": %s; use the standard alphabet, with padding"
+            .formatted(field.getName(), problem));
+  }
+
+  /** Go's JSON library also takes bytes as an array of numbers. */
+  private static ByteString byteArray(FieldDescriptor field, JsonNode json) throws StatusException {
+    byte[] bytes = new byte[json.size()];
+    for (int i = 0; i < bytes.length; i++) {
+      JsonNode element = json.get(i);
+      if (!element.isInt() || element.intValue() < 0 || element.intValue() > 255) {
+        throw expected(field, "a string in base64");
+      }
+      bytes[i] = (byte) element.intValue();
+    }
+    return ByteString.copyFrom(bytes);
+  }
+
+  private static StatusException expected(FieldDescriptor field, String form) {
+    return invalid(
+        "field \"%s\" of %s must be %s"
+            .formatted(field.getName(), field.getContainingType().getFullName(), form));
+  }
+
+  private static StatusException invalid(String reason) {
+    return Status.INVALID_ARGUMENT.withDescription(reason).asException();
+  }
+
+  @Override
+  public void close() {
+    parser.close();
+  }
+}
