@@ -29,6 +29,8 @@ final class SqlText {
 
   private static final Pattern TRIGGER_END = pattern(";\\s*END\\s*$");
 
+  private static final char NO_BREAK_SPACE = 0xA0;
+
   private SqlText() {}
 
   /** Compiles a pattern that ignores case and accepts the letters of every script. */
@@ -56,8 +58,21 @@ final class SqlText {
     return result.toString();
   }
 
+  /** Replaces the no-break spaces of SQL that was copied from a web page, except in quotes. */
+  private static String withPlainSpaces(String sql) {
+    String code = withoutQuotes(sql);
+    var result = new StringBuilder(sql);
+    for (int at = code.indexOf(NO_BREAK_SPACE);
+        at >= 0;
+        at = code.indexOf(NO_BREAK_SPACE, at + 1)) {
+      result.setCharAt(at, ' ');
+    }
+    return result.toString();
+  }
+
   /** Splits a script into its statements, without their semicolons and leading comments. */
-  static List<String> statements(String script) {
+  static List<String> statements(String text) {
+    String script = withPlainSpaces(text);
     String code = withoutQuotes(script) + ";";
     List<String> found = new ArrayList<>();
     int start = 0;

@@ -48,6 +48,12 @@ class SqlTextTest {
   }
 
   @Test
+  void aNoBreakSpaceIsASpaceExceptInALiteral() {
+    assertThat(SqlText.statements("SELECT\u00a0'\u00a0';\u00a0"))
+        .containsExactly("SELECT '\u00a0'");
+  }
+
+  @Test
   void aLongLiteralIsOneToken() {
     assertThat(SqlText.statements("SELECT '" + "x;".repeat(100_000) + "'")).hasSize(1);
   }
