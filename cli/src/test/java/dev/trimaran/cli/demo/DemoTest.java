@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +27,10 @@ class DemoTest {
   @Test
   void theReadModelHasClosedItsDatabaseWhenItIsClosed(@TempDir Path directory) {
     var log = new MemoryEventLog();
-    var orders = new DemoOrders(log);
+    new DemoOrders(log).write(0);
     try (var _ = new DemoReadModel(log, directory)) {
-      for (int number = 0; !Files.exists(directory.resolve("orders.db-wal")); number++) {
-        orders.write(number);
-        LockSupport.parkNanos(1_000_000);
+      while (!Files.exists(directory.resolve("orders.db-wal")) && !Thread.interrupted()) {
+        Thread.yield();
       }
     } finally {
       System.clearProperty("org.sqlite.tmpdir");
