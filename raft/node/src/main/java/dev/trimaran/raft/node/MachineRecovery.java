@@ -4,19 +4,17 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.ReplayNeededException;
 import dev.trimaran.raft.node.snapshot.SnapshotStore;
 import dev.trimaran.raft.node.wal.KeptLog;
 import dev.trimaran.raft.node.wal.KeptLogReader;
 import java.io.IOException;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Restores the machine to the state of the latest snapshot. */
 final class MachineRecovery {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final int BATCH_ENTRIES = 1000;
   private static final int BATCH_BYTES = 4 << 20;
 
@@ -48,20 +46,25 @@ final class MachineRecovery {
       }
       restored.restore(disk, snapshot.path(), config.identity());
       return new Recovered(restored, false);
+    } catch (DamagedFileException e) {
+      throw Remedy.of(e, config, disk);
     } catch (ReplayNeededException e) {
       KeptLog kept = stored.log().kept();
       if (kept == null) {
         throw e;
       }
-      LOG.warn(
-          "node {} applies its log from the first entry to entry {}, since {}",
-          config.self(),
-          snapshot.meta().index(),
-          e.getMessage());
+      config
+          .logger()
+          .warn(
+              "this node applies its log from the first entry to entry {}, since {}",
+              snapshot.meta().index(),
+              e.getMessage());
       ReplicatedState fresh = new ReplicatedState(machine, initial);
       KeptLogReader reader = new KeptLogReader(disk, config.identity(), kept);
       try {
         replay(fresh, snapshot.meta(), reader);
+      } catch (DamagedFileException damage) {
+        throw Remedy.of(damage, config, disk);
       } finally {
         reader.close();
       }

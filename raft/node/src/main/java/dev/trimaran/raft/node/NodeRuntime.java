@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Network;
@@ -29,13 +30,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds the parts of a node, connects them, and starts and stops their loops. */
 final class NodeRuntime {
-
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
   private final NodeContext context;
   private final FrameCodec codec;
@@ -62,6 +59,10 @@ final class NodeRuntime {
     this.codec = new FrameCodec(config.group(), member.now().storage());
     Configuration initial = Configuration.of(config.voters());
     var recovered = MachineRecovery.machine(stored, config, world.disk(), machine);
+    // Before the log opens files, because a factory of the application may throw.
+    Consensus core =
+        factory.create(
+            config.self(), initial, config.raft(), stored.restored(), world.randomness());
     this.wal =
         new Wal(
             new Wal.Context(
@@ -99,11 +100,8 @@ final class NodeRuntime {
     this.shutdown =
         new GracefulShutdown(
             world.clock(),
-            config.limits().closeTimeout().toNanos(),
+            Durations.nanos(config.limits().closeTimeout()),
             new GracefulShutdown.Context(this::step, wal::idle, () -> stop(null)));
-    Consensus core =
-        factory.create(
-            config.self(), initial, config.raft(), stored.restored(), world.randomness());
     this.admission =
         new Admission(
             config,
@@ -169,12 +167,13 @@ final class NodeRuntime {
     NodeContext context = new NodeContext(world, config, bugs, inbox, proposals, reads);
     NodeRuntime runtime = new NodeRuntime(context, machine, factory);
     View found = runtime.driver.view();
-    LOG.info(
-        "node {} found term {}, a snapshot up to entry {}, a log up to entry {}",
-        config.self(),
-        found.term(),
-        found.snapshotIndex(),
-        found.lastIndex());
+    config
+        .logger()
+        .info(
+            "found term {}, a snapshot up to entry {}, a log up to entry {}",
+            found.term(),
+            found.snapshotIndex(),
+            found.lastIndex());
     runtime.run();
     return runtime;
   }
@@ -266,9 +265,9 @@ final class NodeRuntime {
     }
     shutdown.stopped();
     if (cause == null) {
-      LOG.info("node {} has stopped", context.config().self());
+      context.config().logger().info("stopped");
     } else {
-      LOG.error("node {} stops because of a fault", context.config().self(), cause);
+      context.config().logger().error("stopping because of a fault", cause);
     }
     context.world().network().close();
     synchronized (loops) {
@@ -365,7 +364,7 @@ final class NodeRuntime {
 
     @Override
     public void written(SnapshotMeta meta) {
-      LOG.info("node {} took a snapshot up to entry {}", context.config().self(), meta.index());
+      context.config().logger().info("took a snapshot up to entry {}", meta.index());
       SnapshotPolicy policy = context.config().snapshots();
       long from = Math.max(1, meta.index() + 1 - policy.retainedEntries());
       context
@@ -379,8 +378,7 @@ final class NodeRuntime {
 
     @Override
     public void refused(IOException cause) {
-      LOG.warn(
-          "node {} has no room for a snapshot: {}", context.config().self(), cause.getMessage());
+      context.config().logger().warn("no room for a snapshot: {}", cause.getMessage());
       applier.snapshotRefused();
     }
 
@@ -391,7 +389,7 @@ final class NodeRuntime {
 
     @Override
     public void received(SnapshotMeta meta, String path) {
-      LOG.info("node {} installs a snapshot up to entry {}", context.config().self(), meta.index());
+      context.config().logger().info("installing a snapshot up to entry {}", meta.index());
       // The order is: the snapshot is durable, then the log starts anew, then the machine is
       // replaced. After a crash in between, the next start finds the new snapshot with an old log,
       // and drops that.
