@@ -14,7 +14,8 @@ import java.util.List;
 final class EntryEvents {
 
   private static final String REMEDY =
-      "Stop the node, remove its index directory, and start it again: the node builds the index again";
+      "Stop the node, remove events/index in its data directory, and start it again: the node builds"
+          + " the index again";
 
   private final EventIndex index;
   private final EntryCursor entries;
@@ -68,7 +69,10 @@ final class EntryEvents {
       return CommandEvents.read(command, first, count);
     } catch (DecodeException e) {
       throw new DamagedFileException(
-          "index", 0, "entry " + entry + " does not match the index: " + e.getMessage(), REMEDY);
+          "events/index",
+          0,
+          "entry " + entry + " does not match the index: " + e.getMessage(),
+          REMEDY);
     }
   }
 
@@ -76,7 +80,10 @@ final class EntryEvents {
       throws IOException {
     if (events.size() != count) {
       throw new DamagedFileException(
-          "index", 0, "entry " + entry + " has fewer events than the index has for it", REMEDY);
+          "events/index",
+          0,
+          "entry " + entry + " has fewer events than the index has for it",
+          REMEDY);
     }
     return events;
   }

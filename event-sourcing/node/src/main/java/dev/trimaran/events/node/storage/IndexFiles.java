@@ -118,7 +118,7 @@ final class IndexFiles {
       open.remove(first);
     }
     String path = IndexFileNames.path(first);
-    LOG.error("{} is damaged. {}", path, IndexFileNames.REMEDY);
+    LOG.error("{} is damaged. {}", disk.describe(path), IndexFileNames.REMEDY);
     disk.delete(path, Disk.IoQueue.BULK, this::check);
     disk.syncDirectory(IndexFileNames.DIRECTORY, Disk.IoQueue.BULK, this::check);
     damage.accept(first);
@@ -170,7 +170,7 @@ final class IndexFiles {
       String path = IndexFileNames.path(first);
       discard(first, opened);
       throw new DamagedFileException(
-          path, block.at(), String.valueOf(e.getMessage()), IndexFileNames.REMEDY);
+          disk.describe(path), block.at(), String.valueOf(e.getMessage()), IndexFileNames.REMEDY);
     } finally {
       giveBack(opened);
     }
@@ -211,7 +211,8 @@ final class IndexFiles {
         if (damaged.add(first)) {
           damage.accept(first);
         }
-        throw new DamagedFileException(path, 0, "the file is missing", IndexFileNames.REMEDY);
+        throw new DamagedFileException(
+            disk.describe(path), 0, "the file is missing", IndexFileNames.REMEDY);
       }
       opened = new SharedFile(disk.open(path, Disk.IoQueue.BULK));
       open.put(first, opened);
