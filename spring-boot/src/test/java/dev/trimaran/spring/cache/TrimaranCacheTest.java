@@ -33,6 +33,20 @@ class TrimaranCacheTest {
   }
 
   @Test
+  void aValueLargerThanTheCacheFailsNoCallAndLeavesNoStaleValue() {
+    byte[] large = new byte[9 << 20];
+    cache.put("other", "kept");
+    cache.put("k", "stale");
+
+    cache.put("k", large);
+    assertThat(cache.putIfAbsent("k", large)).isNull();
+    assertThat(cache.get("k", () -> large)).isSameAs(large);
+
+    assertThat(cache.get("k")).isNull();
+    assertThat(cache.get("other", String.class)).isEqualTo("kept");
+  }
+
+  @Test
   void nullIsAValue() {
     cache.put("k", null);
     assertThat(cache.get("k")).isNotNull().extracting(Cache.ValueWrapper::get).isNull();

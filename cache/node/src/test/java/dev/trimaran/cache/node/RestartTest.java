@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -190,6 +191,19 @@ final class RestartTest {
           assertThat(client.ask("DEL text")).isEqualTo(":1");
         });
     start(log, client -> assertThat(client.ask("EXISTS text number")).isEqualTo(":1"));
+  }
+
+  @Test
+  void keysInAFileOfRedisKeepTheirIdleTime() throws IOException {
+    // "REDIS0010", idle for 1,000 s, a = x, b = x, the end, and a checksum of 0, which means none.
+    String file = "524544495330303130 f843e8 0001610178 0001620178 ff 0000000000000000";
+    Files.write(directory.resolve("dump.rdb"), HexFormat.of().parseHex(file.replace(" ", "")));
+    start(
+        false,
+        client -> {
+          assertThat(client.ask("OBJECT IDLETIME a")).matches(":10\\d\\d");
+          assertThat(client.ask("OBJECT IDLETIME b")).matches(":\\d\\d?");
+        });
   }
 
   @ParameterizedTest
