@@ -177,7 +177,8 @@ def exercise(containers, hosts):
     # As with a real DNS, the first container starts before any name resolves.
     hosts.write_text("127.0.0.1 localhost\n")
     first.start()
-    until("the first node serves HTTP", lambda: first.passes(first.spec.live or (2379, "/livez")))
+    until("the first node is alive", lambda: first.passes(first.spec.live or (2379, "/livez")))
+    assert not first.passes((2379, "/version")), "/livez did not answer before the roles had started"
     until("the first node has started its roles", lambda: first.passes((2379, "/version")))
     assert not first.passes(first.spec.ready), "a node is ready without a majority"
     with open(hosts, "a") as names:

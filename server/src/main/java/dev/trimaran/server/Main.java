@@ -14,6 +14,7 @@ import dev.trimaran.server.dashboard.TraceViewer;
 import dev.trimaran.server.logging.Logging;
 import dev.trimaran.server.node.EventRestore;
 import dev.trimaran.server.node.KvServer;
+import dev.trimaran.server.node.StartupProbes;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -134,11 +135,15 @@ public final class Main {
       out.print(resolution.describe());
       return 0;
     }
-    Logging.choose(config.log().level(), config.log().json());
     if (backup != null) {
+      Logging.choose(config.log().level(), config.log().json());
       return restore(config, backup, out, err);
     }
-    return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : FAILED;
+    // Before everything else, even logging, so that /livez answers as early as possible.
+    try (var _ = StartupProbes.open(config)) {
+      Logging.choose(config.log().level(), config.log().json());
+      return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : FAILED;
+    }
   }
 
   private static int restore(ServerConfig config, Path backup, PrintStream out, PrintStream err) {

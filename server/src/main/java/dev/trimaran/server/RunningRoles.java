@@ -8,7 +8,6 @@ import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
 import dev.trimaran.server.node.KvServer;
 import dev.trimaran.server.node.RaftHost;
-import dev.trimaran.server.node.StartupProbes;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ final class RunningRoles implements AutoCloseable {
    */
   static RunningRoles start(ServerConfig config) throws IOException {
     RunningRoles running = new RunningRoles(config);
-    try (var _ = StartupProbes.open(config)) {
+    try {
       running.startAll(config);
       running.dashboard.serve(new Dashboard.Systems(running.store, running.cache, running.events));
       return running;

@@ -6,22 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.base.NodeId;
-import dev.trimaran.base.port.Randomness;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.etcd.PutRequest;
-import dev.trimaran.raft.core.engine.RaftCore;
-import dev.trimaran.raft.core.model.Configuration;
-import dev.trimaran.raft.core.model.Consensus;
-import dev.trimaran.raft.core.model.RaftLimits;
-import dev.trimaran.raft.core.model.Restored;
-import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.http.StartupPort;
 import dev.trimaran.server.node.StartupProbes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,37 +25,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What probes and clients get from a node that is still loading its data. */
 @Timeout(120)
-public class StartupProbesTest {
-
-  private static final Semaphore LOADING = new Semaphore(0);
-  private static final Semaphore LOADED = new Semaphore(0);
-
-  /** Holds up the start of the first role, as a long log does. */
-  public static final class SlowStart implements ConsensusFactory {
-
-    public SlowStart() {
-      LOADING.release();
-      LOADED.acquireUninterruptibly();
-    }
-
-    @Override
-    public Consensus create(
-        NodeId self,
-        Configuration initial,
-        RaftLimits limits,
-        Restored restored,
-        Randomness random) {
-      return new RaftCore(self, initial, limits, restored, random);
-    }
-  }
+class StartupProbesTest {
 
   @TempDir private Path directory = Path.of("");
   private final List<Integer> ports = FreePorts.pick(3);
@@ -100,11 +69,8 @@ public class StartupProbesTest {
 
   @Test
   void aLoadingNodeIsAliveAndNotReadyOnEveryPortThatHasProbes() throws Exception {
-    ServerConfig config = config("--roles=kv,events", "--consensus=" + SlowStart.class.getName());
-    var starting = new FutureTask<>(() -> RunningRoles.start(config));
-    Thread.ofPlatform().start(starting);
-    LOADING.acquire();
-    try {
+    ServerConfig config = config("--roles=kv,events");
+    try (var _ = StartupProbes.open(config)) {
       for (int port : ports) {
         assertThat(healthCheck(port, "/livez")).isEqualTo("0 healthy");
         assertThat(healthCheck(port, "/readyz")).startsWith("1 ").contains("503", "is starting");
@@ -113,13 +79,29 @@ public class StartupProbesTest {
       assertThat(ask(client, "POST /v3/kv/put")).contains(" 503 ", "etcdserver: no leader");
       assertThat(ask(events, "GET /livez?liveCode=200")).contains(" 200 ");
       assertThat(ask(events, "GET /health/live")).contains(" 503 ");
-    } finally {
-      LOADED.release();
+
+      try (RunningRoles node = RunningRoles.start(config)) {
+        node.ready().join();
+        for (int port : ports) {
+          assertThat(healthCheck(port, "/readyz")).isEqualTo("0 healthy");
+        }
+      }
     }
-    try (RunningRoles node = starting.get()) {
-      node.ready().join();
-      for (int port : ports) {
-        assertThat(healthCheck(port, "/readyz")).isEqualTo("0 healthy");
+  }
+
+  @Test
+  void connectionsBeyondTheLimitAreClosed() throws IOException {
+    List<Socket> idle = new ArrayList<>();
+    try (var _ = StartupProbes.open(config())) {
+      while (idle.size() <= StartupPort.MAX_CONNECTIONS) {
+        idle.add(new Socket("127.0.0.1", client));
+      }
+      assertThat(idle.getLast().getInputStream().read()).isEqualTo(-1);
+      idle.getFirst().getOutputStream().write("GET /livez HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+      assertThat(idle.getFirst().getInputStream()).asString(UTF_8).contains(" 200 ");
+    } finally {
+      for (Socket socket : idle) {
+        socket.close();
       }
     }
   }
@@ -139,9 +121,8 @@ public class StartupProbesTest {
   }
 
   @Test
-  void aFailedStartLeavesNoPortBehind() {
-    assertThatThrownBy(() -> RunningRoles.start(config("--roles=kv,events", "--consensus=absent")))
-        .isInstanceOf(IOException.class);
+  void portsThatNoRoleTookOverAreFreed() {
+    StartupProbes.open(config("--roles=kv,events")).close();
     for (int port : ports) {
       assertThatThrownBy(() -> ask(port, "GET /livez")).isInstanceOf(ConnectException.class);
     }

@@ -1,37 +1,35 @@
 package dev.trimaran.server.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.trimaran.base.file.PemFile;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.timeout.ReadTimeoutHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.util.concurrent.TimeUnit;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers HTTP/1.1 requests on an address until the server that owns the address has started.
+ * Answers HTTP/1.1 requests on an address until the server that owns the address has started. It
+ * uses the JDK's sockets and no logger, because loading Netty and Logback takes about a second.
  *
  * <p>An HTTP/2 connection is closed before its handshake completes. A gRPC client therefore never
  * considers this node connected, and sends its calls to the other nodes.
  */
 public final class StartupPort implements AutoCloseable {
+
+  /** Further connections are closed at once. */
+  public static final int MAX_CONNECTIONS = 128;
 
   /** What the port says. */
   @FunctionalInterface
@@ -41,10 +39,17 @@ public final class StartupPort implements AutoCloseable {
     @Nullable HttpReply to(String method, String uri);
   }
 
-  private final EventLoopGroup loop;
+  private final ServerSocket listener;
+  private final HttpLimits limits;
+  private final Answers answers;
+  private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
+  private final Thread acceptor =
+      Thread.ofPlatform().daemon().name("startup-probes").unstarted(this::accept);
 
-  private StartupPort(EventLoopGroup loop) {
-    this.loop = loop;
+  private StartupPort(ServerSocket listener, HttpLimits limits, Answers answers) {
+    this.listener = listener;
+    this.limits = limits;
+    this.answers = answers;
   }
 
   /**
@@ -59,80 +64,117 @@ public final class StartupPort implements AutoCloseable {
       HttpLimits limits,
       Answers answers)
       throws IOException {
-    SslContext tls =
-        identity == null
-            ? null
-            : SslContextBuilder.forServer(identity.key(), identity.chain())
-                .sslProvider(SslProvider.JDK)
-                .build();
-    var threads = new DefaultThreadFactory("startup-probes", true);
-    var port =
-        new StartupPort(new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()));
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(port.loop)
-            .channel(NioServerSocketChannel.class)
-            .childHandler(initializer(tls, limits, answers))
-            .bind(address)
-            .awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      port.close();
-      throw new IOException("cannot listen on " + address, bound.cause());
+    ServerSocket listener = identity == null ? new ServerSocket() : encrypted(identity);
+    try {
+      listener.bind(address, 2 * MAX_CONNECTIONS);
+    } catch (IOException e) {
+      listener.close();
+      throw e;
     }
+    var port = new StartupPort(listener, limits, answers);
+    port.acceptor.start();
     return port;
   }
 
-  private static ChannelInitializer<Channel> initializer(
-      @Nullable SslContext tls, HttpLimits limits, Answers answers) {
-    return new ChannelInitializer<>() {
-      @Override
-      protected void initChannel(Channel channel) {
-        if (!ConnectionLimit.OF_PROCESS.admit(channel)) {
-          return;
+  private static ServerSocket encrypted(PemFile.Identity identity) throws IOException {
+    try {
+      char[] noPassword = {};
+      KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend time on a derived key.
+      store.load(null, null);
+      store.setKeyEntry(
+          "node", identity.key(), noPassword, identity.chain().toArray(Certificate[]::new));
+      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keys.init(store, noPassword);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(keys.getKeyManagers(), null, null);
+      return context.getServerSocketFactory().createServerSocket();
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket socket = listener.accept();
+        if (connections.tryAcquire()) {
+          Thread.ofPlatform().daemon().name("startup-probe").start(() -> serve(socket));
+        } else {
+          socket.close();
         }
-        if (tls != null) {
-          channel.pipeline().addLast(tls.newHandler(channel.alloc()));
-        }
-        channel
-            .pipeline()
-            .addLast(new ReadTimeoutHandler(limits.firstBytes().toMillis(), TimeUnit.MILLISECONDS))
-            .addLast(new HttpServerCodec())
-            .addLast(new HttpObjectAggregator(limits.bodyBytes()))
-            .addLast(new Responder(answers));
       }
-    };
+    } catch (IOException _) {
+      // The listener has been closed.
+    }
   }
 
   /** Answers one request and closes the connection, so that no client keeps it in a pool. */
-  private static final class Responder extends SimpleChannelInboundHandler<FullHttpRequest> {
-
-    private final Answers answers;
-
-    Responder(Answers answers) {
-      this.answers = answers;
-    }
-
-    @Override
-    protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
-      boolean isHttp1 =
-          request.decoderResult().isSuccess() && request.protocolVersion().majorVersion() == 1;
-      HttpReply reply = isHttp1 ? answers.to(request.method().name(), request.uri()) : null;
+  private void serve(Socket socket) {
+    try (socket) {
+      socket.setSoTimeout((int) limits.firstBytes().toMillis());
+      InputStream in = new BufferedInputStream(socket.getInputStream());
+      String head = head(in);
+      String[] request = head.lines().findFirst().orElse("").split(" ", 3);
+      boolean isHttp1 = request.length == 3 && request[2].startsWith("HTTP/1.");
+      HttpReply reply = isHttp1 ? answers.to(request[0], request[1]) : null;
       if (reply == null) {
-        ctx.close();
         return;
       }
-      var unused = HttpHandler.write(ctx, reply, request.method().equals(HttpMethod.HEAD), false);
+      OutputStream out = socket.getOutputStream();
+      if (head.toLowerCase(Locale.ROOT).contains("\nexpect: 100-continue")) {
+        out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1));
+        in.skipNBytes(1);
+      }
+      write(out, reply, request[0].equals("HEAD"));
+      socket.shutdownOutput();
+      // Closing with unread input resets the connection, and the client could lose the reply.
+      in.skipNBytes(limits.bodyBytes());
+    } catch (IOException _) {
+      // The client has closed the connection, or was silent for too long.
+    } finally {
+      connections.release();
     }
+  }
 
-    @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-      ctx.close();
+  /** The request line and the headers; empty if they are too long or incomplete. */
+  private String head(InputStream in) throws IOException {
+    var head = new StringBuilder();
+    for (int next; head.length() < limits.headerBytes() && (next = in.read()) >= 0; ) {
+      if (next == '\n' && !head.isEmpty() && head.charAt(head.length() - 1) == '\n') {
+        return head.toString();
+      }
+      if (next != '\r') {
+        head.append((char) next);
+      }
+    }
+    return "";
+  }
+
+  private static void write(OutputStream out, HttpReply reply, boolean withoutBody)
+      throws IOException {
+    String head =
+        String.join(
+            "\r\n",
+            "HTTP/1.1 " + reply.status() + (reply.status() == 503 ? " Service Unavailable" : " OK"),
+            "Content-Type: " + reply.contentType(),
+            "Content-Length: " + reply.body().length,
+            "Connection: close\r\n\r\n");
+    out.write(head.getBytes(ISO_8859_1));
+    if (!withoutBody) {
+      out.write(reply.body());
     }
   }
 
   /** The address is free when this returns. */
   @Override
   public void close() {
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    try {
+      listener.close();
+      acceptor.join(); // The system keeps the address bound until the thread has left accept.
+    } catch (IOException _) {
+      // Binding the address will report it if it is still in use.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

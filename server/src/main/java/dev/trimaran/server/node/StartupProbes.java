@@ -12,8 +12,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers health probes while the roles of a node load their data, which can take minutes. Without
@@ -23,8 +21,6 @@ import org.slf4j.LoggerFactory;
  * calls {@link #release} and binds the address itself.
  */
 public final class StartupProbes implements AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(StartupProbes.class);
 
   private static final String STARTING = "this node is starting and still loads its data";
 
@@ -74,9 +70,8 @@ public final class StartupProbes implements AutoCloseable {
       StartupPort port = StartupPort.open(address.resolve(), identity, limits, answers);
       own.put(address, port);
       HELD.put(address, port);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The role fails for the same reason, and its error names the setting to change.
-      LOG.debug("no probes on {} during start-up: {}", address, e.toString());
     }
   }
 
