@@ -9,7 +9,6 @@ import dev.trimaran.server.node.KvServer;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -43,7 +42,7 @@ final class Lifecycle {
     try {
       node = RunningRoles.start(config);
     } catch (IOException | RuntimeException e) {
-      LOG.error("{} cannot start: {}", name, reason(config, e));
+      LOG.error("{} cannot start: {}", name, StartupErrors.explain(config, e));
       LOG.debug("the cause", e);
       return false;
     }
@@ -82,14 +81,6 @@ final class Lifecycle {
     if (System.getProperty("io.netty.leakDetection.level") == null) {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
-  }
-
-  /** The file system says little more than a path. */
-  private static String reason(ServerConfig config, Exception e) {
-    return e instanceof FileSystemException
-        ? "the data directory %s cannot be used (%s); choose another by --data-dir"
-            .formatted(config.member().dataDir(), e)
-        : String.valueOf(e.getMessage());
   }
 
   /** Says what those wait for who started this process. */

@@ -136,14 +136,19 @@ public final class Main {
       return 0;
     }
     if (backup != null) {
-      Logging.choose(config.log().level(), config.log().json());
+      startLogging(config);
       return restore(config, backup, out, err);
     }
     // Before everything else, even logging, so that /livez answers as early as possible.
     try (var _ = StartupProbes.open(config)) {
-      Logging.choose(config.log().level(), config.log().json());
+      startLogging(config);
       return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : FAILED;
     }
+  }
+
+  private static void startLogging(ServerConfig config) {
+    Logging.nameNode(config.member().name());
+    Logging.choose(config.log().level(), config.log().json());
   }
 
   private static int restore(ServerConfig config, Path backup, PrintStream out, PrintStream err) {

@@ -20,6 +20,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,6 +129,16 @@ class StartupProbesTest {
       assertThatThrownBy(() -> ask(port, "GET /livez")).isInstanceOf(ConnectException.class);
     }
     assertThat(healthCheck(client, "/livez")).startsWith("1 unhealthy: no response");
+  }
+
+  @Test
+  void aTakenMetricsPortIsReportedUnderItsOwnFlag() throws IOException {
+    try (var _ = new ServerSocket(metrics, 1, InetAddress.getLoopbackAddress())) {
+      for (String role : List.of("kv", "cache")) {
+        assertThatThrownBy(() -> RunningRoles.start(config("--roles=" + role)))
+            .hasMessageContainingAll("metrics on 127.0.0.1:" + metrics, "--listen-metrics");
+      }
+    }
   }
 
   /** Waits for the first sample of the statistics. */

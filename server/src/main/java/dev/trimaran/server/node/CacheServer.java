@@ -11,7 +11,6 @@ import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.http.HttpPort;
 import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.metrics.CacheMetrics;
@@ -141,8 +140,7 @@ public final class CacheServer implements AutoCloseable {
                 "/livez", _ -> CompletableFuture.completedFuture(alive()),
                 "/readyz", _ -> CompletableFuture.completedFuture(readiness()),
                 "/metrics", _ -> CompletableFuture.completedFuture(metrics.scrape())));
-    StartupProbes.release(address);
-    HttpPort.open(loop, NioServerSocketChannel.class, address.resolve(), routes);
+    Ports.openMetrics(loop, NioServerSocketChannel.class, address, routes);
   }
 
   private HttpReply alive() {

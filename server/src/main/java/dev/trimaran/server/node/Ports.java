@@ -13,6 +13,8 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -122,7 +124,6 @@ final class Ports implements AutoCloseable {
       List<ServerServiceDefinition> services,
       HttpRoutes routes)
       throws IOException {
-    HttpPort metrics = null;
     HttpLimits limits =
         routes.posts() == HttpPostHandler.NONE
             ? HttpLimits.DEFAULT
@@ -131,6 +132,7 @@ final class Ports implements AutoCloseable {
     SharedPort shared = new SharedPort(routes, limits);
     ServerCredentials credentials = credentials(door, shared);
     OpenStreams streams = new OpenStreams();
+    Server grpc;
     try {
       NettyServerBuilder builder =
           NettyServerBuilder.forAddress(door.listen().getFirst().resolve(), credentials)
@@ -153,19 +155,42 @@ final class Ports implements AutoCloseable {
         builder.directExecutor();
       }
       door.listen().stream().skip(1).forEach(a -> builder.addListenAddress(a.resolve()));
-      Server grpc = builder.build();
+      grpc = builder.build();
       door.listen().forEach(StartupProbes::release);
       grpc.start();
-      HostPort address = door.metrics().orElse(null);
-      if (address != null) {
-        StartupProbes.release(address);
-        metrics = HttpPort.open(loops.group(), loops.type(), address.resolve(), routes.unguarded());
-      }
-      return new Ports(loops, shared, streams, grpc, metrics);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for clients on %s: %s; is another server running there? %s"
               .formatted(door.listen(), reason(e), "Choose another by " + door.flag()),
+          e);
+    }
+    try {
+      HostPort address = door.metrics().orElse(null);
+      HttpPort metrics =
+          address == null
+              ? null
+              : openMetrics(loops.group(), loops.type(), address, routes.unguarded());
+      return new Ports(loops, shared, streams, grpc, metrics);
+    } catch (IOException e) {
+      grpc.shutdownNow();
+      throw e;
+    }
+  }
+
+  /** Listens on the address for metrics and health probes. */
+  static HttpPort openMetrics(
+      EventLoopGroup loops,
+      Class<? extends ServerChannel> type,
+      HostPort address,
+      HttpRoutes routes)
+      throws IOException {
+    StartupProbes.release(address);
+    try {
+      return HttpPort.open(loops, type, address.resolve(), routes);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot listen for metrics on %s: %s; is another server running there? %s"
+              .formatted(address, reason(e), "Choose another by --listen-metrics"),
           e);
     }
   }

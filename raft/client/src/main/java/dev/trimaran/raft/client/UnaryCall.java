@@ -1,5 +1,6 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.Durations;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientStreamTracer;
@@ -67,7 +68,7 @@ final class UnaryCall<Q, R> {
     this.config = config;
     this.method = method;
     this.request = request;
-    this.deadlineNanos = System.nanoTime() + config.timeout().toNanos();
+    this.deadlineNanos = System.nanoTime() + Durations.nanos(config.timeout());
     this.endpoint = endpoints.first();
   }
 
@@ -115,7 +116,7 @@ final class UnaryCall<Q, R> {
   }
 
   private long attemptNanos() {
-    return config.attemptTimeout().toNanos();
+    return Durations.nanos(config.attemptTimeout());
   }
 
   private void failed(KvException failure) {
@@ -131,7 +132,7 @@ final class UnaryCall<Q, R> {
     long pause = attempts < endpoints.size() ? 0 : pauseMillis();
     boolean hopeless =
         !config.waitForEndpoint() && pause > 0 && chosen.kind() == KvException.Kind.UNREACHABLE;
-    if (hopeless || System.nanoTime() + Duration.ofMillis(pause).toNanos() >= deadlineNanos) {
+    if (hopeless || Duration.ofMillis(pause).toNanos() >= deadlineNanos - System.nanoTime()) {
       outcome.completeExceptionally(chosen);
     } else if (pause == 0) {
       attempt();
