@@ -1,7 +1,7 @@
 package dev.trimaran.io.disk;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.file.Directories;
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
@@ -74,7 +74,7 @@ public final class FileDisk implements Disk, Closeable {
     DirectoryLock lock = DirectoryLock.take(root);
     try {
       FileNames names =
-          Directories.hasWindowsRules(root) ? WindowsFileNames.recover(root) : new PosixFileNames();
+          Platform.hasWindowsRules(root) ? WindowsFileNames.recover(root) : new PosixFileNames();
       return new FileDisk(root, lock, names, owner);
     } catch (IOException | RuntimeException e) {
       lock.close();
@@ -255,8 +255,10 @@ public final class FileDisk implements Disk, Closeable {
             e);
       }
     }
-    if (above != null) {
-      Directories.sync(above);
+    if (above != null && !Platform.hasWindowsRules(above)) {
+      try (FileChannel parent = FileChannel.open(above, StandardOpenOption.READ)) {
+        parent.force(true);
+      }
     }
   }
 

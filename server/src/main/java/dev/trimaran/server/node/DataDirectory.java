@@ -1,6 +1,6 @@
 package dev.trimaran.server.node;
 
-import dev.trimaran.base.file.Directories;
+import dev.trimaran.events.client.archive.PrivateFiles;
 import dev.trimaran.io.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ final class DataDirectory {
     try (FileDisk _ = FileDisk.open(directory, "restore")) {
       requireRestorable(directory);
       Files.write(directory.resolve(MARK), new byte[0]);
-      Directories.sync(directory);
+      PrivateFiles.force(directory);
       for (Path file : content(directory)) {
         if (!file.endsWith(MARK)) {
           delete(file);
@@ -72,9 +72,9 @@ final class DataDirectory {
 
   /** All is written and durable: servers may start on it. */
   static void endRestore(Path directory) throws IOException {
-    Directories.sync(directory);
+    PrivateFiles.force(directory);
     Files.delete(directory.resolve(MARK));
-    Directories.sync(directory);
+    PrivateFiles.force(directory);
   }
 
   private static List<Path> content(Path directory) throws IOException {

@@ -1,6 +1,6 @@
 package dev.trimaran.events.client.archive;
 
-import dev.trimaran.base.file.Directories;
+import dev.trimaran.base.file.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -46,9 +46,13 @@ public final class PrivateFiles {
     }
   }
 
-  /** Forces the names in a directory to the disk. */
+  /** Syncs the names in a directory to disk, except on Windows, which has no such call. */
   public static void force(Path directory) throws IOException {
-    Directories.sync(directory);
+    if (!Platform.hasWindowsRules(directory)) {
+      try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
+        names.force(true);
+      }
+    }
   }
 
   private static FileAttribute<?>[] permissions(Path path, String permissions) {
