@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -288,9 +289,16 @@ public final class CacheNode implements AutoCloseable {
   }
 
   private void end(boolean sound) {
-    if (loop.isShuttingDown()) {
-      return;
+    try {
+      if (!loop.isShuttingDown()) {
+        stop(sound);
+      }
+    } catch (RejectedExecutionException e) {
+      LOG.debug("another thread has stopped the cache meanwhile", e);
     }
+  }
+
+  private void stop(boolean sound) {
     execution.ending();
     ClusterLoop cluster = execution.cluster();
     if (sound && cluster != null) {
