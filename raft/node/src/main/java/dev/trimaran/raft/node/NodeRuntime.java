@@ -63,16 +63,7 @@ final class NodeRuntime {
     Consensus core =
         factory.create(
             config.self(), initial, config.raft(), stored.restored(), world.randomness());
-    this.wal =
-        new Wal(
-            new Wal.Context(
-                world,
-                config.wal(),
-                config.identity(),
-                context.inbox(),
-                context.bugs().contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC)),
-            stored.log(),
-            new LogListener());
+    this.wal = openLog(stored);
     if (stored.resetTo() != null) {
       wal.reset(stored.resetTo(), () -> {});
     }
@@ -128,6 +119,14 @@ final class NodeRuntime {
         reader,
         () -> driver().view().committed(),
         new AppliedRewriter(segments, applier::applied));
+  }
+
+  private Wal openLog(StoredState stored) throws IOException {
+    RaftNodeConfig config = context.config();
+    boolean early = context.bugs().contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC);
+    var walContext =
+        new Wal.Context(context.world(), config.wal(), config.identity(), context.inbox(), early);
+    return new Wal(walContext, stored.log(), new LogListener());
   }
 
   private SegmentRewriter rewriter(KeptLog log, KeptLogReader reader) {
