@@ -24,8 +24,11 @@ public record NodeFacts(
     boolean voter,
     int release) {
 
+  /** Since 0.3.0, scripts and function libraries may say {@code server} for {@code redis}. */
+  public static final int RELEASE_WITH_SERVER_NAME = 2;
+
   /** The version of the protocol between nodes that this release speaks. */
-  public static final int RELEASE = 1;
+  public static final int RELEASE = RELEASE_WITH_SERVER_NAME;
 
   public static final int MOST_WEIGHT = 100;
 

@@ -46,6 +46,11 @@ final class ClusterErrors {
       new CommandException(
           "ERR the change may or may not last: the cluster's table has no majority, and has not accepted it");
 
+  static final CommandException LIBRARY_TOO_NEW =
+      new CommandException(
+          "ERR the library uses the name 'server', which nodes of release 0.2.0 do not know; use"
+              + " 'redis' instead, or upgrade all nodes first");
+
   static final CommandException TOO_MANY_DEFINITIONS =
       new CommandException(
           "ERR the users and functions of a cluster may take 1 MiB together; remove some");

@@ -137,6 +137,11 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   /** Runs a request that needs no primary. */
   final void runLocal(Arguments request, Route route) {
+    if (route == Route.DEFINITION && ReleaseGate.rejects(request, router.peers.table())) {
+      staged.refused(ClusterErrors.LIBRARY_TOO_NEW);
+      answerStaged();
+      return;
+    }
     SortedMap<String, String> before =
         route == Route.DEFINITION ? router.routed.definitions() : null;
     router.run(this, request);

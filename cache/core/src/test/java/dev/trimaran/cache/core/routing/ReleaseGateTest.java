@@ -1,0 +1,57 @@
+package dev.trimaran.cache.core.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.ring.NodeFacts;
+import dev.trimaran.cache.core.ring.OwnershipTable;
+import dev.trimaran.cache.core.ring.RingShape;
+import dev.trimaran.cache.core.ring.Slots;
+import dev.trimaran.cache.core.ring.TableCommand;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReleaseGateTest {
+
+  private static OwnershipTable join(OwnershipTable table, int release) {
+    var facts = new NodeFacts("n1", "", "", "", "", 1, true, release);
+    var shape = new RingShape(new Slots(1), 1, 1);
+    return table.apply(new TableCommand.Join(facts, release, table.previousRun(facts), shape));
+  }
+
+  @Test
+  void aLibraryThatNeedsTheServerNameWaitsForTheLastUpgrade() {
+    var valkey = Arguments.of("FUNCTION", "load", "REPLACE", "#!lua name=a\nserver.log()");
+    var redis = Arguments.of("FUNCTION", "LOAD", "#!lua name=server\nredis.log()");
+    OwnershipTable mixed = join(OwnershipTable.EMPTY, 1);
+    assertThat(ReleaseGate.rejects(valkey, mixed)).isTrue();
+    assertThat(ReleaseGate.rejects(redis, mixed)).isFalse();
+    assertThat(ReleaseGate.rejects(valkey, join(mixed, NodeFacts.RELEASE))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "server.f()",
+        "local s = server",
+        "-- it's\nserver.f()",
+        "f('\\\\', [[']], server)"
+      })
+  void theNameIsFoundInCode(String code) {
+    assertThat(ReleaseGate.usesServerName(code)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-- the server",
+        "--[==[ ]] \n server ]==]",
+        "f('\\' server', \"server\", [[server]])",
+        "servers = a.server + my_server",
+        "'server\\"
+      })
+  void commentsStringsAndOtherNamesDoNotCount(String code) {
+    assertThat(ReleaseGate.usesServerName(code)).isFalse();
+  }
+}
