@@ -41,7 +41,8 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     this.own = own;
     this.nodes = List.copyOf(nodes);
     raft.onAsk(
-        VersionNegotiation.answering((_, _) -> CompletableFuture.completedFuture(own.encode())));
+        VersionNegotiation.answering(
+            (_, _) -> CompletableFuture.completedFuture(this.own.encode())));
     this.asker = Thread.ofVirtual().name("event store members").start(this::run);
   }
 
