@@ -49,7 +49,7 @@
   {#each moment.nodes as node}
     {@const at = places.get(node.name)!}
     {@const word = node.health === "alive" ? (node.state?.role ?? "no record") : node.health}
-    <g transform="translate({at.x} {at.y})" class="node {word} hue{(node.state?.term ?? 0) % 6}" class:missing={node.health !== "alive"}>
+    <g transform="translate({at.x} {at.y})" class="node {word} hue{(node.state?.term ?? 0) % 6} {node.health === 'alive' ? '' : 'missing'}">
       <circle r={radius} />
       {#if isSmall}
         <text y="-11" class="name">{node.name}</text>

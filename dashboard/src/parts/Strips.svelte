@@ -30,7 +30,7 @@
   <text x={x(end)} y="-4" text-anchor="end">{end - 1}</text>
   {#each moment.nodes as { name, state, ageMs }, row}
     {@const wrong = divergence(state, moment.leader)}
-    <g transform="translate(0 {HEIGHT * row})" class:stale={ageMs !== undefined}>
+    <g transform="translate(0 {HEIGHT * row})" class={ageMs === undefined ? "current" : "stale"}>
       <text y="16">{name}</text>
       {#each state ? runs(state) : [] as run}
         <g class="hue{run.term % 6}" class:open={run.isOpen}>
