@@ -47,11 +47,11 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- -DskipTests skips both kinds of tests; -DskipITs those that start processes. -->
+    <!-- By default only the quick tests run: classes named *Test, without the tags slow and long.
+         The profiles integration and long select the others. -->
     <skipTests>false</skipTests>
-    <skipITs>${skipTests}</skipITs>
-    <!-- Tests with this tag take a minute or so each; -Dlong runs them too. -->
-    <excludedGroups>long</excludedGroups>
+    <skipITs>true</skipITs>
+    <excludedGroups>slow,long</excludedGroups>
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -65,8 +65,10 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- How many classes of tests a module runs at once, each in a JVM of its own. -->
     <test.jvms>1</test.jvms>
-    <!-- The optimizing compiler waits twenty times as long as usual: most code of a test ends before it pays. -->
-    <test.jvm.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.jvm.jit>
+    <!-- Quick tests end before the optimizing compiler would pay for its work, so it is off. -->
+    <test.jvm.jit>-XX:TieredStopAtLevel=1</test.jvm.jit>
+    <!-- For longer tests it compiles only code that is twenty times as hot as its usual threshold. -->
+    <hot.code.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</hot.code.jit>
     <test.jvm.args>-Xmx1g -XX:+UseSerialGC ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
   </properties>
 
@@ -573,18 +575,19 @@
         </plugins>
       </build>
     </profile>
-    <!-- Error Prone with NullAway, and Javadoc that its tool refuses, as errors. Left out of a hurried
-         inner loop by -Dquick. Off are a matter of taste (MissingSummary), and what is meant here:
-         ordinals on the wire, bytes as arrays, and chains of futures that end in a completion handed
-         to an inbox. -->
+    <!-- Error Prone with NullAway, and Javadoc that its tool refuses, as errors: ./build lint.
+         It has its own build directory, so it can run at the same time as tests. The disabled checks
+         are a matter of taste (MissingSummary) or flag what is intended here: ordinals on the wire,
+         bytes as arrays, and chains of futures that end in a completion handed to an inbox. -->
     <profile>
-      <id>checks</id>
+      <id>lint</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>lint</name>
         </property>
       </activation>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -595,7 +598,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xdoclint:all/protected,-missing</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:MissingSummary:OFF -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:MissingSummary:OFF -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.children="append">
                 <!-- bugs as compile errors -->
@@ -616,7 +619,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The formatter needs a JDK 25 Maven; -Dquick leaves it out too. -->
+    <!-- The formatter needs a JDK 25 Maven. ./build lint checks the format, spotless:apply corrects it. -->
     <profile>
       <id>format</id>
       <activation>
@@ -636,25 +639,49 @@
                 </googleJavaFormat>
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <id>format-check</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <skip>${quick.skip}</skip>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The tests that the default leaves out, except those tagged long: the tag slow, and classes named *IT. -->
+    <profile>
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>integration</name>
+        </property>
+      </activation>
       <properties>
-        <quick.skip>false</quick.skip>
+        <skipITs>${skipTests}</skipITs>
+        <excludedGroups>long</excludedGroups>
+        <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>slow</groups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A class named by -Dtest, whether *Test or *IT, also runs its slow tests. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+        <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
     </profile>
+    <!-- No tag is excluded. -->
     <profile>
       <id>long</id>
       <activation>
@@ -663,18 +690,9 @@
         </property>
       </activation>
       <properties>
+        <skipITs>${skipTests}</skipITs>
         <excludedGroups>no-such-tag</excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <quick.skip>true</quick.skip>
+        <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
     </profile>
   </profiles>

@@ -20,10 +20,20 @@ class MutantsTest {
       names = {"SNAPSHOT_WITHOUT_LOG_RESET", "ACKNOWLEDGE_BEFORE_FSYNC"})
   void aRandomRunFindsTheBug(PlantedBug bug) {
     String found = "";
-    for (int seed = 1; seed <= MOST_SEEDS && found.isEmpty(); seed++) {
-      found = whatBroke(bug, seed);
+    for (int i = 0; i < MOST_SEEDS && found.isEmpty(); i++) {
+      found = whatBroke(bug, 1 + (recordedSeed(bug) - 1 + i) % MOST_SEEDS);
     }
     assertThat(found).as("what broke under %s", bug).contains(guarantee(bug));
+  }
+
+  /** A seed that finds the bug. The search starts there, and tries all others if it no longer does. */
+  private static int recordedSeed(PlantedBug bug) {
+    return switch (bug) {
+      case VOTE_CLEARED_ON_STEP_DOWN -> 174;
+      case COMMIT_EARLIER_TERM_BY_COUNTING -> 2617;
+      case READ_WITHOUT_QUORUM, LEASE_READ_BY_LOCAL_TICKS -> 268;
+      default -> 1;
+    };
   }
 
   /** Words of the guarantee that the bug breaks: another failure would be another bug. */

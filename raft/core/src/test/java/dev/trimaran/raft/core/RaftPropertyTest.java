@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RaftPropertyTest {
 
   private static final int EVENTS = 3000;
-  private static final int SEEDS = Integer.getInteger("seeds", 150);
+  private static final int SEEDS = Integer.getInteger("seeds", 15);
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})

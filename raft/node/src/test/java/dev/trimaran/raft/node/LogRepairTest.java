@@ -43,6 +43,15 @@ class LogRepairTest {
         .toList();
   }
 
+  /** Reading the whole log is expensive, so it is read every 100 ms and not after every event. */
+  private static void awaitRepair(SimulatedCluster cluster, NodeId id, List<Entry> model) {
+    for (int i = 0; i < 600 && damaged(cluster, id, model) > 0; i++) {
+      cluster.simulation.run(Duration.ofMillis(100));
+    }
+    assertThat(cluster.simulation.failures().all()).isEmpty();
+    assertThat(damaged(cluster, id, model)).as("damaged entries after a minute").isZero();
+  }
+
   /** Entries that cannot be read; the others are as the model has them. */
   private static long damaged(SimulatedCluster cluster, NodeId id, List<Entry> model) {
     long damaged = 0;
@@ -99,7 +108,7 @@ class LogRepairTest {
         rot(cluster, victim, model, 10 * seed + bit);
       }
       lost += damaged(cluster, victim, model);
-      cluster.await(() -> damaged(cluster, victim, model) == 0);
+      awaitRepair(cluster, victim, model);
       cluster.crash(victim);
       cluster.start(victim);
       cluster.awaitSame();
@@ -115,7 +124,7 @@ class LogRepairTest {
     List<Entry> model = all(cluster, victim);
     cluster.simulation.disk(victim).breakSector(segments(cluster, victim).getFirst(), 20_480);
     assertThat(damaged(cluster, victim, model)).isPositive();
-    cluster.await(() -> damaged(cluster, victim, model) == 0);
+    awaitRepair(cluster, victim, model);
   }
 
   @Test
@@ -144,7 +153,7 @@ class LogRepairTest {
       cluster.simulation.run(Duration.ofSeconds(4));
     }
     cluster.simulation.network().heal();
-    cluster.await(() -> damaged(cluster, victim, model) == 0);
+    awaitRepair(cluster, victim, model);
   }
 
   @Test

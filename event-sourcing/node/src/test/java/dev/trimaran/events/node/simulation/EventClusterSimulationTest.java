@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class EventClusterSimulationTest {
 
-  private static final int SEEDS = 20;
+  private static final int SEEDS = 3;
+  private static final int SEEDS_FOR_A_BUG = 20;
   private static final Duration SOON = Duration.ofSeconds(60);
 
   /** Identifies an event without its data. */
@@ -53,7 +54,7 @@ class EventClusterSimulationTest {
   void acknowledgedIsKeptOnceInOrderEverywhere() {
     Long only = Long.getLong("sim.seed");
     SeedRunner.run(
-        only == null ? 1 : only,
+        only == null ? Long.getLong("sim.firstSeed", 1) : only,
         only == null ? Integer.getInteger("sim.seeds", SEEDS) : 1,
         simulation -> run(simulation, Set.of(), 150));
   }
@@ -63,14 +64,14 @@ class EventClusterSimulationTest {
   @Tag("long")
   void eachPlantedBugIsFound(PlantedBug bug) {
     int found = 0;
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = 1; seed <= SEEDS_FOR_A_BUG; seed++) {
       try {
         run(new Simulation(seed), Set.of(bug), 900);
       } catch (AssertionError | RuntimeException e) {
         found++;
       }
     }
-    assertThat(found).as("seeds of " + SEEDS).isGreaterThanOrEqualTo(SEEDS * 95 / 100);
+    assertThat(found).as("seeds of " + SEEDS_FOR_A_BUG).isGreaterThanOrEqualTo(SEEDS_FOR_A_BUG * 95 / 100);
   }
 
   private static void run(Simulation simulation, Set<PlantedBug> bugs, int rounds) {

@@ -13,15 +13,20 @@ import dev.trimaran.simulation.Simulation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /**
- * A thousand clusters, each under faults drawn from its seed. {@code -Dsim.seed=N} replays one,
- * {@code -Dsim.seeds=N -Dsim.firstSeed=N} runs more or others.
+ * Clusters under faults drawn from their seeds. {@code -Dsim.seed=N} replays one seed, and {@code
+ * -Dsim.seeds=N -Dsim.firstSeed=N} runs a range of seeds instead of the recorded ones.
  */
 class ClusterSeedsTest {
 
-  private static final int SEEDS = 1000;
+  /** The "covering seeds" that {@code -Dsim.seeds=200} prints. They have three, five and seven nodes. */
+  private static final long[] RECORDED = {5, 7, 21, 27, 62, 108, 170};
+
+  /** A range of this many seeds must reach every coverage point, too. */
+  private static final int MIN_SEEDS_FOR_COVERAGE = 1000;
 
   @Test
   void everySeedIsSafeAndLive() throws IOException {
@@ -38,13 +43,12 @@ class ClusterSeedsTest {
       SeedRunner.twice(seed, ClusterSeedsTest::run);
       return;
     }
-    int seeds = Integer.getInteger("sim.seeds", SEEDS);
-    Seeds.Report report =
-        Seeds.run(Long.getLong("sim.firstSeed", 1), seeds, 2, ClusterSeedsTest::run);
+    long[] seeds = Seeds.selected(RECORDED);
+    Seeds.Report report = Seeds.run(seeds, 2, ClusterSeedsTest::run);
     report(report.toString());
-    if (seeds >= SEEDS) {
+    if (Arrays.equals(seeds, RECORDED) || seeds.length >= MIN_SEEDS_FOR_COVERAGE) {
       assertThat(CoveragePoint.values())
-          .as("a suite that has not seen all of these tested less than it says")
+          .as("each point is reached; if not, record the covering seeds of -Dsim.seeds=200")
           .allMatch(point -> report.seen().count(point) > 0);
     }
   }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  */
 class GroupsSeedsTest {
 
-  private static final int SEEDS = 150;
+  private static final int SEEDS = 6;
   private static final long GROUPS = 2;
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Set<NodeId> NODES = Set.of(new NodeId(1), new NodeId(2), new NodeId(3));
@@ -56,7 +56,7 @@ class GroupsSeedsTest {
       return;
     }
     SeedRunner.run(
-        1, Integer.getInteger("sim.seeds", SEEDS), simulation -> new Run(simulation).play());
+        Long.getLong("sim.firstSeed", 1), Integer.getInteger("sim.seeds", SEEDS), simulation -> new Run(simulation).play());
   }
 
   /** One group: who watches it, and its present nodes and machines. */

@@ -3,7 +3,18 @@ package dev.trimaran.raft.node.simulation;
 import dev.trimaran.raft.node.simulation.cluster.Coverage;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.raft.node.simulation.cluster.CoveragePoint;
 import java.util.Locale;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -16,8 +27,47 @@ final class Seeds {
    * What came of it.
    *
    * @param virtualNanos virtual time of all runs, repetitions included
+   * @param bySeed the coverage of each seed
    */
-  record Report(int seeds, long virtualNanos, long wallNanos, Coverage seen) {
+  record Report(long virtualNanos, long wallNanos, SortedMap<Long, Coverage> bySeed) {
+
+    /** The coverage of all seeds together. */
+    Coverage seen() {
+      Coverage all = new Coverage();
+      bySeed.values().forEach(all::add);
+      return all;
+    }
+
+    /**
+     * A small set of the seeds in which {@code times} seeds reach each coverage point, as far as
+     * this run had that many. Chosen greedily.
+     */
+    SortedSet<Long> covering(int times) {
+      List<CoveragePoint> missing = new ArrayList<>();
+      for (int i = 0; i < times; i++) {
+        missing.addAll(List.of(CoveragePoint.values()));
+      }
+      SortedSet<Long> chosen = new TreeSet<>();
+      while (chosen.size() < bySeed.size()) {
+        long best =
+            bySeed.keySet().stream()
+                .filter(seed -> !chosen.contains(seed))
+                .max(Comparator.comparing(seed -> reached(seed, missing).size()))
+                .orElseThrow();
+        List<CoveragePoint> reached = reached(best, missing);
+        if (reached.isEmpty()) {
+          break;
+        }
+        reached.forEach(missing::remove);
+        chosen.add(best);
+      }
+      return chosen;
+    }
+
+    private List<CoveragePoint> reached(long seed, List<CoveragePoint> points) {
+      Coverage coverage = Objects.requireNonNull(bySeed.get(seed));
+      return points.stream().distinct().filter(point -> coverage.count(point) > 0).toList();
+    }
 
     @Override
     public String toString() {
@@ -25,36 +75,44 @@ final class Seeds {
       return String.format(
           Locale.ROOT,
           ("%d seeds, each twice: %.1f simulated hours in %.0f s of wall time,"
-              + " %.1f simulated hours a minute; seen %s"),
-          seeds,
+              + " %.1f simulated hours a minute; seen %s; covering seeds %s"),
+          bySeed.size(),
           hours,
           wallNanos / 1e9,
           hours / (wallNanos / 6e10),
-          seen);
+          seen(),
+          covering(3));
     }
   }
 
   private Seeds() {}
 
+  /** The seeds that {@code -Dsim.seeds} and {@code -Dsim.firstSeed} select, or else the recorded ones. */
+  static long[] selected(long... recorded) {
+    Integer count = Integer.getInteger("sim.seeds");
+    long first = Long.getLong("sim.firstSeed", 1);
+    return count == null ? recorded : LongStream.range(first, first + count).toArray();
+  }
+
   /**
    * @throws AssertionError with the first failure, as soon as there is one
    */
-  static Report run(long first, int count, int threads, Function<Simulation, Coverage> scenario) {
+  static Report run(long[] seeds, int threads, Function<Simulation, Coverage> scenario) {
     long began = System.nanoTime();
-    AtomicLong next = new AtomicLong(first);
+    AtomicInteger next = new AtomicInteger();
     AtomicLong virtual = new AtomicLong();
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    Coverage seen = new Coverage();
+    SortedMap<Long, Coverage> bySeed = new ConcurrentSkipListMap<>();
     Runnable work =
         () -> {
-          for (long seed = next.getAndIncrement();
-              seed < first + count && failure.get() == null;
-              seed = next.getAndIncrement()) {
+          for (int i = next.getAndIncrement();
+              i < seeds.length && failure.get() == null;
+              i = next.getAndIncrement()) {
             try {
               SeedRunner.twice(
-                  seed,
+                  seeds[i],
                   simulation -> {
-                    seen.add(scenario.apply(simulation));
+                    bySeed.put(simulation.seed(), scenario.apply(simulation));
                     virtual.addAndGet(simulation.nowNanos());
                   });
             } catch (AssertionError | RuntimeException e) {
@@ -79,6 +137,6 @@ final class Seeds {
     } else if (failure.get() instanceof RuntimeException exception) {
       throw exception;
     }
-    return new Report(count, virtual.get(), System.nanoTime() - began, seen);
+    return new Report(virtual.get(), System.nanoTime() - began, bySeed);
   }
 }
