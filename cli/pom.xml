@@ -12,6 +12,8 @@
 
   <properties>
     <module.name>dev.trimaran.cli</module.name>
+    <!-- Its tests wait for servers most of the time. -->
+    <test.jvms>2</test.jvms>
   </properties>
 
   <dependencies>

@@ -1,100 +1,23 @@
 package dev.trimaran.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.output.Console;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** The cache of a local cluster of real processes, by the verbs that a user has. */
-class CacheClusterIT {
+class CacheClusterIT extends WithLocalCluster {
 
   private static final int PATIENCE_MILLIS = 60_000;
   private static final String[] KEYS =
       IntStream.range(0, 300).mapToObj(i -> "key:" + i).toArray(String[]::new);
-
-  @TempDir private Path temporary = Path.of("");
-
-  private record Ran(int exit, String out, String err) {}
-
-  @BeforeEach
-  void startServersFromTheClassPath() throws IOException {
-    Path launcher = temporary.resolve("launcher");
-    Files.writeString(
-        launcher,
-        """
-        #!/bin/sh
-        exec '%s' -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \\
-          --sun-misc-unsafe-memory-access=allow -cp '%s' dev.trimaran.server.Main "$@"
-        """
-            .formatted(
-                Path.of(System.getProperty("java.home"), "bin", "java"),
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path"))));
-    assertThat(launcher.toFile().setExecutable(true)).isTrue();
-    System.setProperty("trimaran.launcher", launcher.toString());
-  }
-
-  @AfterEach
-  void down() {
-    attempt("down --force");
-    System.clearProperty("trimaran.launcher");
-  }
-
-  private Path cluster() {
-    return temporary.resolve("cluster");
-  }
-
-  private Ran attempt(String line) {
-    var out = new ByteArrayOutputStream();
-    var err = new ByteArrayOutputStream();
-    List<String> words = new ArrayList<>(List.of(line.split(" ")));
-    words.addAll(List.of("--dir", cluster().toString()));
-    var console =
-        new Console(
-            InputStream.nullInputStream(),
-            new PrintStream(out, true, UTF_8),
-            new PrintStream(err, true, UTF_8),
-            false);
-    int exit = new Cli(console).run(words.toArray(String[]::new));
-    return new Ran(exit, out.toString(UTF_8), err.toString(UTF_8));
-  }
-
-  private String run(String line) {
-    Ran ran = attempt(line);
-    assertThat(ran.exit()).as("%s: %s", line, ran.err()).isZero();
-    return ran.out();
-  }
-
-  /**
-   * On ports below those of other tests and of connections; {@code up} looks whether they are free.
-   */
-  private void up(String flags) {
-    Ran ran;
-    do {
-      int base = ThreadLocalRandom.current().nextInt(10_000, 12_000);
-      ran = attempt("up --no-events --timeout 120 --port-base " + base + flags);
-    } while (ran.err().contains("cannot be opened"));
-    assertThat(ran.exit()).as(ran.err()).isZero();
-  }
 
   private Jedis client(int index) {
     HostAndPort at = HostAndPort.from(LocalCluster.cacheEndpoints(cluster()).get(index));
@@ -115,16 +38,9 @@ class CacheClusterIT {
     }
   }
 
-  private void kill(String name) throws IOException {
-    String pid = Files.readAllLines(cluster().resolve(name).resolve("process")).getFirst();
-    ProcessHandle process = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
-    process.destroyForcibly();
-    process.onExit().join();
-  }
-
   @Test
   void aWholeClusterOutlivesItsPrimary() throws IOException {
-    up("");
+    up(" --no-events");
     assertThat(Files.getPosixFilePermissions(cluster().resolve("cache-secret")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     write(0);
@@ -146,7 +62,7 @@ class CacheClusterIT {
   @Test
   @Tag("long")
   void aSpreadClusterGrowsAndShrinks() {
-    up(" --cache-vnodes 256");
+    up(" --no-events --cache-vnodes 256");
     write(1);
     assertThat(run("ring plan --add n4")).contains("128 of 512 copies");
     assertThat(run("ring add")).contains("added n4", "128 of 256 virtual nodes");

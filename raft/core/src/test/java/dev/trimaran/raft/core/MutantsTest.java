@@ -26,7 +26,9 @@ class MutantsTest {
     assertThat(found).as("what broke under %s", bug).contains(guarantee(bug));
   }
 
-  /** A seed that finds the bug. The search starts there, and tries all others if it no longer does. */
+  /**
+   * A seed that finds the bug. The search starts there, and tries all others if it no longer does.
+   */
   private static int recordedSeed(PlantedBug bug) {
     return switch (bug) {
       case VOTE_CLEARED_ON_STEP_DOWN -> 174;

@@ -71,7 +71,9 @@ class EventClusterSimulationTest {
         found++;
       }
     }
-    assertThat(found).as("seeds of " + SEEDS_FOR_A_BUG).isGreaterThanOrEqualTo(SEEDS_FOR_A_BUG * 95 / 100);
+    assertThat(found)
+        .as("seeds of " + SEEDS_FOR_A_BUG)
+        .isGreaterThanOrEqualTo(SEEDS_FOR_A_BUG * 95 / 100);
   }
 
   private static void run(Simulation simulation, Set<PlantedBug> bugs, int rounds) {

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterSeedsTest {
 
-  /** The "covering seeds" that {@code -Dsim.seeds=200} prints. They have three, five and seven nodes. */
+  /**
+   * The "covering seeds" that {@code -Dsim.seeds=200} prints. They have three, five and seven
+   * nodes.
+   */
   private static final long[] RECORDED = {5, 7, 21, 27, 62, 108, 170};
 
   /** A range of this many seeds must reach every coverage point, too. */

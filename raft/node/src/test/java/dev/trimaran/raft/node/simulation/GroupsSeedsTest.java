@@ -56,7 +56,9 @@ class GroupsSeedsTest {
       return;
     }
     SeedRunner.run(
-        Long.getLong("sim.firstSeed", 1), Integer.getInteger("sim.seeds", SEEDS), simulation -> new Run(simulation).play());
+        Long.getLong("sim.firstSeed", 1),
+        Integer.getInteger("sim.seeds", SEEDS),
+        simulation -> new Run(simulation).play());
   }
 
   /** One group: who watches it, and its present nodes and machines. */

@@ -1,23 +1,23 @@
 package dev.trimaran.raft.node.simulation;
 
 import dev.trimaran.raft.node.simulation.cluster.Coverage;
+import dev.trimaran.raft.node.simulation.cluster.CoveragePoint;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
-import dev.trimaran.raft.node.simulation.cluster.CoveragePoint;
-import java.util.Locale;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs many seeds on a few threads, each seed twice. */
@@ -87,7 +87,10 @@ final class Seeds {
 
   private Seeds() {}
 
-  /** The seeds that {@code -Dsim.seeds} and {@code -Dsim.firstSeed} select, or else the recorded ones. */
+  /**
+   * The seeds that {@code -Dsim.seeds} and {@code -Dsim.firstSeed} select, or else the recorded
+   * ones.
+   */
   static long[] selected(long... recorded) {
     Integer count = Integer.getInteger("sim.seeds");
     long first = Long.getLong("sim.firstSeed", 1);
