@@ -3,11 +3,13 @@ package dev.trimaran.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each rule on sources refuses what it is for, and lets its neighbour at the limit pass. */
+@Tag("slow")
 class SourceCanariesTest {
 
   private static final String CORE = "raft/core/src/main/java/dev/trimaran/raft/core/A.java";

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sources of the whole tree keep the rules. */
+@Tag("slow")
 class SourceTreeTest {
 
   /** A foreign text, the rule itself and its canaries. */

@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class CommandsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 7, 8, 9, 10, 11, 12})
+  @Tag("slow")
   void aSkeletonCompilesAndFailsItsFirstStep(int week) {
     expect(0, "init", week, scratch);
     assertThat(expect(1, "check", "--dir", scratch))

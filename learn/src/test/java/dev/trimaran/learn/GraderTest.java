@@ -54,6 +54,7 @@ class GraderTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @Tag("slow")
   void theRightSolutionPasses(int week) throws ClassNotFoundException {
     Class<?> solution =
         Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
@@ -62,6 +63,7 @@ class GraderTest {
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> eachVariantGetsItsVerdict() {
     return judged(variant -> !variant.isUnusualRaft());
   }

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -124,6 +125,7 @@ class CacheClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void storesThatNeverHadTheTableBeginItAndTheCacheOfOneGetsCopies() throws Exception {
     start(1, "--roles=kv,cache");
     start(2, "--roles=kv");
@@ -150,6 +152,7 @@ class CacheClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeIsNotReadyBeforeItsCacheIs() throws Exception {
     start(1, "--roles=kv,events,cache", WHOLE);
     start(2, "--roles=kv,events");

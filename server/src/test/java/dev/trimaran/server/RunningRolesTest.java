@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ class RunningRolesTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatStopsBeforeItServesIsNeverReady() throws IOException {
     ServerConfig alone = config("--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:2");
     CompletableFuture<Void> ready;

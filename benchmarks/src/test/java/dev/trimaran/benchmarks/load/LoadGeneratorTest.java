@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hand-encoded frames are understood by a real gRPC server. */
@@ -68,6 +69,7 @@ class LoadGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void makesAsManyCallsAsAskedAndEveryKeyArrives() throws Exception {
     try (var generator = new LoadGenerator()) {
       var puts = Puts.inOrder(new KeySpace(5_000), 256);

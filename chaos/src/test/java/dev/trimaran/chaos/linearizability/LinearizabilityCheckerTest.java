@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityCheckerTest {
@@ -68,6 +69,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
+  @Tag("slow")
   void manyLostWritesAreCheap() {
     StringBuilder script = new StringBuilder("a:put 0 | a:ok @2");
     for (int i = 1; i < 200; i++) {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aWrongPasswordEndsIt() throws Exception {
     open();
     String url = "jdbc:h2:mem:locked;DB_CLOSE_DELAY=-1;USER=ann;PASSWORD=";

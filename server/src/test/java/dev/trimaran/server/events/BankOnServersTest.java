@@ -19,11 +19,13 @@ import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots and processes on a cluster, two of whose nodes stop one after the other. */
+@Tag("slow")
 class BankOnServersTest {
 
   private static final int TRANSFERS = 18;

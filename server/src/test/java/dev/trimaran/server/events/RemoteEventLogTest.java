@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class RemoteEventLogTest {
   }
 
   @Test
+  @Tag("slow")
   void goesOnWithTheOtherNodesWhenOneStops() throws Exception {
     try (EventServers servers = EventServers.start(directory, 3);
         var log = RemoteEventLog.connect(servers.addresses())) {

@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that does not know yet what was committed before it started. */
+@Tag("slow")
 class EventAccessBehindTest {
 
   private static final String ADMIN =

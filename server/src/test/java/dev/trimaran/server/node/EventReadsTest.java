@@ -27,9 +27,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers get message by message what the server sends many at a time. */
+@Tag("slow")
 class EventReadsTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class EventRestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aBackupUnderLoadThatLosesTheLeaderMakesANewClusterThatGoesOn() throws Exception {
     Path backup = directory.resolve("backup");
     List<ReadResp.ReadEvent> expected;

@@ -37,6 +37,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +154,7 @@ class EventServerTest {
   }
 
   @Test
+  @Tag("slow")
   void usersAreInABackupWithTheirPasswords() throws Exception {
     Path backup = directory.resolve("backup");
     ServerConfig config = config("--events-authentication=on");

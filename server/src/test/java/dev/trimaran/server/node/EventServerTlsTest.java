@@ -36,10 +36,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** gRPC and HTTP, 1.1 and 2, on one port, encrypted. */
+@Tag("slow")
 class EventServerTlsTest {
 
   private static final char[] PASSWORD = "password".toCharArray();

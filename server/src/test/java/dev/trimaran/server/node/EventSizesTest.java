@@ -34,6 +34,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,6 +179,7 @@ class EventSizesTest {
   }
 
   @Test
+  @Tag("slow")
   void aHundredThousandTinyEventsAreOneAppend() {
     int many = 100_000;
     var answer = new Answer<BatchAppendResp>();

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ class EventSubjectsTest {
   }
 
   @Test
+  @Tag("slow")
   void theFirstMasterKeyWorksAlsoWhereTheFlagToRejoinWasLeft() throws Exception {
     EventTrio before = new EventTrio(directory.resolve("flag"));
     try (before) {
@@ -119,6 +121,7 @@ class EventSubjectsTest {
   }
 
   @Test
+  @Tag("slow")
   void whoIsForgottenIsForgottenEverywhere() throws Exception {
     Path backup = directory.resolve("backup");
     List<SubjectKey> keys = new ArrayList<>();
@@ -231,6 +234,7 @@ class EventSubjectsTest {
   }
 
   @Test
+  @Tag("slow")
   void withoutAMasterKeyAnEventOfASubjectIsRefusedAndNotWrittenInClear() throws Exception {
     try (EventTrio store = new EventTrio(directory.resolve("clear")).start()) {
       assertThatThrownBy(() -> store.append(0, 1, ANNA, SECRET))

@@ -37,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -201,6 +202,7 @@ class KvServerTest {
   }
 
   @Test
+  @Tag("slow")
   void whatWasWrittenIsThereAfterARestart() throws Exception {
     ByteString key = ByteString.copyFromUtf8("k");
     String id;

@@ -10,6 +10,7 @@ import dev.trimaran.io.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ final class BusyScriptTest {
         "while true do pcall(string.rep, 'x', 2^24) end",
         "local function f() return f() end f()"
       })
+  @Tag("slow")
   void anEndlessScriptIsKilledByAClientThatComesLater(String script) throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient running = impatient(cache)) {

@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The events that listeners of a cache in the process get. */
@@ -102,6 +103,7 @@ final class CacheListenTest {
   }
 
   @Test
+  @Tag("slow")
   void evictionsAreTold() throws IOException {
     List<CacheEvent<String, byte[]>> evicted = Collections.synchronizedList(new ArrayList<>());
     CacheSettings<String, byte[]> settings =

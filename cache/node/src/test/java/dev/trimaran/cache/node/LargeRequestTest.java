@@ -7,6 +7,7 @@ import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ final class LargeRequestTest {
   }
 
   @Test
+  @Tag("slow")
   void aReplyThatIsTooLargeEndsItsClientAlone() throws IOException {
     assertThat(greedy.ask("SETRANGE k " + SHARE / 3 + " x")).startsWith(":");
     greedy.send("MGET k k k k");

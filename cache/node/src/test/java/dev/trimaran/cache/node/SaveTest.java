@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -265,6 +266,7 @@ final class SaveTest {
   }
 
   @Test
+  @Tag("slow")
   void whileSnapshotsFailNothingIsChanged() throws IOException {
     Durability saved = new Durability(false, SyncPolicy.NO, List.of(new SavePoint(3600, 1)));
     try (FileDisk disk = FileDisk.open(directory, "test-cache");

@@ -12,6 +12,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ final class ScriptSandboxTest {
         "return cmsgpack.unpack('\\221\\127\\0\\0\\0' .. string.rep('\\144', 2e6))",
         "return cjson.encode({[2^31 - 1] = cjson.encode_sparse_array(false, 0) or 1})"
       })
+  @Tag("slow")
   void aScriptThatEatsMemoryEnds(String script) {
     assertThatThrownBy(() -> client.eval(script))
         .hasMessageStartingWith("OOM scripts need more memory than 'script-max-memory' allows");

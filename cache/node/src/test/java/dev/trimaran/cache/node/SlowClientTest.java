@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -82,6 +83,7 @@ final class SlowClientTest {
   }
 
   @Test
+  @Tag("slow")
   void whoTakesLargeRepliesInTimeIsNotSlow() throws IOException {
     limit("normal 0 256kb 2"); // less than all of them take, and far more than one
     for (int i = 0; i < 6; i++) {

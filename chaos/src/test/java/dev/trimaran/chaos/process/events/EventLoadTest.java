@@ -7,6 +7,7 @@ import dev.trimaran.chaos.process.cluster.NoService;
 import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ class EventLoadTest {
       new EventLoad(List.of("127.0.0.1:1"), new OutageMeter(), Duration.ZERO, 1);
 
   @Test
+  @Tag("slow")
   void aGroupThatIsLostIsSeen() throws Exception {
     List<String> ids = List.of("a");
     load.ledger().trying(ids);

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What each outcome of a call becomes in the history. */
@@ -87,6 +88,7 @@ class RecordingClientTest {
   }
 
   @Test
+  @Tag("slow")
   void aWriteThatReachedNobodyFailed() throws IOException {
     int nobody;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class LostAnswersTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void eachAppendHappensOnce(long seed) {
     var random = new SeededRandomness(seed);
     List<UUID> sent = new ArrayList<>();
@@ -164,6 +166,7 @@ class LostAnswersTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void whoeverDeletesIsToldOfItHoweverManyAnswersAreLost(long seed) {
     var random = new SeededRandomness(seed);
     try (var log = connect(Duration.ofSeconds(30), () -> random.nextInt(2) == 0)) {

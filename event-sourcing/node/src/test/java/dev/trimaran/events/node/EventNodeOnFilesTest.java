@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,7 @@ class EventNodeOnFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void theLargestEventsGoThroughAFollower() throws IOException {
     NodeId one = new NodeId(1);
     NodeId two = new NodeId(2);

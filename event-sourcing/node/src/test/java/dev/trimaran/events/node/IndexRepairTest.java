@@ -32,12 +32,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row 20 while the node runs: an index file that rots is made again, and reads come back. */
 @Timeout(60)
+@Tag("slow")
 class IndexRepairTest {
 
   private static final int SEGMENT_EVENTS = 64;

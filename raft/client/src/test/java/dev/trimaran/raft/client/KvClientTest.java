@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class KvClientTest {
   }
 
   @Test
+  @Tag("slow")
   void aWriteGoesToTheNextEndpointWhenNothingWasSent() throws IOException {
     FakeServer server = server();
     KvClient.join(client(closedPort(), server.endpoint()).put("k", "v"));

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +124,7 @@ class ApplyingLoopsTest {
   }
 
   @Test
+  @Tag("slow")
   void aCallbackMayCloseItsOwnNode(@TempDir Path directory) throws Exception {
     NodeLimits usual = NodeLimits.DEFAULT;
     NodeLimits limits =

@@ -29,6 +29,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,6 +174,7 @@ class KeptLogOnFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void aFollowerThatIsFarBehindIsFedFromTheLeadersDisk() throws Exception {
     NodeId low = new NodeId(1);
     NodeId high = new NodeId(2);

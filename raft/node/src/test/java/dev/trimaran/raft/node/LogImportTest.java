@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new cluster that begins with the log of another one. */
@@ -133,6 +134,7 @@ class LogImportTest {
   }
 
   @Test
+  @Tag("slow")
   void theLogOfANodeWithoutPeersIsReadWhileItIsStopped() throws IOException {
     List<Entry> entries = written(new DigestMachine());
     simulation.crash(OLD);

@@ -11,6 +11,7 @@ import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -154,6 +155,7 @@ class OlderCopyTest {
   /** Copies of any age, again and again, while leaders change and others are down for a while. */
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void nothingIsLostWheneverACopyComesBack(Retention retention) {
     play(
         5,
@@ -186,6 +188,7 @@ class OlderCopyTest {
   /** Since the copy another node has got a new directory, and is none of its own to the copy. */
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void itRefusesNobodyByWhatItKnewThen(Retention retention) {
     play(
         3,

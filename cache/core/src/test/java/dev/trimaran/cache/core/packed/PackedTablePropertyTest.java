@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class PackedTablePropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void behavesAsAMap(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);
@@ -73,6 +75,7 @@ class PackedTablePropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13, 14})
+  @Tag("slow")
   void scanMeetsWhatIsThereThroughout(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);

@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ranked members behave as a sorted set beside a map do. */
+@Tag("slow")
 class RankedMembersPropertyTest {
 
   private record Element(double score, String member) {}

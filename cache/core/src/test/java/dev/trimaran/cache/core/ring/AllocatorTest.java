@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -240,6 +241,7 @@ class AllocatorTest {
   }
 
   @Test
+  @Tag("slow")
   void randomJoinsAndLeavesGiveSoundAndStablePlans() {
     long first = Long.getLong("seed", 1);
     int seeds = System.getProperty("seed") == null ? Integer.getInteger("seeds", 20) : 1;

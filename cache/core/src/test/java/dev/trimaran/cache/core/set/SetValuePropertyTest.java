@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class SetValuePropertyTest {
     "5, 300, true",
     "6, 120, false"
   })
+  @Tag("slow")
   void behavesAsASet(long seed, int names, boolean integers) {
     SeededRandomness random = new SeededRandomness(seed);
     SetValue set = new SetValue(seed);

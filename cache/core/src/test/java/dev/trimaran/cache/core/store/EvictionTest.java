@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.eviction.Policy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @EnumSource(value = Policy.class, names = "NOEVICTION", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("slow")
   void aLowerLimitIsKeptAtOnce(Policy policy) {
     Stores stores = stores(policy, 0);
     for (int i = 0; i < 100_000; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.keyspace.Keyspace;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deadlines are kept to the millisecond, in order, whatever the clock does. */
@@ -27,6 +28,7 @@ class ExpiryTest {
 
   /** A tick each 10 ms; a million other volatile keys, which Redis needs minutes for. */
   @Test
+  @Tag("slow")
   void nobodyIsLateAmongAMillion() {
     SeededRandomness dice = new SeededRandomness(1);
     Stores stores = new Stores(StoreConfig.defaults());

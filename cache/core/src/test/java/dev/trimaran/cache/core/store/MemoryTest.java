@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an entry costs, by the ledger, which the property test holds against a recount. */
@@ -39,6 +40,7 @@ class MemoryTest {
 
   /** Values of all lengths up to 63 replace one another, so that slabs become half dead. */
   @Test
+  @Tag("slow")
   void theSlackOfASteadyStateIsIncluded() {
     SeededRandomness dice = new SeededRandomness(2);
     Stores stores = new Stores(StoreConfig.defaults());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.eviction.Policy;
 import dev.trimaran.cache.core.ring.Slots;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ class StorePropertyTest {
   }
 
   @Test
+  @Tag("slow")
   void aStoreIsAMap() {
     live(RandomStoreRun.config(), 2_000, SEEDS);
   }
@@ -62,6 +64,7 @@ class StorePropertyTest {
 
   @ParameterizedTest
   @EnumSource(Policy.class)
+  @Tag("slow")
   void aStoreWithALimitIsAMapThatForgets(Policy policy) {
     live(RandomStoreRun.config().withMaxBytes(1 << 20).withPolicy(policy), 2_000, 1);
   }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,7 @@ final class ClusterDiskTest {
 
   @ParameterizedTest
   @CsvSource({"1, true", "256, false"})
+  @Tag("slow")
   void aNodeAloneBecomesAClusterThatStopsAndStartsAgain(int vnodes, boolean log)
       throws IOException {
     alone("n1", log, ClusterDiskTest::fill);
@@ -110,6 +112,7 @@ final class ClusterDiskTest {
   }
 
   @Test
+  @Tag("slow")
   void snapshotsBesideWritesAndTheirLogsGiveWhatWasThere() throws IOException {
     try (RunningCluster cluster =
         new RunningCluster(256, directory, durability(true)).start(1, 2, 3)) {
@@ -138,6 +141,7 @@ final class ClusterDiskTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeWithOtherDataOrAnotherSecretDoesNotJoin() throws IOException {
     alone("n4", false, ClusterDiskTest::fill);
     try (RunningCluster cluster =

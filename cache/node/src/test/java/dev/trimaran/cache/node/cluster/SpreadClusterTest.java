@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands where data is spread over 256 virtual nodes. */
@@ -98,6 +99,7 @@ final class SpreadClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void nodesComeAndGoWithoutAnErrorOrAGap() {
     fill(2000);
     SimulatedClient smart = new SimulatedClient(story.cluster.cache("n2"), Session.Port.CLUSTER);
@@ -119,6 +121,7 @@ final class SpreadClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void copiesThatNobodyNeedsAreDropped() {
     fill(2000);
     story.cluster.start("n4", 0);
@@ -145,6 +148,7 @@ final class SpreadClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatWasRemovedWhileItWasCutOffEndsAsAnyOther() {
     story.cluster.start("n4", 0);
     story.run(2000);
@@ -160,6 +164,7 @@ final class SpreadClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void primariesEvictForTheirCopiesAndNoNodePassesItsReserve() {
     long limit = 8 << 20;
     Scenario small =

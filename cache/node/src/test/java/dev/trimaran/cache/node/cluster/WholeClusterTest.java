@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.cache.core.ring.RingRules;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of one virtual node is one Redis that outlives a node. */
@@ -139,6 +140,7 @@ final class WholeClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void aKeyOfAMillionElementsMovesWhileItIsWritten() {
     String thousand = " x".repeat(1000);
     for (int i = 0; i < 1000; i++) {

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -197,6 +198,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void nothingThatWasAcknowledgedIsLostWhileTheLogIsTurnedOnAndOff() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(

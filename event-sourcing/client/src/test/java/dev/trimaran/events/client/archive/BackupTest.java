@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class BackupTest {
   }
 
   @Test
+  @Tag("slow")
   void eachFlippedBitAndEachTearIsFound() throws IOException {
     add(30, true);
     long seed = new Random().nextLong();

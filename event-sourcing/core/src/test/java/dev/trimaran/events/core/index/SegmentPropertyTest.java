@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Open and sealed segments beside a list that is searched from end to end. */
+@Tag("slow")
 final class SegmentPropertyTest {
 
   private static final long IDENTITY = 77;

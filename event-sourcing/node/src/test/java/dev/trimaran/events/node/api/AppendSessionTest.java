@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,7 @@ final class AppendSessionTest {
   }
 
   @Test
+  @Tag("slow")
   void whatASessionMustNotBe() throws IOException {
     fixture.tombstone("dead");
     assertThat(fixture.session().failureCode()).isEqualTo(Code.FAILED_PRECONDITION);

@@ -15,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ final class AppendsInFlightTest {
 
   /** Else the timer would keep the call in memory until then. */
   @Test
+  @Tag("slow")
   void ofACallThatIsOverNoDeadlineIsTold() throws InterruptedException {
     appends.add(within(2_000));
     appends.unwatch();

@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,7 @@ final class KurrentScavengeTest {
   }
 
   @Test
+  @Tag("slow")
   void spaceComesBackWhileClientsGoOn() throws IOException {
     try (var fixture = new KurrentFixture(directory)) {
       append(fixture, "sensor-1", 0, EVENTS);

@@ -44,6 +44,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -237,6 +238,7 @@ final class ReaderOnFilesTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"none", "one is missing", "all are missing", "one is torn", "no key"})
+  @Tag("slow")
   void anIndexIsMadeAgainFromTheLog(String damage) throws Exception {
     int appends = 1000;
     try (Running running = start(0)) {

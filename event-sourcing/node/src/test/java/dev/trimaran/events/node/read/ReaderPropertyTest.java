@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random commands, read in every way, beside the list of all events. */
+@Tag("slow")
 final class ReaderPropertyTest {
 
   private static final List<String> STREAMS =

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ final class EventIndexSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @Tag("slow")
   void aCrashAtAnyTimeLeavesWhatTheCheckpointSays(long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
     EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +118,7 @@ class VaultOnFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void anotherMasterKeyWrapsAllAnewAndTheOldOneMayGo() throws Exception {
     Duration patience = Duration.ofSeconds(20);
     DataKey anna;

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class ViewSwapTest {
   }
 
   @Test
+  @Tag("slow")
   void whereverAProcessDiesTheNextOneGoesOn() throws Exception {
     bank.deposit("ann");
     boolean died = true;
