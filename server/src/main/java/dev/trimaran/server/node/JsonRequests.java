@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -21,7 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the requests in an HTTP body by the rules of etcd 3.4's gateway: unknown fields and nulls
- * are ignored, and a known field with a value of the wrong form is an error.
+ * are ignored, and a known field with a value of the wrong form is an error. A few unambiguous
+ * forms that etcd 3.4 rejects are accepted, because release 0.2.0 accepted them: base64 that is
+ * URL-safe or unpadded, integers such as {@code 60.0}, and booleans in quotes.
  *
  * <p>Protobuf's {@code JsonFormat} cannot do that. When it ignores unknown fields it also drops
  * unknown enum names, which turns one comparison into another. It also accepts malformed JSON, and
@@ -33,9 +36,9 @@ final class JsonRequests implements AutoCloseable {
   static final int MAX_DEPTH = 100;
 
   private static final JsonMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+      JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
-  private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9][0-9]{0,19})");
+  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,19})(\\.[0-9]{1,20})?([eE]\\+?[0-9]{1,2})?");
 
   private final JsonParser parser;
   private final Message prototype;
@@ -110,10 +113,11 @@ final class JsonRequests implements AutoCloseable {
       case ENUM -> enumValue(field, json);
       case LONG -> int64(field, json);
       case BOOLEAN -> {
-        if (!json.isBoolean()) {
-          throw expected(field, "true or false, without quotes");
+        String text = json.isBoolean() || json.isString() ? json.asString() : "";
+        if (!text.equals("true") && !text.equals("false")) {
+          throw expected(field, "true or false");
         }
-        yield json.booleanValue();
+        yield text.equals("true");
       }
       case STRING -> {
         if (!json.isString()) {
@@ -128,14 +132,14 @@ final class JsonRequests implements AutoCloseable {
 
   private static long int64(FieldDescriptor field, JsonNode json) throws StatusException {
     boolean unsigned = field.getType() == FieldDescriptor.Type.UINT64;
-    String digits = json.isString() || json.isIntegralNumber() ? json.asString().strip() : "";
-    if (INTEGER.matcher(digits).matches()) {
-      BigInteger number = new BigInteger(digits);
+    String digits = json.isString() || json.isNumber() ? json.asString().strip() : "";
+    if (NUMBER.matcher(digits).matches() && new BigDecimal(digits).stripTrailingZeros().scale() <= 0) {
+      BigInteger number = new BigDecimal(digits).toBigIntegerExact();
       if (unsigned ? number.signum() >= 0 && number.bitLength() <= 64 : number.bitLength() < 64) {
         return number.longValue();
       }
     }
-    throw expected(field, (unsigned ? "an unsigned" : "a") + " 64-bit integer in decimal digits");
+    throw expected(field, (unsigned ? "an unsigned" : "a") + " 64-bit integer");
   }
 
   /** A number that the enum lacks is passed on, as it is over gRPC. */
@@ -157,23 +161,18 @@ final class JsonRequests implements AutoCloseable {
     return value;
   }
 
-  /** Padding is required, which exposes most text that was not encoded at all. */
   private static ByteString base64(FieldDescriptor field, JsonNode json) throws StatusException {
     if (!json.isString()) {
       throw expected(field, "a string in base64");
     }
     String text = json.stringValue().replace("\n", "").replace("\r", "");
-    String problem = "its length is not a multiple of 4";
-    if (text.length() % 4 == 0) {
-      try {
-        return ByteString.copyFrom(Base64.getDecoder().decode(text));
-      } catch (IllegalArgumentException e) {
-        problem = e.getMessage();
-      }
+    try {
+      return ByteString.copyFrom(Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
+    } catch (IllegalArgumentException e) {
+      throw invalid(
+          "illegal base64 data in field \"%s\": %s; keys and values must be encoded in base64"
+              .formatted(field.getName(), e.getMessage()));
     }
-    throw invalid(
-        "illegal base64 data in field \"%s\": %s; use the standard alphabet, with padding"
-            .formatted(field.getName(), problem));
   }
 
   /** Go's JSON library also takes bytes as an array of numbers. */

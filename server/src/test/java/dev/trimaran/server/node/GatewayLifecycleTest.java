@@ -82,11 +82,22 @@ class GatewayLifecycleTest {
         .contains("not_equal", "NOT_EQUAL");
     assertThat(answer("kv/txn", "{'compare':[{'key':'Zw==','version':0,'lease':0}]," + put + "}"))
         .startsWith("400 ");
-    assertThat(answer("kv/put", "{'key':'Zw==','value':'foo'}")).contains("illegal base64");
+    assertThat(answer("kv/put", "{'key':'Zw==','value':'hello'}")).contains("illegal base64");
     assertThat(answer("watch", "{'create_request':{'filters':['noput']}}")).startsWith("400 ");
     assertThat(answer("kv/range?a=b", "{'key':'Zw==\\n'}"))
         .startsWith("200 ")
         .doesNotContain("kvs");
+  }
+
+  @Test
+  void unambiguousFormsThatTheLastReleaseAcceptedStillWork() throws IOException {
+    assertThat(answer("kv/put", "{'key':'-_8','value':'YQ'}")).startsWith("200 ");
+    assertThat(answer("kv/range", "{'key':'+/8=','limit':1e2}")).contains("'value':'YQ=='");
+    assertThat(answer("kv/range", "{'key':'+/8=','keys_only':'true'}"))
+        .contains("'key':'+/8='")
+        .doesNotContain("'value'");
+    assertThat(answer("lease/grant", "{'TTL':600.0,'ID':9007199254740993.0}"))
+        .contains("'TTL':'600'", "'ID':'9007199254740993'");
   }
 
   @Test
