@@ -209,11 +209,11 @@ class EtcdClientTest {
     assertThat(new EtcdClient(config).call(EtcdCall.RANGE, PUT).number("count")).isEqualTo(1);
   }
 
-  /** Where the body of a put was never asked for, gRPC may send the put; here it finds nobody. */
+  /** The body of the put is never requested, and no gRPC handshake completes, so nothing is sent. */
   @Test
   void aPortThatSpeaksSomethingElseHasDoneNothing() throws IOException {
     String other = port(connection -> connection.getInputStream().read());
-    assertThat(failure(client(other), EtcdCall.PUT).definite()).isFalse();
+    assertThat(failure(client(other), EtcdCall.PUT).definite()).isTrue();
     String page = gateway(404, "404 page not found");
     assertThatThrownBy(() -> client(page).call(EtcdCall.PUT, PUT)).isInstanceOf(KvException.class);
     assertThat(requests).hasSize(1);

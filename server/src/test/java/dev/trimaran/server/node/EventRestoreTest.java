@@ -148,7 +148,8 @@ class EventRestoreTest {
     DataDirectory.beginRestore(data);
     Path rest = Files.createDirectories(data.resolve("group-0000000000000002/wal"));
     assertThatThrownBy(() -> RaftHost.open(config))
-        .hasMessageContaining("was not restored to the end; run the same with --restore-events");
+        .hasMessageContainingAll(
+            "was not restored to the end", "Run the same command with --restore-events");
     DataDirectory.beginRestore(data);
     assertThat(rest.getParent()).as("begins anew").doesNotExist();
     DataDirectory.endRestore(data);
