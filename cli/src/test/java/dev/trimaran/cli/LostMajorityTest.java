@@ -25,6 +25,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node of three runs: it answers, but decides nothing. */
@@ -101,6 +102,7 @@ class LostMajorityTest {
   }
 
   @Test
+  @Tag("slow")
   void aWriteSaysSoTooAndThatItMayHaveHappened() throws IOException {
     assertFails(
         5,

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Right solutions pass, and each wrong one fails at the step that is meant to find it. */
+@Tag("slow")
 class GraderTest {
 
   private static final List<Variant> VARIANTS = new ArrayList<>();

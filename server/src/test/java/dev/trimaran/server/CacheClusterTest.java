@@ -167,6 +167,7 @@ class CacheClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void votersOfTheCacheAloneComeBackAndOthersJoinOrAreRefused() throws Exception {
     for (int node = 1; node <= 3; node++) {
       start(node, "--roles=cache", WHOLE);

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,7 @@ class DashboardTest {
   }
 
   @Test
+  @Tag("slow")
   void parkedMessagesAreCountedAndReplayed() throws Exception {
     try (var node =
         RunningRoles.start(config(Map.of(), "--roles=events", "--events-listen=127.0.0.1:0"))) {

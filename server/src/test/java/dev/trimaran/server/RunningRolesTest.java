@@ -39,6 +39,7 @@ class RunningRolesTest {
 
   /** As where the disk with the data is not mounted. */
   @Test
+  @Tag("slow")
   void anExistingClusterNeedsTheDataOfItsStoresWhateverACacheHasLeft() throws IOException {
     ServerConfig existing = config("--roles=kv,cache", "--initial-cluster-state=existing");
     assertThatThrownBy(() -> RunningRoles.start(existing).close())

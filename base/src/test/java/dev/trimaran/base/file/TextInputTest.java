@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class TextInputTest {
   }
 
   @Test
+  @Tag("slow")
   void anEndlessFileIsRefusedSoon() {
     var endless =
         new InputStream() {

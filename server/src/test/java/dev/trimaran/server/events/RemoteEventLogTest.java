@@ -88,6 +88,7 @@ class RemoteEventLogTest {
   }
 
   @Test
+  @Tag("slow")
   void showsEachUserWhatTheUserMayRead() throws Exception {
     try (EventServers servers = EventServers.start(directory, 1, "--events-authentication=on")) {
       RemoteConfig config = RemoteConfig.of(servers.addresses());

@@ -16,10 +16,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is told what over HTTP, where users have passwords. */
+@Tag("slow")
 class EventFiguresTest {
 
   @TempDir private Path directory = Path.of("");

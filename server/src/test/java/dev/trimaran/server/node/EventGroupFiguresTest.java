@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see of a group that falls behind. */
+@Tag("slow")
 class EventGroupFiguresTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

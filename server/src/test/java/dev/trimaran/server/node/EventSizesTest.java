@@ -145,6 +145,7 @@ class EventSizesTest {
   }
 
   @Test
+  @Tag("slow")
   void anEventOf16MebibytesIsKeptOneOf17IsRefusedByName() {
     assertThat(append(16 * MIB).getSuccess().getCurrentRevision()).isZero();
     assertThat(read("large").next().getEvent().getEvent().getData().size()).isEqualTo(16 * MIB);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class JsonGatewayTest {
   }
 
   @Test
+  @Tag("slow")
   void largeAnswersGiveTheirMemoryBack() throws Exception {
     long shared = Runtime.getRuntime().maxMemory() / 4; // by the replies that are on their way
     String value = Base64.getEncoder().encodeToString(new byte[1 << 20]);

@@ -140,6 +140,7 @@ class KvServerTest {
   }
 
   @Test
+  @Tag("slow")
   void callsAreCountedUnderTheNamesThatDashboardsOfEtcdRead() throws Exception {
     try (RunningStore store = RunningStore.start(config("--quota-bytes=1000000"))) {
       KvServer node = store.node();
@@ -275,6 +276,7 @@ class KvServerTest {
   }
 
   @Test
+  @Tag("slow")
   void refusesWhatItCannotHave() throws Exception {
     assertThatThrownBy(() -> RunningStore.start(config("--initial-cluster-state=existing")))
         .isInstanceOf(IOException.class)

@@ -58,6 +58,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,6 +132,7 @@ class ReleasedDataTest {
 
   /** The second node begins empty, and in the end it alone has the data. */
   @Test
+  @Tag("slow")
   void theCacheBecomesAWholeClusterAndGetsCopies(@TempDir Path own) throws Exception {
     ReleasedData copy = ReleasedData.unpack(own);
     List<String> ports = FreePorts.pick(6).stream().map(port -> "127.0.0.1:" + port).toList();
@@ -206,6 +208,7 @@ class ReleasedDataTest {
 
   /** With what the keys of subjects open. */
   @Test
+  @Tag("slow")
   void eventsAndTheirPositions() throws Exception {
     assertThat(events(node.events(), NEXT_POSITION)).isEqualTo(ReleasedData.expected("events.txt"));
   }
@@ -268,6 +271,7 @@ class ReleasedDataTest {
 
   /** With the exported keys it gives what the data gives. */
   @Test
+  @Tag("slow")
   void backupAndExportedKeys() throws Exception {
     ServerConfig config = AllRoles.config(released, directory.resolve("restored"));
     long next = EventRestore.run(config, released.path("backup"));

@@ -11,10 +11,12 @@ import dev.trimaran.simulation.windows.WindowsFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cache's files on a file system with the rules of Windows. */
+@Tag("slow")
 class CacheOnWindowsTest {
 
   @Test

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whatever is lost, repeated, reordered, cut, killed or torn: what was acknowledged is applied, and
  * nothing is applied twice. A red seed is replayed alone by the system property {@code seed}.
  */
+@Tag("slow")
 class ExactlyOncePropertyTest {
 
   private static final int SEEDS = 30;

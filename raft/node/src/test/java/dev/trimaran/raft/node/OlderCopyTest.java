@@ -236,6 +236,7 @@ class OlderCopyTest {
   /** The copy was taken while the node came back from an older one, and one voter was down. */
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void theSameCopyMayComeBackTwice(Retention retention) {
     play(
         5,

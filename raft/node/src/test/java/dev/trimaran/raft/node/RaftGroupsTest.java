@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RaftGroupsTest {
@@ -93,6 +94,7 @@ class RaftGroupsTest {
   }
 
   @Test
+  @Tag("slow")
   void framesOfIdleHeartbeatsDoNotGrowWithTheNumberOfGroups() {
     SeedRunner.run(
         1,

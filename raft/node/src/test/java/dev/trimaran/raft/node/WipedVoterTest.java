@@ -13,6 +13,7 @@ import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -113,6 +114,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void whoRejoinsHasNoSayUntilItHoldsWhatItMayHavePromised(Retention retention) {
     play(
         3,
@@ -169,6 +171,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void ofFiveTheWipedRejoinsWhileTheOthersWork(Retention retention) {
     play(
         5,

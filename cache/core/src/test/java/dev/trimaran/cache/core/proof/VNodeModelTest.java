@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -98,6 +99,7 @@ class VNodeModelTest {
 
   @ParameterizedTest
   @MethodSource("soundBounds")
+  @Tag("slow")
   void noOrderOfStepsViolatesTheSoundRules(String bounds) {
     Outcome outcome = new Hunt(bounds).search(ModelBug.NONE);
     print(String.format(Locale.ROOT, "sound, %s: %d states", bounds, outcome.states()));
@@ -140,6 +142,7 @@ class VNodeModelTest {
   }
 
   @Test
+  @Tag("slow")
   void noRandomRunViolatesTheSoundRules() {
     Long only = Long.getLong("seed");
     Map<Rule, Long> taken = new EnumMap<>(Rule.class);
@@ -154,6 +157,7 @@ class VNodeModelTest {
   }
 
   @Test
+  @Tag("slow")
   void randomRunsFindBugsToo() {
     List<ModelBug> all = List.of(ModelBug.values());
     boolean isLong = System.getProperty("proof.runs") != null;

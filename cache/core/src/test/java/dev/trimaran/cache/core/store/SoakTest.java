@@ -3,9 +3,11 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A day in virtual time: writes, reads, expiry and eviction; nothing grows that should not. */
+@Tag("slow")
 class SoakTest {
 
   private static final long DAY = 86_400_000L;

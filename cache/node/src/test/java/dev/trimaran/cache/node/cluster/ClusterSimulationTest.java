@@ -10,6 +10,7 @@ import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -98,6 +99,7 @@ final class ClusterSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void theLevelOneLosesWrites() {
     long acknowledged = 0;
     long lost = 0;
@@ -116,6 +118,7 @@ final class ClusterSimulationTest {
   /** {@link PlantedBugsTest} has a story for each of the others. */
   @ParameterizedTest
   @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "COPY_REMOVES"})
+  @Tag("slow")
   void aPlantedBugIsFound(ClusterBug bug) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + MOST_SEEDS_FOR_A_BUG; seed++) {
       try {

@@ -12,12 +12,14 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Hostile bytes over sockets: the node goes on, closes what it must, and holds no more for it. The
  * seed is fixed; others with {@code -Dfuzz.seed=7 -Dfuzz.rounds=100000}.
  */
+@Tag("slow")
 final class RespFuzzTest {
 
   private static final long SEED = Long.getLong("fuzz.seed", 1);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -81,6 +82,7 @@ final class AppendLogSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void whatWasAcknowledgedSurvivesCrashes() {
     SeedRunner.run(SEED, SEEDS, AppendLogSimulationTest::lives);
   }

@@ -191,6 +191,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void whatWasAcknowledgedIsThereAndNothingIsHalfThere() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(

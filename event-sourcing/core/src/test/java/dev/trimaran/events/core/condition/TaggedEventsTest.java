@@ -12,6 +12,7 @@ import dev.trimaran.events.core.stream.SipHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ final class TaggedEventsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("slow")
   void answersAsAWalkThroughAllEventsWould(long seed) throws DecodeException {
     var random = new SplittableRandom(seed);
     var tagged = new TaggedEvents(HASH);

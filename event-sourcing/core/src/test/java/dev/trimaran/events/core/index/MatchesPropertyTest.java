@@ -12,10 +12,12 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Matches of open and sealed segments beside a list of events that are each asked. */
+@Tag("slow")
 final class MatchesPropertyTest {
 
   private static final int SIZE = 6000;

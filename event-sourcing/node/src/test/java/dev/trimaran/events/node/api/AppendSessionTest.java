@@ -108,6 +108,7 @@ final class AppendSessionTest {
   }
 
   @Test
+  @Tag("slow")
   void sizesAreBounded() throws IOException {
     var large =
         fixture.record("a").toBuilder().setData(ByteString.copyFrom(new byte[(1 << 20) + 1]));

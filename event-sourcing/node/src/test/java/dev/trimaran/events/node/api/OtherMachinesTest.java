@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,6 +150,7 @@ final class OtherMachinesTest {
   }
 
   @Test
+  @Tag("slow")
   void otherMachinesAreServedOnceTheDefaultPasswordIsChanged() throws IOException {
     String reason = "only after the default password of admin was changed";
     assertThat(access.hasDefaultPassword()).isTrue();

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * is the lock's create revision, compared in the transaction that writes: it fences off the late
  * holder, whatever leader and node it talks to.
  */
+@Tag("slow")
 class LockFencingTest {
 
   private static final Duration SOON = Duration.ofSeconds(20);
