@@ -78,7 +78,7 @@ build() {
   [ -z "$latest" ] || touch -r "$latest" "$new/stamp" || true
   [ ! -t 2 ] || echo "trimaran: building (a minute the first time) ..." >&2
   rm -f "$root"/cli/target/trimaran-cli-*.jar # one of another version may lie there
-  if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dquick -Dlauncher -Dmaven.test.skip=true \
+  if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dlauncher -Dmaven.test.skip=true \
     -pl cli -am package) >"$out/build.log" 2>&1 </dev/null; then
     rm -rf "$new"
     grep -v '^\[WARNING\]' "$out/build.log" | tail -n 30 >&2

@@ -45,6 +45,10 @@ final class Lifecycle {
       LOG.error("{} cannot start: {}", name, StartupErrors.explain(config, e));
       LOG.debug("the cause", e);
       return false;
+    } catch (Error e) {
+      // The threads of roles that have started would keep the process alive, answering /livez.
+      LOG.error("{} cannot start", name, e);
+      return false;
     }
     AtomicBoolean stopping = new AtomicBoolean();
     Runtime.getRuntime()

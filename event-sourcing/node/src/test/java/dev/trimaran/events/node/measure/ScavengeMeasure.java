@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * builds; run by hand, some ten seconds:
  *
  * <pre>
- *   ./build -q -Dquick -pl event-sourcing/node -am test -Dtest=ScavengeMeasure \
+ *   ./build -q -pl event-sourcing/node -am test -Dtest=ScavengeMeasure \
  *       -Dsurefire.failIfNoSpecifiedTests=false -Devents=200000 -Dbytes=1000 -Drate=64
  * </pre>
  *
