@@ -62,6 +62,8 @@
     <errorprone.version>2.52.0</errorprone.version>
     <!-- Checks that only warn take time and fail nothing. -Derrorprone.warnings= runs them too. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
+    <!-- The format is checked only by the profile lint. -->
+    <format.phase>none</format.phase>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- How many classes of tests a module runs at once, each in a JVM of its own. -->
     <test.jvms>1</test.jvms>
@@ -586,6 +588,9 @@
           <name>lint</name>
         </property>
       </activation>
+      <properties>
+        <format.phase>validate</format.phase>
+      </properties>
       <build>
         <directory>${project.basedir}/target/lint</directory>
         <plugins>
@@ -639,6 +644,15 @@
                 </googleJavaFormat>
               </java>
             </configuration>
+            <executions>
+              <execution>
+                <id>format-check</id>
+                <phase>${format.phase}</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
