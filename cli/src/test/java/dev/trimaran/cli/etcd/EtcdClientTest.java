@@ -209,7 +209,9 @@ class EtcdClientTest {
     assertThat(new EtcdClient(config).call(EtcdCall.RANGE, PUT).number("count")).isEqualTo(1);
   }
 
-  /** The body of the put is never requested, and no gRPC handshake completes, so nothing is sent. */
+  /**
+   * The body of the put is never requested, and no gRPC handshake completes, so nothing is sent.
+   */
   @Test
   void aPortThatSpeaksSomethingElseHasDoneNothing() throws IOException {
     String other = port(connection -> connection.getInputStream().read());

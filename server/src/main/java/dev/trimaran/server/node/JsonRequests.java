@@ -36,9 +36,13 @@ final class JsonRequests implements AutoCloseable {
   static final int MAX_DEPTH = 100;
 
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+      JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
-  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,19})(\\.[0-9]{1,20})?([eE]\\+?[0-9]{1,2})?");
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(0|[1-9][0-9]{0,19})(\\.[0-9]{1,20})?([eE]\\+?[0-9]{1,2})?");
 
   private final JsonParser parser;
   private final Message prototype;
@@ -133,7 +137,8 @@ final class JsonRequests implements AutoCloseable {
   private static long int64(FieldDescriptor field, JsonNode json) throws StatusException {
     boolean unsigned = field.getType() == FieldDescriptor.Type.UINT64;
     String digits = json.isString() || json.isNumber() ? json.asString().strip() : "";
-    if (NUMBER.matcher(digits).matches() && new BigDecimal(digits).stripTrailingZeros().scale() <= 0) {
+    if (NUMBER.matcher(digits).matches()
+        && new BigDecimal(digits).stripTrailingZeros().scale() <= 0) {
       BigInteger number = new BigDecimal(digits).toBigIntegerExact();
       if (unsigned ? number.signum() >= 0 && number.bitLength() <= 64 : number.bitLength() < 64) {
         return number.longValue();
@@ -167,7 +172,8 @@ final class JsonRequests implements AutoCloseable {
     }
     String text = json.stringValue().replace("\n", "").replace("\r", "");
     try {
-      return ByteString.copyFrom(Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
+      return ByteString.copyFrom(
+          Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
     } catch (IllegalArgumentException e) {
       throw invalid(
           "illegal base64 data in field \"%s\": %s; keys and values must be encoded in base64"

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 final class RedisProcess implements AutoCloseable {
 
   private static final int TRIES = 200;
+  private static final int MAX_STARTS = 3;
   private static final String REMEDY =
       "redis-server 7.0 is needed for this test: apt-get install redis-server"
           + " (or put it into PATH)";
@@ -56,7 +57,19 @@ final class RedisProcess implements AutoCloseable {
     }
   }
 
+  /** Another server can take the free port before Redis listens on it, so a start is retried. */
   static RedisProcess start(Path directory) throws IOException {
+    for (int attempt = 0; attempt < MAX_STARTS; attempt++) {
+      RedisProcess redis = launch(directory);
+      if (redis.answers()) {
+        return redis;
+      }
+      redis.close();
+    }
+    throw new IOException("redis-server did not answer in " + MAX_STARTS + " starts");
+  }
+
+  private static RedisProcess launch(Path directory) throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -75,14 +88,11 @@ final class RedisProcess implements AutoCloseable {
     builder.environment().put("LC_ALL", "C");
     builder.directory(directory.toFile());
     builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    RedisProcess redis;
     try {
-      redis = new RedisProcess(builder.start(), address);
+      return new RedisProcess(builder.start(), address);
     } catch (IOException e) {
       throw new IOException(REMEDY, e);
     }
-    redis.awaitAnswer();
-    return redis;
   }
 
   private static int freePort() throws IOException {
@@ -91,21 +101,23 @@ final class RedisProcess implements AutoCloseable {
     }
   }
 
-  private void awaitAnswer() throws IOException {
+  private boolean answers() {
     for (int i = 0; i < TRIES && process.isAlive(); i++) {
       try (RespConnection connection = new RespConnection(address)) {
         String info = connection.call("INFO", "server").string();
+        if (!info.contains("process_id:" + process.pid() + "\r\n")) {
+          return false;
+        }
         if (!info.contains("redis_version:7.0.")) {
           close();
           throw new IllegalStateException(REMEDY + "; it is another version:\n" + info);
         }
-        return;
+        return true;
       } catch (IOException e) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
       }
     }
-    close();
-    throw new IOException("redis-server does not answer on " + address);
+    return false;
   }
 
   InetSocketAddress address() {
