@@ -116,7 +116,7 @@ final class RestartTest {
     assertThatThrownBy(() -> start(false, _ -> {}))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("users.acl:2")
-        .hasMessageContaining("mend the line");
+        .hasMessageContaining("correct the line");
   }
 
   @ParameterizedTest

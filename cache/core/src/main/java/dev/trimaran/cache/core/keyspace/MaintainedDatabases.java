@@ -6,7 +6,7 @@ public interface MaintainedDatabases extends Databases {
   /** Whether the store is above its limit and {@link #shrink} may be able to change that. */
   boolean needsShrinking();
 
-  /** Evicts for up to so many steps, after the limit was lowered or a write has passed it. */
+  /** Evicts for a limited number of steps, after the limit was lowered or a write has passed it. */
   void shrink(int steps);
 
   /** Whether the data is frozen. */

@@ -59,7 +59,7 @@ final class Evictor {
     return mayShrink && !state.frozen && state.usedBytes() > state.capacity();
   }
 
-  /** Takes up to so many steps towards the limit. */
+  /** Takes a limited number of eviction steps towards the memory limit. */
   void shrink(int steps) {
     for (int i = 0; i < steps && needsShrinking(); i++) {
       mayShrink = freeSome() && state.usedBytes() > state.capacity();

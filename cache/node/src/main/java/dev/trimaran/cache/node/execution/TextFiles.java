@@ -124,7 +124,7 @@ final class TextFiles {
     engine.close(client);
     if (answer.startsWith("-")) {
       throw new IOException(
-          "%s/%s is not as it was written: %s; mend the line. Moving the file away drops %s"
+          "%s/%s is not as it was written: %s; correct the line. Moving the file away drops %s"
               .formatted(
                   disk.place(),
                   where,

@@ -38,7 +38,7 @@ final class LinkReads {
   }
 
   /**
-   * What the metadata of a stream of links hides.
+   * The links that the metadata of a link stream hides.
    *
    * @param metadata with {@code $maxCount} and {@code $tb}
    * @param oldest the earliest visible creation time, milliseconds since 1970
