@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class EventClusterSimulationTest {
         List.of(
             new Follower(EventFilter.ALL, bugs),
             new Follower(new EventFilter.Prefix(Subject.STREAM, List.of("short-1")), bugs));
+    Follower reconnecting = new Follower(EventFilter.ALL, bugs);
     List<StreamFollower> ofStreams =
         IntStream.range(0, 4).mapToObj(n -> new StreamFollower(Commands.stream(n), bugs)).toList();
     simulation
@@ -101,6 +103,9 @@ class EventClusterSimulationTest {
       simulation.run(Duration.ofMillis(random.nextInt(150)));
       requireSound(simulation, clients);
       follow(cluster, followers, random);
+      // The others can lag for a whole run. This one passes from history to live in every round.
+      reconnecting.reconnect();
+      cluster.running().forEach(node -> reconnecting.read(node, Integer.MAX_VALUE));
       if (round % 7 == 0) { // seldom enough that streams are deleted and begun anew between
         cluster.running().stream()
             .findAny()
@@ -119,7 +124,7 @@ class EventClusterSimulationTest {
     assertThat(done).as("all is answered and the nodes agree").isTrue();
     scavengeAll(cluster);
     ofStreams.forEach(follower -> follower.read(cluster.nodes.values().iterator().next()));
-    compare(cluster, clients, followers);
+    compare(cluster, clients, Stream.concat(followers.stream(), Stream.of(reconnecting)).toList());
   }
 
   private static void requireSound(Simulation simulation, Clients clients) {
