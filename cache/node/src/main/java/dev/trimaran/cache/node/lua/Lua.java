@@ -155,7 +155,9 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** Collects garbage if that is due; returns whether the limit has room for the additional bytes. */
+  /**
+   * Collects garbage if that is due; returns whether the limit has room for the additional bytes.
+   */
   private boolean makeRoom(long bytes) {
     if (overdueBytes < 0 && !memory.needsCollection(bytes)) {
       return true;
