@@ -142,15 +142,26 @@ final class InfoTest {
     try (FileDisk disk = disk();
         RunningCache cache = RunningCache.start(disk, logged);
         PlainClient client = new PlainClient(cache.address())) {
-      Map<String, String> fields = info(client, "persistence");
-      assertThat(fields).containsEntry("rdb_last_load_keys_loaded", "3");
-      try (Stream<Path> files = Files.list(directory)) {
-        long size = 0;
-        for (Path file : files.filter(each -> each.toString().contains("cache-0")).toList()) {
-          size += Files.size(file);
-        }
-        assertThat(fields).containsEntry("aof_current_size", Long.toString(size));
+      assertThat(info(client, "persistence")).containsEntry("rdb_last_load_keys_loaded", "3");
+      // After a start, obsolete files are deleted and log headers are written in the background.
+      long reported;
+      long stored;
+      int attempts = 0;
+      do {
+        reported = number(client, "persistence", "aof_current_size");
+        stored = storedBytes();
+      } while (reported != stored && ++attempts < 10_000);
+      assertThat(reported).isEqualTo(stored);
+    }
+  }
+
+  private long storedBytes() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      long size = 0;
+      for (Path file : files.filter(each -> each.toString().contains("cache-0")).toList()) {
+        size += Files.size(file);
       }
+      return size;
     }
   }
 
