@@ -1,4 +1,4 @@
-// ioredis and node-redis with the settings of docs/cache-cluster.md; see faults.py.
+// ioredis and node-redis with the settings of docs/cache/cluster.md; see faults.py.
 import { setTimeout as sleep } from "node:timers/promises";
 import { Cluster } from "ioredis";
 import { createCluster } from "redis";

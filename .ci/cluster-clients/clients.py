@@ -1,4 +1,4 @@
-"""redis-py with the settings of docs/cache-cluster.md, and Redis's tools; see faults.py."""
+"""redis-py with the settings of docs/cache/cluster.md, and Redis's tools; see faults.py."""
 import os
 import subprocess
 import sys

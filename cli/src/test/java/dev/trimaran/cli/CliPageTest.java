@@ -19,10 +19,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code docs/command.md} has every verb and every option. */
+/** {@code docs/reference/cli.md} has every verb and every option. */
 class CliPageTest {
 
-  private static final Path PAGE = Path.of("../docs/command.md");
+  private static final Path PAGE = Path.of("../docs/reference/cli.md");
 
   /** Those of every verb, which the page has once. */
   private static final Set<String> COMMON = Set.of("--help", "--version", "--output");

@@ -19,7 +19,7 @@ import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** Jedis, Lettuce and Redisson with the settings of docs/cache-cluster.md; see faults.py. */
+/** Jedis, Lettuce and Redisson with the settings of docs/cache/cluster.md; see faults.py. */
 public class Clients {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -87,17 +87,19 @@ public class Clients {
         key -> client.<String>getBucket(key).get());
   }
 
-  private static void start(String name, BiConsumer<String, String> set, UnaryOperator<String> get) {
-    Thread.ofPlatform().start(() -> {
-      for (long round = 0; ; round++) {
-        System.out.println(name + " " + round(name, Long.toString(round), set, get));
-        try {
-          Thread.sleep(50);
-        } catch (InterruptedException e) {
-          return;
-        }
-      }
-    });
+  private static void start(
+      String name, BiConsumer<String, String> set, UnaryOperator<String> get) {
+    Thread.ofPlatform()
+        .start(() -> {
+          for (long round = 0; ; round++) {
+            System.out.println(name + " " + round(name, Long.toString(round), set, get));
+            try {
+              Thread.sleep(50);
+            } catch (InterruptedException e) {
+              return;
+            }
+          }
+        });
   }
 
   private static String round(

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.model;
 
-/** The exit codes of the command, the same for every verb; see docs/command.md. */
+/** The exit codes of the command, the same for every verb; see docs/reference/cli.md. */
 public enum ExitCode {
   /** It was done. */
   OK(0),

@@ -27,7 +27,7 @@ final class ProjectionWeek {
           "The table shows exactly the events up to the checkpoint.",
           "Which number does this event change, and by how much? Does the event alone say?",
           "handle: Resized has the new size, not the difference. You may keep more tables.",
-          "docs/read-models.md, \"In SQL alone\".");
+          "docs/events/read-models.md, \"In SQL alone\".");
 
   private static final Rule ONCE =
       new Rule(

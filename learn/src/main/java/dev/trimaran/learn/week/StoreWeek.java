@@ -27,7 +27,7 @@ final class StoreWeek {
           "Positions count all events from 0, revisions those of one stream. Reads return them so.",
           "Which two numbers does the next event get? What is after the end of a stream?",
           "append gives the numbers. The constructor must arrive at the same ones from the journal.",
-          "docs/events.md, \"By hand\".");
+          "docs/events/README.md, \"By hand\".");
 
   private static final Rule EXPECTED =
       new Rule(

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/configuration.md} has every setting, with its flag and its default. */
+/** {@code docs/reference/configuration.md} has every setting, with its flag and its default. */
 class ConfigPageTest {
 
-  private static final Path PAGE = Path.of("../docs/configuration.md");
+  private static final Path PAGE = Path.of("../docs/reference/configuration.md");
 
   /** A key in the first cell of a table. */
   private static final Pattern KEY = Pattern.compile("(?<=`)[a-z]+\\.[a-z-]+(?=`)");

@@ -112,7 +112,7 @@ class ConfigTest {
   /** A shell that has them for the command may start a server too. */
   @Test
   void variablesOfTheCommandAreKnown() throws IOException {
-    String page = Files.readString(Path.of("../docs/command.md"));
+    String page = Files.readString(Path.of("../docs/reference/cli.md"));
     List<String> variables =
         Pattern.compile("TRIMARAN_[A-Z_]+")
             .matcher(page)

@@ -267,7 +267,7 @@ class JetcdIT {
     }
   }
 
-  /** The example of docs/etcd.md. */
+  /** The example of docs/raft/key-value-store.md. */
   @Test
   void aLockFencesTheWritesOfAFormerHolder() {
     long lease = grant();

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The Java of {@code docs/cache-in-java.md} compiles and runs: it stands here too, line by line.
+ * The Java of {@code docs/cache/embedding.md} compiles and runs: it stands here too, line by line.
  */
 final class CacheInJavaTest {
 
-  private static final Path PAGE = Path.of("../../docs/cache-in-java.md");
+  private static final Path PAGE = Path.of("../../docs/cache/embedding.md");
   private static final Path SELF =
       Path.of("src/test/java/dev/trimaran/cache/node/CacheInJavaTest.java");
 

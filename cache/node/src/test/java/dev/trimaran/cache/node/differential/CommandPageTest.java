@@ -20,13 +20,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/redis.md} lists the commands of a running node, and how they differ from Redis's. Its
- * tables have names in their second column, subcommands in parentheses: {@code DBSIZE CONFIG (GET
- * SET)}.
+ * {@code docs/reference/redis-compatibility.md} lists the commands of a running node, and how they
+ * differ from Redis's. Its tables have names in their second column, subcommands in parentheses:
+ * {@code DBSIZE CONFIG (GET SET)}.
  */
 final class CommandPageTest {
 
-  private static final Path PAGE = Path.of("..", "..", "docs", "redis.md");
+  private static final Path PAGE =
+      Path.of("..", "..", "docs", "reference", "redis-compatibility.md");
   private static final Path OF_REDIS =
       Path.of("src", "test", "resources", "redis-7.0.15-commands.txt");
   private static final Pattern ROW = Pattern.compile("\\n\\| ([^|]+) \\| `([^`]+)`");

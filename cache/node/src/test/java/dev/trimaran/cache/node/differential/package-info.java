@@ -10,8 +10,8 @@
  *                                           Shrinker:       the shortest steps that still differ
  * </pre>
  *
- * <p>docs/internals/cache.md explains how to run it and how to write the tables; docs/redis.md
- * lists what may differ.
+ * <p>docs/internals/cache.md explains how to run it and how to write the tables;
+ * docs/reference/redis-compatibility.md lists what may differ.
  */
 @NullMarked
 package dev.trimaran.cache.node.differential;

@@ -17,6 +17,6 @@ class SmallestBankLinesTest {
         Files.readString(
             Path.of("src/test/java/dev/trimaran/events/examples/bank/SmallestBankTest.java"));
     assertThat(source.lines()).hasSizeLessThanOrEqualTo(LINES);
-    assertThat(Files.readString(Path.of("../../docs/toolkit.md"))).contains(source);
+    assertThat(Files.readString(Path.of("../../docs/events/toolkit.md"))).contains(source);
   }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tickets under faults, on real files, and as docs/raft-library.md shows them. */
+/** Tickets under faults, on real files, and as docs/raft/library.md shows them. */
 class TicketsTest {
 
   private static final List<NodeId> VOTERS = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
@@ -125,7 +125,7 @@ class TicketsTest {
             .map(name ->
                 lines(Path.of("src/test/java/dev/trimaran/raft/node/example", name + ".java")))
             .collect(Collectors.joining());
-    String page = Files.readString(Path.of("../../docs/raft-library.md"));
+    String page = Files.readString(Path.of("../../docs/raft/library.md"));
     List<String> shown =
         Pattern.compile("(?s)```java\n(.*?)```")
             .matcher(page)

@@ -1,4 +1,4 @@
-/** The example of docs/raft-library.md: a state machine, a node, and its test under faults. */
+/** The example of docs/raft/library.md: a state machine, a node, and its test under faults. */
 @NullMarked
 package dev.trimaran.raft.node.example;
 
