@@ -80,7 +80,7 @@ public final class KvApi implements AutoCloseable {
     boolean leads = services.node().view().role() == Role.LEADER && services.refusal() == null;
     long revision = compaction.due(now, reader.revision(), reader.compactedRevision(), leads);
     if (revision != AutoCompaction.NOTHING) {
-      LOG.info("history before revision {} is compacted, as configured", revision);
+      LOG.info("automatic compaction: removing history before revision {}", revision);
       services
           .node()
           .propose(KvCommand.compact(CompactionRequest.newBuilder().setRevision(revision).build()));
@@ -93,7 +93,7 @@ public final class KvApi implements AutoCloseable {
           try {
             work.run();
           } catch (RuntimeException e) {
-            LOG.error("periodic work of the API failed; it is tried again", e);
+            LOG.error("a periodic task of the key-value API failed and will be retried", e);
           }
         };
     var unused = timer.scheduleWithFixedDelay(guarded, ms, ms, TimeUnit.MILLISECONDS);

@@ -4,13 +4,14 @@ package dev.trimaran.raft.kv.api;
 final class NotServed {
 
   static final String AUTH =
-      "trimaran: users, roles and passwords are not served yet: any client may do everything, so"
-          + " let only trusted ones reach the port";
+      "trimaran: users, roles and passwords are not supported: every client has full access, so"
+          + " allow only trusted clients to reach this port";
   static final String MEMBERS =
-      "trimaran: members cannot change yet: they are those of --initial-cluster at the first start";
+      "trimaran: cluster members cannot be added, removed or changed: they are fixed by"
+          + " --initial-cluster at the first start";
   static final String SNAPSHOT =
-      "trimaran: a snapshot cannot be fetched yet: stop a node and copy its data directory, or read"
-          + " all keys at one revision";
+      "trimaran: downloading a snapshot is not supported: to make a backup, stop a node and copy"
+          + " its data directory, or read all keys at one revision";
 
   private NotServed() {}
 }
