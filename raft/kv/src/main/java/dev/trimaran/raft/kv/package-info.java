@@ -1,5 +1,5 @@
 /**
- * The key-value store that speaks the etcd v3 API, on a group of {@link
+ * A replicated key-value store that implements the etcd v3 API on a group of {@link
  * dev.trimaran.raft.node.RaftNode}s.
  *
  * <pre>
@@ -8,8 +8,10 @@
  *                    └─► lease
  * </pre>
  *
- * <p>{@code api} serves the gRPC calls, {@code machine} applies the replicated commands, and {@code
- * mvcc} has the keys. More in {@code docs/internals/mvcc.md}.
+ * The {@code api} package serves the gRPC calls and proposes each write to the Raft log. Once a
+ * write is committed, the state machine in {@code machine} applies it on every node. The {@code
+ * mvcc} package stores the keys with their earlier versions, so that reads and watches can start at
+ * a past revision. See {@code docs/internals/mvcc.md}.
  */
 @NullMarked
 package dev.trimaran.raft.kv;

@@ -4,14 +4,17 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 
 /**
- * The limits of the API, with etcd's defaults.
+ * The limits of the API. The defaults match etcd's.
  *
- * @param maxRequestBytes largest write, as it is replicated; beyond it {@code request is too large}
- * @param maxTxnOps most compares, or operations of one branch, in a transaction; beyond it {@code
- *     too many operations in txn request}
- * @param quotaBytes size of the store at which writes are refused and the NOSPACE alarm is raised
- * @param electionTimeout of consensus; the shortest lease is one and a half of it, in whole seconds
- * @param progressInterval between the progress notices of an idle watch, counted for each stream
+ * @param maxRequestBytes the maximum size of a replicated write; a larger write fails with {@code
+ *     request is too large}
+ * @param maxTxnOps the maximum number of compares, or of operations in one branch, in a
+ *     transaction; a larger transaction fails with {@code too many operations in txn request}
+ * @param quotaBytes the store size at which writes are rejected and the NOSPACE alarm is raised
+ * @param electionTimeout the Raft election timeout; the minimum lease TTL is 1.5 times this value,
+ *     rounded up to whole seconds
+ * @param progressInterval the interval between progress notifications for an idle watch, measured
+ *     per stream
  */
 public record ApiLimits(
     int maxRequestBytes,
@@ -20,10 +23,10 @@ public record ApiLimits(
     Duration electionTimeout,
     Duration progressInterval) {
 
-  /** The bytes that a gRPC message may have beyond {@link #maxRequestBytes}. */
+  /** The number of bytes by which a gRPC message may exceed {@link #maxRequestBytes}. */
   public static final int GRPC_OVERHEAD_BYTES = 512 << 10;
 
-  /** Longest lease, in seconds; beyond it {@code too large lease TTL}. */
+  /** The maximum lease TTL in seconds. A longer TTL fails with {@code too large lease TTL}. */
   public static final long MAX_LEASE_TTL_SECONDS = 9_000_000_000L;
 
   public static final ApiLimits DEFAULT =
@@ -39,25 +42,25 @@ public record ApiLimits(
         "progressInterval must be at least 100 ms");
   }
 
-  /** Seconds of the shortest lease. */
+  /** Returns the minimum lease TTL in seconds. */
   public long minLeaseTtlSeconds() {
     return Math.ceilDiv(3 * electionTimeout.toMillis(), 2_000);
   }
 
-  /** How long a request may wait for a leader: five seconds and two elections. */
+  /** Returns how long a request may wait for a leader: five seconds plus two election timeouts. */
   public Duration requestTimeout() {
     return Duration.ofSeconds(5).plus(electionTimeout.multipliedBy(2));
   }
 
   /**
-   * The memory outside the heap for large replies that wait for clients: a quarter of what this
-   * process may use there. Beyond it {@code too many requests}.
+   * Returns the off-heap memory budget for large replies that clients have not read yet, which is a
+   * quarter of the process's off-heap limit. Further replies fail with {@code too many requests}.
    */
   static long replyBytes() {
     return Runtime.getRuntime().maxMemory() / 4;
   }
 
-  /** The largest gRPC message that the server accepts. */
+  /** Returns the size of the largest gRPC message that the server accepts. */
   public int maxMessageBytes() {
     return maxRequestBytes + GRPC_OVERHEAD_BYTES;
   }

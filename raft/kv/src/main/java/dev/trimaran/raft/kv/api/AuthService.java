@@ -41,9 +41,9 @@ import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.stub.StreamObserver;
 
 /**
- * Users and roles. There are none, and authentication is off. Each call gets etcd's answer for this
- * state, so clients with a configured name and password work. Only calls that would create a user
- * or a role are not served.
+ * The {@code Auth} service. Authentication is always disabled, and there are no users or roles.
+ * Each call returns what etcd returns in that state, so clients that are configured with a user
+ * name and password still work. Calls that would create a user or a role are not supported.
  */
 final class AuthService extends AuthGrpc.AuthImplBase {
 
@@ -69,7 +69,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     observer.onError(Statuses.of(error));
   }
 
-  /** Refuses an empty name as etcd does, and any other because it could not be stored. */
+  /** Rejects an empty name with etcd's error, and any other name as unsupported. */
   private static void add(StreamObserver<?> observer, String name, KvError empty) {
     observer.onError(name.isEmpty() ? Statuses.of(empty) : Statuses.unimplemented(NotServed.AUTH));
   }

@@ -5,10 +5,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Decides when to compact history automatically, and up to which revision, as etcd does. With a
- * number of revisions it checks every five minutes. With a period it compacts once the period is
- * over, and then again after each period, but at least every hour, up to the revision that was
- * current one period ago. Followers also record revisions, so that a new leader can continue.
+ * Decides when to compact history automatically, and up to which revision, following etcd's rules.
+ *
+ * <p>With revision-based retention, it checks every five minutes. With periodic retention, it first
+ * compacts after one period, and then once per period or once per hour, whichever is more frequent.
+ * Each periodic compaction removes the history before the revision that was current one period
+ * earlier. Followers also sample revisions, so that a new leader can continue the schedule.
  */
 final class AutoCompaction {
 
@@ -19,8 +21,8 @@ final class AutoCompaction {
   private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
   /**
-   * Records in each pause between two compactions. A revision is compacted up to one tenth of a
-   * pause late.
+   * The number of revision samples taken between two compactions. A revision is therefore compacted
+   * at most one tenth of the interval late.
    */
   private static final int NOTES = 10;
 
@@ -49,11 +51,12 @@ final class AutoCompaction {
   }
 
   /**
-   * The revision up to which to compact now, or {@link #NOTHING}.
+   * Returns the revision up to which history should be compacted now, or {@link #NOTHING}.
    *
-   * @param revision of the store now
-   * @param compacted the last compaction
-   * @param leads whether this node leads and so would compact; a new leader does what is due
+   * @param revision the current revision of the store
+   * @param compacted the revision of the last compaction
+   * @param leads whether this node is the leader; only the leader compacts, and a new leader
+   *     performs any overdue compaction
    */
   long due(long now, long revision, long compacted, boolean leads) {
     if (retention instanceof HistoryRetention.All || now - nextNote < 0) {

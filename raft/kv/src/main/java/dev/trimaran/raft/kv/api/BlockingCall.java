@@ -37,10 +37,13 @@ final class BlockingCall<R> {
     this.hub = hub;
   }
 
-  /** Starts calls at one node. */
+  /** Starts blocking calls on one node. */
   record Starter(WatchHub hub, LeaderMonitor leader) {
 
-    /** Must be called by the gRPC handler itself. The call ends when {@code body} does. */
+    /**
+     * Starts a call that completes when {@code body} returns. Must be called on the gRPC handler's
+     * thread.
+     */
     <R> void start(StreamObserver<R> observer, Consumer<BlockingCall<R>> body) {
       var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, hub);
       call.observer.setOnCancelHandler(() -> call.abort(Status.CANCELLED));
@@ -71,8 +74,9 @@ final class BlockingCall<R> {
   }
 
   /**
-   * etcd's two services are clients of its store, and report the store's errors as UNKNOWN with the
-   * original text. UNAVAILABLE is kept, so that clients try another node.
+   * Converts a store error into the status that the client receives. etcd's Lock and Election
+   * services report store errors as UNKNOWN with the original text. UNAVAILABLE is preserved so
+   * that clients try another node.
    */
   private static Status reported(Status status) {
     return status.getCode() == Status.Code.UNAVAILABLE
@@ -91,7 +95,9 @@ final class BlockingCall<R> {
     }
   }
 
-  /** Runs {@code cleanUp} on a thread of its own if the call is aborted, or already has been. */
+  /**
+   * Runs {@code cleanUp} on a new thread when the call is aborted, or now if it is already aborted.
+   */
   void onAbort(Runnable cleanUp) {
     var unused = aborted.thenRun(() -> Thread.startVirtualThread(cleanUp));
   }
@@ -116,7 +122,7 @@ final class BlockingCall<R> {
     observer.onNext(response);
   }
 
-  /** Sends a message of a stream once the client has room for it. */
+  /** Sends a stream message, waiting until flow control allows it. */
   void send(R message) {
     await(observer::isReady);
     observer.onNext(message);

@@ -14,7 +14,7 @@ import dev.trimaran.raft.client.etcd.MemberUpdateResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** The service {@code Cluster}: lists the members, which are fixed at the first start. */
+/** The {@code Cluster} service. It lists the members, which cannot change after the first start. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final ServiceContext services;

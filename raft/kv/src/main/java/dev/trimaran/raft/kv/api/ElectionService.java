@@ -19,12 +19,12 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
 /**
- * The service {@code Election}: the leader of an election is the owner of a {@link WaitQueue}. It
- * is a client, and has nothing to do with the leader of the Raft group.
+ * The {@code Election} service. The leader of an election is the client that owns the election's
+ * {@link WaitQueue}. It is unrelated to the leader of the Raft group.
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
-  // etcd's texts; jetcd chooses its exception classes by the first two.
+  // These are etcd's messages. jetcd matches the first two to choose its exception classes.
   private static final Status NOT_LEADER = Status.UNKNOWN.withDescription("election: not leader");
   private static final Status NO_LEADER = Status.UNKNOWN.withDescription("election: no leader");
   private static final Status MISSING_LEADER_KEY =

@@ -6,17 +6,17 @@ import java.time.Duration;
 /** How much history to keep: the leader automatically compacts older revisions. */
 public sealed interface HistoryRetention {
 
-  /** Keeps everything, until a client asks for a compaction. */
+  /** Keeps all history until a client requests a compaction. */
   record All() implements HistoryRetention {}
 
-  /** Keeps this many revisions. */
+  /** Keeps the latest {@code count} revisions. */
   record Revisions(long count) implements HistoryRetention {
     public Revisions {
       Checks.argument(count > 0, "count must be positive");
     }
   }
 
-  /** Keeps the revisions that were current within this time. */
+  /** Keeps every revision that was current at some point during the last {@code duration}. */
   record Period(Duration duration) implements HistoryRetention {
     public Period {
       Checks.argument(duration.isPositive(), "duration must be positive");

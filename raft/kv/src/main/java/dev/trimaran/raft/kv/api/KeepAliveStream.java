@@ -8,7 +8,10 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** One stream of lease renewals. It answers them in order; the first failure ends it. */
+/**
+ * One stream of lease renewals. Requests are answered in order, and the first failure closes the
+ * stream.
+ */
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   private final ServiceContext services;
@@ -66,7 +69,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     }
   }
 
-  /** Ends the stream because there was no leader for too long. */
+  /** Closes the stream because this node has had no leader for too long. */
   void endLeaderless() {
     fail(Statuses.of(KvError.NO_LEADER));
   }

@@ -18,7 +18,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The etcd v3 API of one node: its services, and the clock for leases and progress notices. */
+/**
+ * The etcd v3 API of one node: its gRPC services, and the timer that drives lease expiry and
+ * progress notifications.
+ */
 public final class KvApi implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(KvApi.class);
@@ -32,7 +35,7 @@ public final class KvApi implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("kv-clock").daemon().factory());
 
-  /** Makes the services and starts the clock. */
+  /** Creates the services and starts the timer. */
   public KvApi(
       RaftNode node, KvMachine machine, Clock clock, Randomness randomness, KvApiConfig config) {
     ApiLimits limits = config.limits();
@@ -99,27 +102,27 @@ public final class KvApi implements AutoCloseable {
     var unused = timer.scheduleWithFixedDelay(guarded, ms, ms, TimeUnit.MILLISECONDS);
   }
 
-  /** The services for a gRPC server. */
+  /** Returns the services to register with a gRPC server. */
   public List<ServerServiceDefinition> services() {
     return definitions;
   }
 
-  /** The members, with the names and addresses that they have published. */
+  /** Returns the members, with the names and addresses that they have published. */
   public MemberList membership() {
     return membership;
   }
 
-  /** Open watch streams. */
+  /** Returns the number of open watch streams. */
   public int watchStreams() {
     return watches.streams();
   }
 
-  /** The number of watches, and of those that lag. */
+  /** Returns two counts: all watches, and the watches that lag behind the store. */
   public int[] watchCounts() {
     return hub.counts();
   }
 
-  /** Stops the clock; calls in flight end with their server. */
+  /** Stops the timer. Calls in progress are closed when the gRPC server shuts down. */
   @Override
   public void close() {
     timer.shutdownNow();

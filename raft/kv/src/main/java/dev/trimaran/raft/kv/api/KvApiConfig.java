@@ -5,14 +5,14 @@ import dev.trimaran.raft.client.etcd.Member;
 import java.util.List;
 
 /**
- * The configuration of the API of one node.
+ * The configuration of one node's API.
  *
- * @param clusterId for the headers
- * @param self for the headers
- * @param members of the initial cluster: ids and peer URLs
- * @param version the version of etcd whose behaviour the API has
- * @param limits of the API
- * @param retention of history
+ * @param clusterId the cluster ID reported in response headers
+ * @param self the member ID reported in response headers
+ * @param members the IDs and peer URLs of the initial cluster's members
+ * @param version the etcd version whose behavior the API implements
+ * @param limits the request and storage limits
+ * @param retention how much history to keep
  */
 public record KvApiConfig(
     long clusterId,

@@ -18,10 +18,12 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The service {@code KV}: ranges, puts, deletes, transactions and compaction. */
+/** The {@code KV} service: range reads, puts, deletes, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase {
 
-  /** The thread that completes a read index reads a range of at most this many keys itself. */
+  /**
+   * A range of at most this many keys is read directly on the thread that completes the read index.
+   */
   private static final int SHORT_RANGE = 64;
 
   private final ServiceContext services;
@@ -65,8 +67,8 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   /**
-   * Reads after this node has applied all entries committed by now; a serializable read does not
-   * wait.
+   * Runs a read once this node has applied every entry that was committed when the request arrived.
+   * A serializable read runs without waiting.
    */
   private <R> void read(
       boolean serializable, boolean isLong, Runnable read, StreamObserver<R> observer) {

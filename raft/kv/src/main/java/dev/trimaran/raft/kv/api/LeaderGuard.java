@@ -8,7 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Refuses calls that require a leader while there is none; see {@link LeaderMonitor}. */
+/** Rejects calls that require a leader while no leader is known. See {@link LeaderMonitor}. */
 final class LeaderGuard implements ServerInterceptor {
 
   private static final Metadata.Key<String> HAS_LEADER =

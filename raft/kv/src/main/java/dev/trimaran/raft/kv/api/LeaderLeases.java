@@ -24,12 +24,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The remaining times of leases, which only the leader knows. The leader uses its own clock; every
- * other node asks the leader with {@code ask}.
+ * Tracks the remaining TTL of leases, which only the leader knows. The leader uses its own clock,
+ * and every other node queries the leader with {@code ask}.
  */
 final class LeaderLeases implements LeaseTable.Listener {
 
-  /** The most leases to revoke in each tick, which spreads out many that expire together. */
+  /**
+   * The maximum number of leases revoked per tick, which spreads the load when many expire
+   * together.
+   */
   private static final int REVOKED_PER_TICK = 500;
 
   private static final int CHECKPOINTS_PER_TICK = 1_000;
@@ -50,7 +53,7 @@ final class LeaderLeases implements LeaseTable.Listener {
     this.clock = clock;
   }
 
-  /** Follows the role of this node. */
+  /** Starts or stops the lease timers when this node gains or loses leadership. */
   synchronized void roleChanged(View view) {
     if (view.role() != Role.LEADER) {
       leases.demote();
@@ -71,8 +74,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Revokes expired leases, unless the alarm CORRUPT is on, and writes checkpoints; called a few
-   * times a second.
+   * Revokes expired leases and writes checkpoints, unless the CORRUPT alarm is active. Called
+   * several times per second.
    */
   void tick() {
     roleChanged(services.node().view());
@@ -99,20 +102,20 @@ final class LeaderLeases implements LeaseTable.Listener {
                 LeaseCheckpointRequest.newBuilder().addAllCheckpoints(checkpoints).build()));
   }
 
-  /** All leases; on the leader in the order in which they expire. */
+  /** Returns the IDs of all leases. On the leader, they are sorted by expiry time. */
   List<Long> all() {
     return leases.primary()
         ? leases.inOrder()
         : services.reader().leases().stream().map(LeaseTable.Lease::id).toList();
   }
 
-  /** Renews a lease; its TTL in seconds, 0 when there is none. */
+  /** Renews a lease and returns its TTL in seconds, or 0 if the lease does not exist. */
   CompletableFuture<Long> renew(long id) {
     LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
     return fromLeader(RENEW, request, deadline()).thenApply(state -> Math.max(0, state.getTTL()));
   }
 
-  /** The state of a lease, without header; TTL -1 when there is none. */
+  /** Returns the state of a lease, without a header. The TTL is -1 if the lease does not exist. */
   CompletableFuture<LeaseTimeToLiveResponse> state(LeaseTimeToLiveRequest request) {
     long id = request.getID();
     LeaseTimeToLiveRequest bare = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
@@ -121,8 +124,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Adds the keys, which every node has. They are not part of the leader's answer, since there may
-   * be more keys than one answer can have.
+   * Adds the lease's keys from the local store. The leader does not send them, because they may not
+   * fit into one message.
    */
   private CompletableFuture<LeaseTimeToLiveResponse> withKeys(LeaseTimeToLiveResponse state) {
     return services
@@ -170,9 +173,9 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Looks again for a lease that this node does not know. Another node may have applied its grant
-   * already, or an earlier leader may have granted it; then this node will know it soon. Null when
-   * this node cannot decide.
+   * Confirms a "lease not found" result by repeating the lookup after a read index. The grant may
+   * have been committed, possibly by a previous leader, without being applied on this node yet.
+   * Returns null if this node cannot confirm the result.
    */
   private CompletableFuture<@Nullable LeaseTimeToLiveResponse> sure(
       byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse own) {
@@ -197,7 +200,9 @@ final class LeaderLeases implements LeaseTable.Listener {
         .thenCompose(next -> next);
   }
 
-  /** The answer of this node's own clock; null when it does not lead. */
+  /**
+   * Serves the request from the local lease clock, or returns null if this node is not the leader.
+   */
   private @Nullable LeaseTimeToLiveResponse own(byte kind, LeaseTimeToLiveRequest request) {
     if (!leases.primary()) {
       return null;
@@ -225,7 +230,7 @@ final class LeaderLeases implements LeaseTable.Listener {
     return UnsafeByteOperations.unsafeWrap(key);
   }
 
-  /** Answers another node's {@link #fromLeader}. */
+  /** Handles a request that another node sent from {@link #fromLeader}. */
   CompletableFuture<byte[]> answer(NodeId from, byte[] question) {
     if (question.length == 0) {
       return CompletableFuture.completedFuture(NOT_PRIMARY);

@@ -5,11 +5,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Serves clients that prefer an error to an answer from an isolated node: those that send the
- * metadata {@code hasleader: true}. A call with a single answer fails immediately while no leader
- * is known. A stream ends, or is refused, only after three election timeouts without a leader:
- * clients reopen their streams just when a leader has died, and etcd's client abandons a watch for
- * good on the error that there is no leader.
+ * Detects the loss of the leader on behalf of clients that send the metadata {@code hasleader:
+ * true}. These clients prefer an error to a response from an isolated node.
+ *
+ * <p>A unary call fails immediately while no leader is known. A stream is closed or rejected only
+ * after three election timeouts without a leader. The delay is needed because clients reopen their
+ * streams right after a leader crashes, and etcd's client permanently abandons a watch that fails
+ * with "no leader".
  */
 final class LeaderMonitor {
 
@@ -31,12 +33,12 @@ final class LeaderMonitor {
     return node.view().leader() == null;
   }
 
-  /** Whether there was no leader for so long that streams must end. */
+  /** Returns whether this node has had no leader for so long that streams must be closed. */
   boolean lost() {
     return lost;
   }
 
-  /** Runs {@code end} when there was no leader for too long, unless it was removed before. */
+  /** Registers {@code end} to run once this node has had no leader for too long. */
   void watch(Runnable end) {
     streams.add(end);
   }
@@ -45,7 +47,7 @@ final class LeaderMonitor {
     streams.remove(end);
   }
 
-  /** Called by one thread a few times for each election timeout. */
+  /** Must be called from a single thread, several times per election timeout. */
   void tick(long now) {
     if (!leaderless()) {
       lastSeen = now;

@@ -12,10 +12,10 @@ import java.util.PriorityQueue;
 import java.util.function.Supplier;
 
 /**
- * Decides on the leader when leases expire. It is in memory only, and uses the leader's monotonic
- * clock. A new leader starts every lease anew from its last checkpoint, and adds one election
- * timeout, so that a change of leader never shortens a lease. Times are {@code Clock.nanoTime()}.
- * Any thread may call any method.
+ * Decides when leases expire. It is active only on the leader, keeps its state in memory, and uses
+ * the leader's monotonic clock. A new leader restarts every lease from its last checkpoint and adds
+ * one election timeout, so that a leader change never shortens a lease. All times are values of
+ * {@code Clock.nanoTime()}. This class is thread-safe.
  */
 final class LeaseClock {
 
@@ -43,7 +43,10 @@ final class LeaseClock {
     }
   }
 
-  /** The time of the next check of a lease. Outdated elements are dropped when their time comes. */
+  /**
+   * The time at which a lease is next checked. Outdated queue entries are discarded when they
+   * become due.
+   */
   private record Due(long id, long at) {}
 
   private final Map<Long, Running> running = new HashMap<>();
@@ -60,9 +63,11 @@ final class LeaseClock {
   }
 
   /**
-   * Starts all leases because this node leads now; each gets {@code extraNanos} more.
+   * Starts the timers of all leases, each extended by {@code extraNanos}, when this node becomes
+   * the leader.
    *
-   * @param leases read after the clock has begun to record grants, so that none is missed
+   * @param leases supplies the existing leases; it is called after this clock starts to record
+   *     grants, so that no lease is missed
    */
   synchronized void promote(long now, Supplier<List<Lease>> leases, long extraNanos) {
     demote();
@@ -70,7 +75,7 @@ final class LeaseClock {
     leases.get().forEach(lease -> start(lease, now, extraNanos));
   }
 
-  /** Stops all leases because this node does not lead. */
+  /** Stops the timers of all leases when this node is no longer the leader. */
   synchronized void demote() {
     primary = false;
     running.clear();
@@ -110,7 +115,10 @@ final class LeaseClock {
     }
   }
 
-  /** Converts seconds to nanoseconds, limited to a time that no process runs. */
+  /**
+   * Converts seconds to nanoseconds. To avoid overflow, the result is capped at a duration longer
+   * than any process runs.
+   */
   private static long nanos(long seconds) {
     return Math.min(seconds, LONGEST_SECONDS) * SECOND;
   }
@@ -126,7 +134,7 @@ final class LeaseClock {
     return OptionalLong.of(lease.ttlSeconds);
   }
 
-  /** The whole seconds left, not below 0; empty when the lease is unknown. */
+  /** Returns the remaining TTL in whole seconds (at least 0), or empty if the lease is unknown. */
   synchronized OptionalLong remainingSeconds(long id, long now) {
     Running lease = running.get(id);
     return lease == null
@@ -136,7 +144,7 @@ final class LeaseClock {
                 + Math.max(0, lease.ttlSeconds - LONGEST_SECONDS));
   }
 
-  /** All ids, in the order in which the leases expire. */
+  /** Returns the IDs of all leases, sorted by expiry time. */
   synchronized List<Long> inOrder() {
     return running.values().stream()
         .sorted(
@@ -147,8 +155,8 @@ final class LeaseClock {
   }
 
   /**
-   * Up to {@code limit} expired leases. A lease that is not revoked is returned again after a
-   * while.
+   * Returns up to {@code limit} expired leases. A lease that is still not revoked after {@link
+   * #RETRY_NANOS} is returned again.
    */
   synchronized List<Long> expired(long now, int limit) {
     List<Long> ids = new ArrayList<>();
@@ -167,7 +175,9 @@ final class LeaseClock {
     return ids;
   }
 
-  /** Up to {@code limit} long leases whose remaining time is due for a checkpoint. */
+  /**
+   * Returns checkpoints for up to {@code limit} long-lived leases that are due for a checkpoint.
+   */
   synchronized List<LeaseCheckpoint> checkpoints(long now, int limit) {
     List<LeaseCheckpoint> due = new ArrayList<>();
     while (due.size() < limit && !checkpoints.isEmpty() && checkpoints.peek().at() - now <= 0) {

@@ -18,7 +18,7 @@ import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** The service {@code Lease}. */
+/** The {@code Lease} service. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
   private final ServiceContext services;
@@ -76,7 +76,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     return error != null;
   }
 
-  /** A random positive id, which is unlikely to be in use. */
+  /** Returns a random positive ID, which is unlikely to be in use. */
   private long newId() {
     long id;
     do {

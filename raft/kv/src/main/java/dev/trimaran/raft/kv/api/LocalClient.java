@@ -13,8 +13,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 
 /**
- * Blocking calls to this node's own services, which check them like the requests of any client
- * (size, quota, alarms). Errors are thrown as {@link io.grpc.StatusRuntimeException}.
+ * A blocking client for this node's own services. Its requests pass the same checks as those of
+ * remote clients (size, quota, alarms). Errors are thrown as {@link
+ * io.grpc.StatusRuntimeException}.
  */
 record LocalClient(KvService kv, LeaseService leases) {
 

@@ -9,7 +9,9 @@ import dev.trimaran.raft.client.lock.UnlockRequest;
 import dev.trimaran.raft.client.lock.UnlockResponse;
 import io.grpc.stub.StreamObserver;
 
-/** The service {@code Lock}: a lock is held by the owner of a {@link WaitQueue}. */
+/**
+ * The {@code Lock} service. A lock is held by the client that owns the lock's {@link WaitQueue}.
+ */
 final class LockService extends LockGrpc.LockImplBase {
 
   private final LocalClient store;

@@ -25,7 +25,7 @@ import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
 
-/** The service {@code Maintenance}: the state of one node. */
+/** The {@code Maintenance} service: node status, hashes, alarms and leadership transfer. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   private final ServiceContext services;
@@ -64,7 +64,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     observer.onCompleted();
   }
 
-  /** Walks the whole store, so it runs on a thread of its own. */
+  /** Scans the whole store, and therefore runs on its own thread. */
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> observer) {
     hashed(
@@ -78,7 +78,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .build());
   }
 
-  /** The hash of the present content: there is no database file to hash. */
+  /** Hashes the current contents of the store, because there is no database file to hash. */
   @Override
   public void hash(HashRequest request, StreamObserver<HashResponse> observer) {
     hashed(

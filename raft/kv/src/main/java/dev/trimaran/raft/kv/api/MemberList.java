@@ -24,8 +24,9 @@ public final class MemberList {
   private final KvReader reader;
 
   /**
-   * @param initial id and peer URLs of each member; no name, no client URLs
-   * @param reader reads what the members have published
+   * Creates the member list.
+   *
+   * @param initial the ID and peer URLs of each member, without names or client URLs
    */
   public MemberList(List<Member> initial, KvReader reader) {
     this.initial =
@@ -35,7 +36,7 @@ public final class MemberList {
     this.reader = reader;
   }
 
-  /** All members in the order of their ids. */
+  /** Returns all members, sorted by ID. */
   public List<Member> now() {
     Map<Long, Member> published = new HashMap<>();
     reader.members().forEach(member -> published.put(member.getID(), member));
@@ -43,8 +44,8 @@ public final class MemberList {
   }
 
   /**
-   * Publishes a member's name and addresses, and retries until that succeeds. Does nothing when the
-   * others know them already.
+   * Publishes a member's name and addresses, retrying until the write succeeds. Does nothing if
+   * they are already published.
    */
   public CompletableFuture<Void> publish(RaftNode node, Member self) {
     if (reader.members().contains(self)) {

@@ -1,6 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
-/** The error texts of etcd's calls that are not served yet. Each names an alternative. */
+/** Error messages for the etcd calls that are not supported. */
 final class NotServed {
 
   static final String AUTH =

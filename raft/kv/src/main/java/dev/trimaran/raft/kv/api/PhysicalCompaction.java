@@ -13,12 +13,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees memory after a compaction. Each applied batch frees one slice. Without writes, for example
- * because the store is full, the leader proposes empty commands so that batches follow.
+ * Frees memory after a compaction. The store frees memory incrementally, one slice per applied
+ * batch. When there are no writes, for example because the store is full, the leader proposes no-op
+ * commands to keep the compaction going.
  */
 final class PhysicalCompaction {
 
-  /** The most empty commands in a row, so that clients are not delayed. */
+  /** The maximum number of consecutive no-op commands, so that client requests are not delayed. */
   private static final int ENTRIES = 100;
 
   private static final long LOOK_MS = 20;
@@ -32,7 +33,7 @@ final class PhysicalCompaction {
     this.services = services;
   }
 
-  /** Called a few times a second. */
+  /** Called several times per second. */
   void tick() {
     boolean leads = services.node().view().role() == Role.LEADER;
     if (leads && !services.reader().isCompacted() && busy.compareAndSet(false, true)) {
@@ -52,8 +53,8 @@ final class PhysicalCompaction {
   }
 
   /**
-   * An observer that replies only once this node has freed everything, or the time limit of the
-   * request is over.
+   * Returns an observer that delays the reply until this node has freed all compacted versions or
+   * the request timeout has elapsed.
    */
   <R extends MessageLite> StreamObserver<R> before(StreamObserver<R> client) {
     long deadline = System.nanoTime() + services.limits().requestTimeout().toNanos();

@@ -29,8 +29,8 @@ final class Proposer {
   /**
    * Proposes a command, and replies on the thread that completes the proposal.
    *
-   * @param empty the response when the result has only a header
-   * @param reply puts the header into a response
+   * @param empty the response to use when the result consists only of a header
+   * @param reply adds the header to the response
    */
   <R extends MessageLite> void propose(
       byte[] command, StreamObserver<R> observer, R empty, BiFunction<R, KvResult, R> reply) {
@@ -51,7 +51,9 @@ final class Proposer {
         });
   }
 
-  /** The machine answers each kind of command with its own kind of response. */
+  /**
+   * The cast is safe because the state machine returns the matching response type for each command.
+   */
   @SuppressWarnings("unchecked")
   static <R extends MessageLite> R response(KvResult result, R empty) {
     MessageLite response = result.response();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Refuses writes that would grow the store beyond its quota, and raises the alarm NOSPACE for all
+ * Rejects writes that would grow the store beyond its quota, and raises the NOSPACE alarm for all
  * members.
  */
 final class Quota {
@@ -32,8 +32,8 @@ final class Quota {
   }
 
   /**
-   * Whether a transaction may grow the store. One that only deletes always may run, so that a full
-   * store can shrink.
+   * Returns whether a transaction fits within the quota. A transaction that only deletes is always
+   * admitted, so that a full store can shrink.
    */
   boolean admits(TxnRequest request) {
     long bytes = bytes(request);
@@ -73,8 +73,8 @@ final class Quota {
   }
 
   /**
-   * Raises the alarm if the writes that other nodes accepted are too much for this one: each node
-   * has a limit for its own memory.
+   * Raises the alarm if writes accepted by other nodes have pushed this node over its quota. Each
+   * node enforces the limit for its own memory.
    */
   void tick() {
     if (services.reader().overQuota(0)) {
@@ -83,8 +83,8 @@ final class Quota {
   }
 
   /**
-   * Raises the alarm, but not while a compaction still frees memory: the alarm would remain after
-   * the problem is gone.
+   * Raises the alarm, unless a compaction is still freeing memory. In that case the alarm would
+   * stay active after the problem had gone away.
    */
   private void raise() {
     boolean due = services.reader().isCompacted() && !services.reader().noSpace();

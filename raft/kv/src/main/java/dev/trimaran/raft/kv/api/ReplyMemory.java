@@ -12,13 +12,13 @@ import io.grpc.ServerInterceptor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory outside the heap for large replies that wait for their clients. Beyond the
- * limit it refuses a reply, because without memory the node could not send to its peers either. It
- * always allows one reply, however large.
+ * Limits the off-heap memory held by large replies that clients have not read yet. A reply that
+ * would exceed the limit is rejected, because a node that runs out of this memory cannot send to
+ * its peers either. A single reply is always allowed, whatever its size.
  */
 final class ReplyMemory implements ServerInterceptor {
 
-  /** Smaller replies do not count. */
+  /** Replies below this size are not counted against the limit. */
   private static final int LARGE = 64 << 10;
 
   private static final long OVER = -1;
@@ -27,7 +27,7 @@ final class ReplyMemory implements ServerInterceptor {
   private final AtomicLong taken = new AtomicLong();
 
   /**
-   * @param most bytes of large replies that wait at the same time
+   * @param most the maximum total size of pending large replies, in bytes
    */
   ReplyMemory(long most) {
     this.most = most;
@@ -66,7 +66,10 @@ final class ReplyMemory implements ServerInterceptor {
 
   private final class Counted<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
-    /** The bytes of this reply; {@link #OVER} once it was sent or its client has gone. */
+    /**
+     * The size of this reply, or {@link #OVER} once it has been sent or the client has
+     * disconnected.
+     */
     private final AtomicLong own = new AtomicLong();
 
     private boolean refused;

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The objects that all services share.
  *
- * @param node of the group
+ * @param node this member of the Raft group
  * @param reader reads the applied state
- * @param headers of the replies
+ * @param headers builds response headers
  * @param proposals replicates commands
- * @param limits of the API
+ * @param limits the request and storage limits
  */
 record ServiceContext(
     RaftNode node, KvReader reader, Headers headers, Proposer proposals, ApiLimits limits) {
 
-  /** The error for a valid request while the alarm CORRUPT is on; else null. */
+  /** Returns the error for otherwise valid requests while the CORRUPT alarm is active, or null. */
   @Nullable KvError refusal() {
     return reader.corrupt() ? KvError.CORRUPT : null;
   }

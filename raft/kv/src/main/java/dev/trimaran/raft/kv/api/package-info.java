@@ -1,16 +1,16 @@
 /**
- * The etcd v3 gRPC services over one node.
+ * The etcd v3 gRPC services of one node.
  *
  * <pre>
- *   request ── checks (as etcd orders them) ─┬─ write: encode once ── propose ── result ─┐
- *                                            ├─ read: readIndex ── the local store ──────┼─ reply
- *                                            └─ lease clock: ask the leader ─────────────┘
+ *   request ── validate (in etcd's order) ─┬─ write: encode once ── propose ── result ─┐
+ *                                          ├─ read: readIndex ── the local store ──────┼─ reply
+ *                                          └─ lease TTL: query the leader ─────────────┘
  * </pre>
  *
- * <p>Handlers never block: the thread that completes the future of a call also writes the reply.
- * Only long ranges and the calls of the Lock and Election services run on a virtual thread. Those
- * two services have no command of their own: they are clients of the others (see {@code
- * WaitQueue}).
+ * Handlers never block: the thread that completes the future of a call also writes the reply. Only
+ * large range reads and calls to the Lock and Election services run on a virtual thread. Lock and
+ * Election add no commands to the log. They are built on the KV and Lease services (see {@code
+ * WaitQueue}). See {@code docs/internals/mvcc.md}.
  */
 @NullMarked
 package dev.trimaran.raft.kv.api;
