@@ -43,7 +43,7 @@ final class Lifecycle {
       node = RunningRoles.start(config);
     } catch (IOException | RuntimeException e) {
       LOG.error("{} cannot start: {}", name, StartupErrors.explain(config, e));
-      LOG.debug("the cause", e);
+      LOG.debug("cause of the startup failure", e);
       return false;
     } catch (Error e) {
       // The threads of roles that have started would keep the process alive, answering /livez.
@@ -71,9 +71,10 @@ final class Lifecycle {
 
   private static void report(String name, Throwable failure) {
     if (failure instanceof RefusedByClusterException) {
-      LOG.error("{} is refused by the cache's cluster: {}", name, failure.getMessage());
+      LOG.error("{} was rejected by the cache cluster: {}", name, failure.getMessage());
     } else {
-      LOG.error("{} has stopped by a fault and ends this process: {}", name, failure.toString());
+      LOG.error(
+          "{} stopped because of a fatal error; the process exits: {}", name, failure.toString());
     }
   }
 
@@ -157,7 +158,10 @@ final class Lifecycle {
     if (!stopping.compareAndSet(false, true)) {
       return;
     }
-    LOG.info("{} stops: no longer ready, hands leadership over, ends its calls", name);
+    LOG.info(
+        "{} is shutting down: failing readiness checks, transferring leadership and closing client"
+            + " calls",
+        name);
     Thread closing = Thread.ofPlatform().daemon().name("trimaran-close").start(node::close);
     try {
       await(node);
@@ -166,9 +170,12 @@ final class Lifecycle {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (TimeoutException e) {
-      LOG.error("{} did not stop in {}; it ends as if killed", name, STOP_LIMIT);
+      LOG.error(
+          "{} did not shut down within {}; exiting without finishing the shutdown",
+          name,
+          STOP_LIMIT);
     } catch (ExecutionException e) {
-      LOG.error("{} stopped by a fault: {}", name, String.valueOf(e.getCause()));
+      LOG.error("{} failed during shutdown: {}", name, String.valueOf(e.getCause()));
     }
   }
 

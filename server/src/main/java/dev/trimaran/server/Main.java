@@ -80,7 +80,8 @@ public final class Main {
           default -> null;
         };
     if (dialect == null) {
-      err.println("trimaran: say 'trimaran server' or 'trimaran etcd'; flags: --help");
+      err.println(
+          "trimaran: expected 'trimaran server' or 'trimaran etcd'; add --help to list the flags");
       return USAGE;
     }
     List<String> words = args.subList(1, args.size());
@@ -156,7 +157,7 @@ public final class Main {
       long position = EventRestore.run(config, backup);
       out.printf(
           Locale.ROOT,
-          "restored: %s has all events up to position %d; start it without %s%n",
+          "restored: %s has all events up to position %d; now start the server without %s%n",
           config.member().dataDir(),
           position,
           RESTORE);

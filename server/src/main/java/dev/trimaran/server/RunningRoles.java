@@ -104,7 +104,7 @@ final class RunningRoles implements AutoCloseable {
         store == null ? first : CompletableFuture.allOf(first, store.publish());
     return all.thenRun(() -> {
       if (anyStopped().isDone()) {
-        throw new IllegalStateException("the node has stopped before it was ready");
+        throw new IllegalStateException("the node stopped before it was ready");
       }
     });
   }

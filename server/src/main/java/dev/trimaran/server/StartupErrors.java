@@ -17,14 +17,14 @@ final class StartupErrors {
     return switch (failure) {
       case WrongDirectoryException wrong ->
           wrong.getMessage()
-              + " The identity of a server follows from --initial-cluster, --initial-cluster-token"
-              + " and its advertised peer address (--advertise-peer, by default --listen-peer):"
-              + " set them as they were when "
+              + " A server's identity is derived from --initial-cluster, --initial-cluster-token"
+              + " and its advertised peer address (--advertise-peer, by default --listen-peer)."
+              + " Restore the values that they had when "
               + config.member().dataDir()
               + " was created.";
       // Without a reason, the message of such an exception is only a path.
       case FileSystemException bare when bare.getReason() == null ->
-          "a file cannot be used (" + bare + "); check that path and its permissions";
+          "cannot access a file (" + bare + "); check the path and its permissions";
       default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
     };
   }

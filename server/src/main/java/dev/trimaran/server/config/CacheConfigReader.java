@@ -79,7 +79,7 @@ final class CacheConfigReader {
     String letters = from.text(Setting.CACHE_KEYSPACE_EVENTS);
     if (!letters.matches("[KEAg$lshzxetdmn]*")) {
       throw new ConfigException(
-          "%s is '%s'; it is letters of KEAg$lshzxetdmn, such as Ex for expired keys"
+          "%s is '%s'; use only the letters KEAg$lshzxetdmn, such as Ex for expired keys"
               .formatted(from.named(Setting.CACHE_KEYSPACE_EVENTS), letters));
     }
     return letters;
@@ -100,7 +100,7 @@ final class CacheConfigReader {
       return SavePoint.parse(from.text(Setting.CACHE_SAVE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(
-          "%s is '%s'; write seconds and changes in turn: 3600 1 300 100"
+          "%s is '%s'; expected pairs of seconds and changes, such as 3600 1 300 100"
               .formatted(from.named(Setting.CACHE_SAVE), from.text(Setting.CACHE_SAVE)));
     }
   }
@@ -112,12 +112,12 @@ final class CacheConfigReader {
     if (!given.isEmpty()
         && from.value(Setting.CACHE_PASSWORD).origin() instanceof SettingSource.Flag) {
       throw new ConfigException(
-          "--cache-password can be read by everybody on this machine; put the password into a file"
-              + " and name it by --cache-password-file, or set TRIMARAN_CACHE_PASSWORD");
+          "--cache-password would be visible to every user of this machine; put the password in a"
+              + " file and pass --cache-password-file, or set TRIMARAN_CACHE_PASSWORD");
     }
     if (!given.isEmpty() && !file.isEmpty()) {
       throw new ConfigException(
-          "both %s and %s are set; leave one out"
+          "both %s and %s are set; set only one of them"
               .formatted(
                   from.named(Setting.CACHE_PASSWORD), from.named(Setting.CACHE_PASSWORD_FILE)));
     }
@@ -130,7 +130,7 @@ final class CacheConfigReader {
               .map(String::strip)
               .filter(line -> !line.isEmpty())
               .findFirst()
-              .orElseThrow(() -> unreadable(file, "all its lines are empty")));
+              .orElseThrow(() -> unreadable(file, "the file is blank")));
     } catch (IOException e) {
       throw unreadable(file, String.valueOf(e.getMessage()));
     }
@@ -138,7 +138,7 @@ final class CacheConfigReader {
 
   private ConfigException unreadable(String file, String why) {
     return new ConfigException(
-        "%s is %s, which holds no password: %s"
+        "%s is %s, but no password could be read from that file: %s"
             .formatted(from.named(Setting.CACHE_PASSWORD_FILE), file, why));
   }
 
@@ -167,10 +167,10 @@ final class CacheConfigReader {
     boolean known = tls.isPresent() && tls.get().clientAuthority().isPresent();
     if (!allowed && !known && !address.isLoopback()) {
       throw new ConfigException(
-          "%s is %s, which other machines can reach, and nobody needs a password; set"
+          "%s is %s, which other machines can reach, but no password is required; set"
                   .formatted(from.named(setting), address)
-              + " TRIMARAN_CACHE_PASSWORD or --cache-password-file, listen on 127.0.0.1, or say"
-              + " --insecure-bind where the network is trusted");
+              + " TRIMARAN_CACHE_PASSWORD or --cache-password-file, listen on 127.0.0.1, or pass"
+              + " --insecure-bind if the network is trusted");
     }
   }
 }

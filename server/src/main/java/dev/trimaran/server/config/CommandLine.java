@@ -55,7 +55,7 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
       FlagKind meaning = dialect.flags().get(name);
       if (meaning == null) {
         throw new ConfigException(
-            "unknown flag --%s; the nearest is --%s (all: %s --help)"
+            "unknown flag --%s; did you mean --%s? Run '%s --help' to list all flags"
                 .formatted(
                     name, NearestWord.to(name, dialect.flags().keySet()), dialect.command()));
       }
@@ -87,7 +87,7 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
     boolean off = refused.isSwitch() && refused.harmless().equals("false") && FALSE.contains(value);
     if (!off && !value.equals(refused.harmless())) {
       throw new ConfigException(
-          "%s is not supported yet (given: '%s'); leave it out".formatted(name, value));
+          "%s is not supported (given: '%s'); remove it".formatted(name, value));
     }
   }
 }

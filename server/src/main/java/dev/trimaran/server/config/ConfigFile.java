@@ -33,18 +33,19 @@ final class ConfigFile {
     try {
       root = (isJson ? JSON : TOML).readTree(TextInput.read(Path.of(path)));
     } catch (IOException e) {
-      throw new ConfigException("the configuration cannot be read: " + e.getMessage());
+      throw new ConfigException("cannot read the configuration file: " + e.getMessage());
     } catch (JacksonException e) {
       throw new ConfigException(
-          "the file %s is not well-formed%s: %s; it is %s"
+          "the file %s is not well-formed%s: %s; expected %s"
               .formatted(
                   path,
                   place(e.getLocation()),
                   e.getOriginalMessage(),
-                  isJson ? "JSON" : "TOML, with texts in quotes: key = \"text\""));
+                  isJson ? "JSON" : "TOML, with strings in quotes: key = \"text\""));
     }
     if (!root.isObject()) {
-      throw new ConfigException("the file %s holds no settings by name".formatted(path));
+      throw new ConfigException(
+          "the file %s must contain an object that maps setting names to values".formatted(path));
     }
     Map<Setting, Value> values = new EnumMap<>(Setting.class);
     collect(path, "", root, values);
@@ -75,7 +76,7 @@ final class ConfigFile {
     return Setting.ofKey(key)
         .orElseThrow(() ->
             new ConfigException(
-                "unknown key %s in %s; the nearest is %s"
+                "unknown key %s in %s; did you mean %s?"
                     .formatted(key, path, NearestWord.to(key, keys()))));
   }
 
@@ -88,7 +89,7 @@ final class ConfigFile {
       return value.asString();
     }
     if (value.valueStream().anyMatch(JsonNode::isContainer)) {
-      throw new ConfigException("%s in %s is no list of texts".formatted(key, path));
+      throw new ConfigException("%s in %s must be a list of strings".formatted(key, path));
     }
     return value.valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
   }

@@ -120,7 +120,10 @@ final class WaitQueue {
           TxnRequest.newBuilder().addCompare(unchanged).addSuccess(delete(own.getKey())).build(),
           () -> {});
     } catch (StatusRuntimeException e) {
-      LOG.debug("the key of an aborted call stays until its lease ends: {}", e.getMessage());
+      LOG.debug(
+          "could not delete the key of an aborted lock or election call; it remains until its lease"
+              + " expires: {}",
+          e.getMessage());
     }
   }
 

@@ -258,7 +258,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     } catch (OutOfMemoryError e) {
       closed = true;
       Thread.startVirtualThread(this::release); // which takes the hub's lock first
-      LOG.warn("a watch stream ends: no memory for {} bytes", response.getSerializedSize(), e);
+      LOG.warn(
+          "closing a watch stream: not enough memory to send a response of {} bytes",
+          response.getSerializedSize(),
+          e);
     }
   }
 

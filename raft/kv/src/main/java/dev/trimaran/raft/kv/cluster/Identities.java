@@ -42,7 +42,7 @@ public final class Identities {
     try {
       return MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-1", e);
+      throw new IllegalStateException("this JDK does not provide SHA-1", e);
     }
   }
 }

@@ -85,7 +85,7 @@ public final class KvCommand {
     try {
       request.writeTo(CodedOutputStream.newInstance(command, 1, command.length - 1));
     } catch (IOException e) {
-      throw new UncheckedIOException("an array of the computed size holds the request", e);
+      throw new UncheckedIOException("the request does not fit into its computed size", e);
     }
     return command;
   }

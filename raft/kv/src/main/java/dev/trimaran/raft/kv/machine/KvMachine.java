@@ -72,7 +72,7 @@ public final class KvMachine implements StateMachine {
     try {
       return applyKind(kind, term, command);
     } catch (IOException e) {
-      throw new InvariantViolation("command " + index + " of kind " + kind + " is garbled: " + e);
+      throw new InvariantViolation("command " + index + " of kind " + kind + " is corrupt: " + e);
     }
   }
 
@@ -95,7 +95,9 @@ public final class KvMachine implements StateMachine {
       }
       default ->
           throw new InvariantViolation(
-              "a command of kind " + kind + " is from a newer release; upgrade this node");
+              "unknown command kind "
+                  + kind
+                  + ": it was written by a newer release; upgrade this node");
     };
   }
 
@@ -228,7 +230,7 @@ public final class KvMachine implements StateMachine {
         default -> throw new InvariantViolation("a result of unknown kind " + kind);
       };
     } catch (IOException e) {
-      throw new InvariantViolation("a stored result of kind " + kind + " is garbled: " + e);
+      throw new InvariantViolation("a stored result of kind " + kind + " is corrupt: " + e);
     }
   }
 

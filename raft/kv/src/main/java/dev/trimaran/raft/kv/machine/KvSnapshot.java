@@ -46,7 +46,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
     try {
       writeHead(leases, membersAndAlarms);
     } catch (IOException e) {
-      throw new UncheckedIOException("memory takes every byte", e);
+      throw new UncheckedIOException("writing to an in-memory buffer failed", e);
     }
   }
 
@@ -83,7 +83,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("memory takes every byte", e);
+      throw new UncheckedIOException("writing to an in-memory buffer failed", e);
     }
     byte[] chunk = bytes.toByteArray();
     bytes.reset();
@@ -139,7 +139,8 @@ final class KvSnapshot implements StateMachine.Snapshot {
     DataInputStream in = new DataInputStream(new BufferedInputStream(from, 1 << 16));
     int format = in.readInt();
     if (format != FORMAT) {
-      throw new IOException("the snapshot has format " + format + ", this release reads " + FORMAT);
+      throw new IOException(
+          "the snapshot has format " + format + ", but this release reads only format " + FORMAT);
     }
     long revision = in.readLong();
     long compacted = in.readLong();

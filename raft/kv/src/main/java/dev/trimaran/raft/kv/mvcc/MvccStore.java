@@ -202,7 +202,9 @@ public final class MvccStore {
    * that only they could see.
    */
   public void compact(long revision) {
-    Checks.that(revision > compacted && revision <= current, "compaction moves forward");
+    Checks.that(
+        revision > compacted && revision <= current,
+        "a compaction is after the previous one and not in the future");
     compacted = revision;
   }
 

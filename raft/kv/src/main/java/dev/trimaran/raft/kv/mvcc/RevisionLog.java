@@ -73,7 +73,7 @@ final class RevisionLog {
 
   /** Forgets the versions before {@code position}. */
   void dropBefore(long position) {
-    Checks.that(position >= start && position <= end, "a drop lies inside the log");
+    Checks.that(position >= start && position <= end, "the new start is within the log");
     start = position;
     Chunks now = chunks;
     int whole = Math.toIntExact(Math.min(position / CHUNK, end / CHUNK) - now.first);

@@ -108,7 +108,7 @@ public final class Writes {
           answer.setResponseTxn(inner.toBuilder().setHeader(ResponseHeader.getDefaultInstance()));
         }
         case REQUEST_PUT, REQUEST_DELETE_RANGE ->
-            throw new IllegalArgumentException("a read-only transaction has no writes");
+            throw new IllegalArgumentException("a read-only transaction must not contain writes");
         case REQUEST_NOT_SET -> {}
       }
       response.addResponses(answer);
