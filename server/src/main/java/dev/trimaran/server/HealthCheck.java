@@ -26,7 +26,7 @@ final class HealthCheck {
   /**
    * Requests the URL and prints the outcome.
    *
-   * @param words the words after the flag
+   * @param words the arguments after the flag
    * @return 0 if the response has a 2xx status, otherwise 1
    */
   static int run(List<String> words, PrintStream out, PrintStream err) {

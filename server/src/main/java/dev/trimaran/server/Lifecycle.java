@@ -18,20 +18,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The life of a server process: start, serve, stop on a signal or a fault. */
+/** The lifecycle of a server process: startup, and shutdown after a signal or a fatal error. */
 final class Lifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
-  /** After this a graceful stop is given up. */
+  /** The timeout for a graceful shutdown. */
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
   private Lifecycle() {}
 
   /**
-   * Starts a server and returns; the process lives on its threads.
+   * Starts a server and returns. The server's threads keep the process alive.
    *
-   * @return false when it could not be started
+   * @return false if the server could not be started
    */
   static boolean start(
       ServerConfig config, Dialect dialect, List<String> warnings, PrintStream out) {
@@ -57,8 +57,8 @@ final class Lifecycle {
         node.anyStopped()
             .whenComplete((_, failure) -> {
               if (failure == null) {
-                // A client has asked for the end, or removed the node from its ring: the other
-                // roles end with it.
+                // A client requested a shutdown, or removed this node from its cache cluster. Stop
+                // the other roles as well.
                 Thread.ofPlatform().start(() -> System.exit(0));
               } else if (stopping.compareAndSet(false, true)) {
                 report(name, failure);
@@ -79,8 +79,8 @@ final class Lifecycle {
   }
 
   /**
-   * Netty keeps a stack trace of every 128th buffer, to find those that are not given back. That is
-   * 2 % of a small request; tests of servers keep it.
+   * Disables Netty's leak detection, which records a stack trace for every 128th buffer and adds 2%
+   * to the cost of a small request. Server tests leave it enabled.
    */
   private static void disableLeakDetection() {
     if (System.getProperty("io.netty.leakDetection.level") == null) {
@@ -88,7 +88,7 @@ final class Lifecycle {
     }
   }
 
-  /** Says what those wait for who started this process. */
+  /** Prints the {@code ready:} lines that scripts and launchers wait for. */
   private static void announce(
       ServerConfig config, RunningRoles node, Dialect dialect, PrintStream out) {
     String name = config.member().name();
@@ -179,7 +179,10 @@ final class Lifecycle {
     }
   }
 
-  /** Waits for the limit, and for as long as the cache hands over or writes its last snapshot. */
+  /**
+   * Waits for all roles to stop. The timeout is extended while the cache is handing over its data
+   * or writing its final snapshot.
+   */
   private static void await(RunningRoles node)
       throws InterruptedException, ExecutionException, TimeoutException {
     while (true) {

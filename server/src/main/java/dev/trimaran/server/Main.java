@@ -27,22 +27,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code trimaran server} and {@code trimaran etcd}: one node in this process. */
+/**
+ * The entry point of {@code trimaran server} and {@code trimaran etcd}, which run one node in this
+ * process.
+ */
 public final class Main {
 
   private static final int FAILED = 1;
   private static final int USAGE = 2;
 
-  /** Makes the data directory from a backup, and ends. */
+  /** The flag that creates the data directory from an event store backup and then exits. */
   private static final String RESTORE = "--restore-events";
 
-  /** The entry point of the image: the other words are the command of a container. */
+  /**
+   * The flag that the container image's entry point passes. The remaining arguments are the
+   * container's command.
+   */
   private static final String IMAGE = "--image";
 
   private Main() {}
 
   public static void main(String[] args) {
-    Locale.setDefault(Locale.ROOT); // Programs read what this prints: digits are 0 to 9.
+    Locale.setDefault(Locale.ROOT); // Programs parse the output, so always use ASCII digits.
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8);
     int code = typed(args, err).map(words -> run(words, out, err)).orElse(USAGE);
@@ -51,7 +57,10 @@ public final class Main {
     }
   }
 
-  /** The words as they were typed; empty when they cannot be known, which is told. */
+  /**
+   * Returns the arguments as the user typed them. If they cannot be decoded, prints an error and
+   * returns empty.
+   */
   private static Optional<List<String>> typed(String[] args, PrintStream err) {
     try {
       List<String> words = Arrays.asList(CommandLineText.arguments(args));

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What runs in this process, by its roles. */
+/** The roles that run in this process: key-value store, cache and event store. */
 final class RunningRoles implements AutoCloseable {
 
   private @Nullable CacheServer cache;
@@ -33,9 +33,10 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Starts all roles, or none.
+   * Starts all configured roles. If one fails, the others are stopped again.
    *
-   * @throws IOException when files or ports cannot be had; the message says what to do
+   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
+   *     suggests a remedy
    */
   static RunningRoles start(ServerConfig config) throws IOException {
     RunningRoles running = new RunningRoles(config);
@@ -52,7 +53,7 @@ final class RunningRoles implements AutoCloseable {
   private void startAll(ServerConfig config) throws IOException {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
     Map<String, Supplier<String>> checks = Map.of();
-    // First, as it refuses a data directory that is the wrong one, and a cache makes files there.
+    // Open Raft first: it rejects a wrong data directory before the cache creates files in it.
     RaftHost opened = config.replicates() ? RaftHost.open(config, dashboard.instruments()) : null;
     host = opened;
     if (config.roles().contains(Role.CACHE)) {
@@ -78,24 +79,25 @@ final class RunningRoles implements AutoCloseable {
     }
   }
 
-  /** The key-value store, where it runs. */
+  /** Returns the key-value store, or null if this node does not have that role. */
   @Nullable KvServer store() {
     return store;
   }
 
-  /** The cache, where it runs. */
+  /** Returns the cache, or null if this node does not have that role. */
   @Nullable CacheServer cache() {
     return cache;
   }
 
-  /** The event store, where it runs. */
+  /** Returns the event store, or null if this node does not have that role. */
   @Nullable EventServer events() {
     return events;
   }
 
   /**
-   * Completes when the stores serve and are known to the cluster; exceptionally when a part has
-   * stopped before, as one that the cluster refuses does.
+   * Returns a future that completes when the stores serve requests and the cluster knows this
+   * member. It fails if a role has stopped by then, for example because the cluster rejected the
+   * node.
    */
   CompletableFuture<Void> ready() {
     CompletableFuture<Void> first =
@@ -109,7 +111,10 @@ final class RunningRoles implements AutoCloseable {
     });
   }
 
-  /** Completes when anything has stopped; exceptionally when a fault stopped it. */
+  /**
+   * Returns a future that completes when any role stops, or fails if a fatal error stopped the
+   * role.
+   */
   CompletableFuture<Void> anyStopped() {
     CompletableFuture<Void> any = new CompletableFuture<>();
     for (CompletableFuture<Void> each : stops()) {
@@ -125,7 +130,7 @@ final class RunningRoles implements AutoCloseable {
     return any;
   }
 
-  /** Completes when all has stopped. */
+  /** Returns a future that completes when all roles have stopped. */
   CompletableFuture<Void> allStopped() {
     return CompletableFuture.allOf(stops().toArray(CompletableFuture[]::new));
   }
@@ -144,14 +149,15 @@ final class RunningRoles implements AutoCloseable {
     return stops;
   }
 
-  /** Whether {@link #close} still gives away or writes what the cache holds. */
+  /** Returns whether {@link #close} is still handing over the cache's data or saving it to disk. */
   boolean isSaving() {
     return cache != null && (cache.isLeaving() || cache.isSaving());
   }
 
   /**
-   * Stops all. The cache gives its virtual nodes away while the stores stop, and ends last, for its
-   * last snapshot may take longer than a leader may be away.
+   * Stops all roles. The cache hands over its virtual nodes while the stores stop. It is closed
+   * last, because writing its final snapshot may take longer than a Raft group can wait for its
+   * leader.
    */
   @Override
   public void close() {

@@ -12,7 +12,7 @@ final class StartupErrors {
 
   private StartupErrors() {}
 
-  /** The message of the failure, with the settings of the server that bear on it. */
+  /** Returns the failure's message, extended with the relevant server settings. */
   static String explain(ServerConfig config, Exception failure) {
     return switch (failure) {
       case WrongDirectoryException wrong ->

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the section {@code cache}. */
+/** Reads the {@code cache} section of the settings. */
 final class CacheConfigReader {
 
   private static final int MOST_SECONDS = 1_000_000_000;
@@ -68,7 +68,7 @@ final class CacheConfigReader {
     long limit = parser.bytes(Setting.CACHE_MAX_MEMORY);
     String policy = parser.oneOf(Setting.CACHE_MAX_MEMORY_POLICY, POLICIES);
     if (policy.equals(AUTO)) {
-      // Who sets a limit later, by CONFIG SET as in Redis, has Redis's default.
+      // A limit that is set later with CONFIG SET gets Redis's default policy, noeviction.
       policy = limit > 0 ? "allkeys-s3fifo" : "noeviction";
     }
     return new CacheConfig.Memory(
@@ -105,7 +105,10 @@ final class CacheConfigReader {
     }
   }
 
-  /** A password on a command line can be read by everybody on the machine. */
+  /**
+   * Reads the password. It is not accepted as a flag, because every user of the machine can read
+   * command lines.
+   */
   private Optional<String> password() {
     String given = from.text(Setting.CACHE_PASSWORD);
     String file = from.text(Setting.CACHE_PASSWORD_FILE);

@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What flags say, in the words of one {@link Dialect}.
+ * The parsed flags of one {@link Dialect}.
  *
  * @param file the configuration file, or null
- * @param values settings given by flags
- * @param ignored flags that set nothing, with their dashes
+ * @param values the settings given by flags
+ * @param ignored the accepted flags that have no effect, including their dashes
  */
 record CommandLine(@Nullable String file, Map<Setting, Value> values, List<String> ignored) {
 
-  /** How Go's programs write it too. */
+  /** The spellings of "false" that Go programs such as etcd accept. */
   private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "False", "FALSE");
 
   static CommandLine parse(Dialect dialect, List<String> words) {

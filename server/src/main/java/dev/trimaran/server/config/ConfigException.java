@@ -1,6 +1,9 @@
 package dev.trimaran.server.config;
 
-/** The configuration is wrong; the message says what, why and what to do instead. */
+/**
+ * Thrown if the configuration is invalid. The message names the setting, the problem and the
+ * remedy.
+ */
 public final class ConfigException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

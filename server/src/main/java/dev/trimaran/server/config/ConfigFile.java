@@ -18,7 +18,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.toml.TomlMapper;
 
-/** Reads a file of settings: TOML, or JSON when its name ends so. */
+/** Reads a configuration file, as JSON if its name ends in {@code .json} and otherwise as TOML. */
 final class ConfigFile {
 
   private static final ObjectMapper TOML = new TomlMapper();

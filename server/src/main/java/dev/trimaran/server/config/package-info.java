@@ -1,15 +1,17 @@
 /**
- * The typed configuration of a server, and where each value came from.
+ * The typed configuration of a server, and the source of each value.
  *
  * <pre>
- *   flags ─┐
- *   environment ─┤ Resolution ── text of each Setting, with its Origin ── ServerConfig (validated)
- *   file ─┤
- *   default ─┘
+ *   flags ───────┐
+ *   environment ─┼─► ResolvedSettings ─────► ConfigReader ──► ServerConfig
+ *   file ────────┤   (text and source of                      (typed and validated)
+ *   defaults ────┘    each Setting)
  * </pre>
  *
- * <p>A {@link dev.trimaran.server.config.Dialect} is a way to name the settings on a command line:
- * Trimaran's own, and etcd's.
+ * Each setting is taken from the first source that provides it, in the order shown. The source is
+ * kept so that an error can name the flag, variable or key that the user actually wrote. A {@link
+ * dev.trimaran.server.config.Dialect} defines the names of the flags and variables: either
+ * Trimaran's own, or etcd's. See {@code docs/reference/configuration.md}.
  */
 @NullMarked
 package dev.trimaran.server.config;

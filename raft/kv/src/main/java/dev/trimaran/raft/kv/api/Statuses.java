@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 
-/** Converts errors to gRPC statuses, with the texts that clients match. */
+/** Converts errors to gRPC statuses, with the exact messages that etcd clients match. */
 final class Statuses {
 
   private static final Map<KvError, StatusRuntimeException> EXCEPTIONS =
@@ -27,15 +27,15 @@ final class Statuses {
   }
 
   /**
-   * The exception for an error. There is one for each, without a stack trace, since errors are
-   * answers and not faults.
+   * Returns the shared exception for an error. It has no stack trace, because these errors are
+   * ordinary responses and not bugs.
    */
   static StatusRuntimeException of(KvError error) {
     StatusRuntimeException exception = EXCEPTIONS.get(error);
     return exception == null ? new Stackless(asStatus(error)) : exception;
   }
 
-  /** The status for a failed future. */
+  /** Returns the status for the cause of a failed future. */
   static StatusRuntimeException of(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
@@ -49,14 +49,15 @@ final class Statuses {
     };
   }
 
-  /** The status for a call that is not served yet. */
+  /** Returns the status for an unsupported call. */
   static StatusRuntimeException unimplemented(String text) {
     return new Stackless(Status.UNIMPLEMENTED.withDescription(text));
   }
 
   /**
-   * The etcd error for a failure. A request that waited for a leader in vain gets a timeout. Only
-   * leases, and clients that ask for it ({@code hasleader}), get the error that there is no leader.
+   * Maps a Raft failure to an etcd error. A request that gave up waiting for a leader gets a
+   * timeout. Only lease requests, and clients that send {@code hasleader}, get the "no leader"
+   * error.
    */
   static KvError meaning(RaftException failure) {
     return switch (failure.reason()) {

@@ -37,7 +37,10 @@ final class WaitQueue {
 
   private static final Logger LOG = LoggerFactory.getLogger(WaitQueue.class);
 
-  /** TTL of the lease that a request without a lease gets, as in etcd. Nobody renews it. */
+  /**
+   * The TTL of the lease that is granted for a request without one, as in etcd. That lease is never
+   * renewed.
+   */
   private static final long DEFAULT_TTL_SECONDS = 60;
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -56,15 +59,16 @@ final class WaitQueue {
     this.prefixEnd = name.concat(ByteString.copyFromUtf8("0")); // The byte after '/'.
   }
 
-  /** The owner's key, and the header of a response in which it was the owner. */
+  /** The owner's key, and the header of a response that confirmed the ownership. */
   record Ownership(KeyValue key, ResponseHeader header) {}
 
   /**
-   * Joins the queue and waits until the key is the owner. A lease that is already in the queue
-   * keeps its position, so a client can repeat a failed call at any node.
+   * Joins the queue and waits until this caller is the owner. A lease that is already in the queue
+   * keeps its position, so a client can retry a failed call on any node.
    *
-   * <p>The key is written even if it exists. Its new mod revision disarms the {@link #remove} of an
-   * earlier, cancelled call, which could otherwise delete the key after this call has returned it.
+   * <p>The key is written even if it exists. Its new mod revision makes the {@link #remove} of an
+   * earlier, canceled call a no-op. Otherwise that cleanup could delete the key after this call has
+   * returned it.
    */
   Ownership acquire(BlockingCall<?> call, long requestedLease, ByteString value) {
     long lease = requestedLease == 0 ? store.grantLease(DEFAULT_TTL_SECONDS) : requestedLease;
@@ -127,7 +131,9 @@ final class WaitQueue {
     }
   }
 
-  /** Repeats an idempotent transaction for as long as the cluster has no leader or is too busy. */
+  /**
+   * Retries an idempotent transaction for as long as the cluster has no leader or is overloaded.
+   */
   private TxnResponse retrying(TxnRequest request, Runnable beforeAttempt) {
     while (true) {
       beforeAttempt.run();
@@ -201,7 +207,7 @@ final class WaitQueue {
         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
   }
 
-  /** Holds while the key that was created at this revision exists. */
+  /** Returns a compare that succeeds while the key created at this revision still exists. */
   static Compare.Builder createdAt(ByteString key, long revision) {
     return Compare.newBuilder()
         .setKey(key)

@@ -3,10 +3,10 @@ package dev.trimaran.raft.kv.api;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs {@link WatchHub#catchUp} on its own thread for as long as there is something to do. */
+/** Runs {@link WatchHub#catchUp} on its own thread until no watch can make further progress. */
 final class WatchCatchUp {
 
-  /** Changes to read before the hub's lock is released for a moment. */
+  /** The number of changes to read before the hub's lock is briefly released. */
   private static final int SLICE = 1_000;
 
   private final WatchHub hub;
@@ -16,7 +16,7 @@ final class WatchCatchUp {
     this.hub = hub;
   }
 
-  /** Asks for a run. Never blocks; several calls may lead to one run. */
+  /** Requests a catch-up run. Never blocks, and several calls may be coalesced into one run. */
   void wake() {
     if (wishes.getAndIncrement() == 0) {
       Thread.startVirtualThread(this::run);

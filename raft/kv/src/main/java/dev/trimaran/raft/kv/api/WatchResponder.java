@@ -42,8 +42,8 @@ final class WatchResponder implements WatchSink {
   }
 
   /**
-   * Whether a progress notice is due; called once an interval. A watch that is not registered yet
-   * may lag.
+   * Returns whether a progress notification is due. Called once per interval. A watch that is not
+   * registered yet gets no notification, because it may lag.
    */
   boolean wantsProgress() {
     boolean due = progress && quiet && handle != null;
@@ -83,8 +83,8 @@ final class WatchResponder implements WatchSink {
   }
 
   /**
-   * Sends a response in fragments below the limit, or with a single event. All but the last
-   * announce that more follows.
+   * Splits a response into fragments that are below the size limit or contain a single event. Every
+   * fragment except the last has the {@code fragment} flag set.
    */
   private void fragments(WatchResponse whole, int limit) {
     WatchResponse base = whole.toBuilder().clearEvents().setFragment(true).build();

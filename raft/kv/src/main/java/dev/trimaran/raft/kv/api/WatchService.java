@@ -10,10 +10,10 @@ import io.grpc.stub.StreamObserver;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The service {@code Watch}. */
+/** The {@code Watch} service. */
 final class WatchService extends WatchGrpc.WatchImplBase {
 
-  /** Bytes that may wait in a stream before its watches become unsynced. */
+  /** The number of bytes that may be buffered in a stream before its watches become unsynced. */
   private static final int READY_BYTES = 256 << 10;
 
   private final ServiceContext services;
@@ -52,13 +52,13 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     return stream;
   }
 
-  /** The number of open streams. */
+  /** Returns the number of open streams. */
   int streams() {
     return streams.size();
   }
 
   /**
-   * Sends progress: to clients that asked and had to wait, and to watches whose interval is over.
+   * Answers pending progress requests, and sends the periodic progress notifications that are due.
    */
   void tick() {
     long now = clock.nanoTime();

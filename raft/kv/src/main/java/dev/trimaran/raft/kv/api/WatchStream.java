@@ -23,9 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stream of watches. The call delivers requests one at a time. Events come from the applier or
- * from the thread that catches up, under the hub's lock. This object's lock orders the responses,
- * and is taken after the hub's, never before.
+ * One gRPC stream that carries any number of watches. gRPC delivers requests one at a time. Events
+ * arrive on the applier thread or the catch-up thread, under the hub's lock.
+ *
+ * <p>This object's lock orders the responses. To avoid deadlock, it is always acquired after the
+ * hub's lock, never before.
  */
 final class WatchStream implements StreamObserver<WatchRequest> {
 
@@ -47,7 +49,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   private boolean closed;
   private boolean progressWanted;
 
-  /** The time of the last progress notices, at first the start of the stream. */
+  /**
+   * The time of the last progress notification, or initially the time at which the stream opened.
+   */
   private long noticed;
 
   WatchStream(
@@ -83,8 +87,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   /**
-   * Confirms a watch before the hub knows it, so that no event can be sent before the confirmation.
-   * The watch begins after the revision in that reply.
+   * Creates a watch. The confirmation is sent before the watch is registered with the hub, so that
+   * no event can precede it. By default, the watch starts after the revision in the confirmation.
    */
   private void create(WatchCreateRequest request) {
     long revision = services.reader().revision();
@@ -115,12 +119,15 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
     watch.registered(hub.register(spec, watch));
     if (isClosed()) {
-      // The client left between the reply and the registration.
+      // The client disconnected between the confirmation and the registration.
       watch.cancel(hub);
     }
   }
 
-  /** An empty key is the smallest one; the end "\0" means all keys from there. */
+  /**
+   * Returns the watched range. An empty key stands for the smallest key, and the range end "\0" for
+   * no upper bound.
+   */
   private static KeySpan span(WatchCreateRequest request) {
     ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
     return KeySpan.of(key.toByteArray(), request.getRangeEnd().toByteArray());
@@ -194,7 +201,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   private synchronized void tellProgress(long revision) {
     if (!progressWanted) {
-      return; // both the request's thread and the one that catches up may get here
+      return; // the request thread and the catch-up thread can both get here
     }
     progressWanted = false;
     send(
@@ -204,7 +211,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             .build());
   }
 
-  /** Called by one thread several times an interval. */
+  /** Must be called from a single thread, several times per progress interval. */
   void tick(long now) {
     answerProgress();
     if (now - noticed >= services.limits().progressInterval().toNanos()) {
@@ -213,7 +220,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
   }
 
-  /** Sends progress for the watches that asked for it and have sent nothing since the last time. */
+  /**
+   * Sends a progress notification for each watch that requested them and has been idle for a full
+   * interval.
+   */
   private void notifyProgress() {
     List<WatchResponder> idle = new ArrayList<>();
     synchronized (this) {
@@ -239,15 +249,15 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     return handles;
   }
 
-  // ---- what goes out
+  // ---- responses
 
   boolean ready() {
     return observer.isReady();
   }
 
   /**
-   * Sends unless the stream has ended. Without memory for a message gRPC ends this stream, and the
-   * client begins another; other streams continue.
+   * Sends a response unless the stream is closed. If there is no memory for the message, gRPC
+   * closes this stream and the client opens a new one. Other streams are not affected.
    */
   synchronized void send(WatchResponse response) {
     if (closed) {
@@ -257,7 +267,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       observer.onNext(response);
     } catch (OutOfMemoryError e) {
       closed = true;
-      Thread.startVirtualThread(this::release); // which takes the hub's lock first
+      Thread.startVirtualThread(this::release); // it must acquire the hub's lock first
       LOG.warn(
           "closing a watch stream: not enough memory to send a response of {} bytes",
           response.getSerializedSize(),
@@ -265,7 +275,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
   }
 
-  /** Compaction ended a watch; as in etcd its id stays taken until the client cancels it. */
+  /**
+   * Records that compaction canceled a watch. As in etcd, its ID stays reserved until the client
+   * cancels it.
+   */
   synchronized void compacted(long id) {
     watches.remove(id);
     compacted.add(id);
@@ -275,9 +288,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     return closed;
   }
 
-  // ---- the end
+  // ---- closing
 
-  /** Ends the stream because there was no leader for too long. */
+  /** Closes the stream because this node has had no leader for too long. */
   void endLeaderless() {
     synchronized (this) {
       if (closed) {

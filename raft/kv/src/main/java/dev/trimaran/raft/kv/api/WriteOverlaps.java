@@ -33,7 +33,9 @@ final class WriteOverlaps {
     return clean ? null : KvError.DUPLICATE_KEY;
   }
 
-  /** Gathers the keys that the operations write; false as soon as a key is written twice. */
+  /**
+   * Collects the keys that the operations write. Returns false as soon as a key is written twice.
+   */
   private boolean collect(List<RequestOp> operations) {
     for (RequestOp operation : operations) {
       if (operation.hasRequestDeleteRange()) {
@@ -86,8 +88,8 @@ final class WriteOverlaps {
   }
 
   /**
-   * Whether a delete covers a key. As in etcd, the end of a range is taken literally here: the end
-   * "\0", which means "all keys from", covers nothing.
+   * Returns whether a delete covers a key. As in etcd, this check takes the range end literally, so
+   * the end "\0" (normally "no upper bound") covers nothing.
    */
   private static boolean covers(DeleteRangeRequest delete, ByteString key) {
     if (delete.getRangeEnd().isEmpty()) {

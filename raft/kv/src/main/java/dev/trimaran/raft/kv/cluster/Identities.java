@@ -9,15 +9,17 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Computes the ids of members and clusters. Every member gets the same ids from the same flags,
- * also after a restart: the first eight bytes of a SHA-1 over etcd's input. So an etcd with the
- * same flags has the same ids.
+ * Computes member and cluster IDs. An ID is the first eight bytes of a SHA-1 hash over the same
+ * input that etcd uses. The same flags therefore yield the same IDs on every member, after every
+ * restart, and in etcd itself.
  */
 public final class Identities {
 
   private Identities() {}
 
-  /** The id of a member: its input is the sorted peer addresses, then the cluster's token. */
+  /**
+   * Returns a member's ID, which is a hash of its sorted peer URLs followed by the cluster token.
+   */
   public static NodeId member(List<String> peerUrls, String token) {
     MessageDigest digest = sha1();
     peerUrls.stream().sorted().forEach(url -> digest.update(url.getBytes(StandardCharsets.UTF_8)));
@@ -25,7 +27,7 @@ public final class Identities {
     return new NodeId(first8(digest));
   }
 
-  /** The id of a cluster: its input is the ids of the initial members, in unsigned order. */
+  /** Returns a cluster's ID, which is a hash of the initial members' IDs in unsigned order. */
   public static long cluster(Collection<NodeId> members) {
     MessageDigest digest = sha1();
     members.stream()

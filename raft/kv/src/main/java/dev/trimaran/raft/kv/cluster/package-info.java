@@ -1,4 +1,4 @@
-/** The ids of clusters and members, computed from addresses as in etcd. */
+/** Cluster and member IDs, derived from peer addresses in the same way as in etcd. */
 @NullMarked
 package dev.trimaran.raft.kv.cluster;
 

@@ -9,14 +9,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The replicated leases and their keys. The applier writes them; any thread reads them. */
+/**
+ * The replicated leases and their attached keys. Only the applier thread modifies the table, but
+ * any thread may read it.
+ */
 public final class LeaseTable {
 
   /**
    * A lease.
    *
-   * @param ttlSeconds as granted
-   * @param remainingSeconds as of the last checkpoint; 0 for all of the TTL
+   * @param ttlSeconds the TTL that was granted
+   * @param remainingSeconds the remaining TTL at the last checkpoint, or 0 for the full TTL
    */
   public record Lease(long id, long ttlSeconds, long remainingSeconds) {}
 
@@ -29,7 +32,10 @@ public final class LeaseTable {
     }
   }
 
-  /** Receives granted and revoked leases. The applier calls it, without the table's lock. */
+  /**
+   * A listener for granted and revoked leases. It is called on the applier thread, without the
+   * table's lock.
+   */
   public interface Listener {
 
     void granted(Lease lease);
@@ -67,20 +73,20 @@ public final class LeaseTable {
     return entries.size();
   }
 
-  /** All leases, by id. */
+  /** Returns all leases, sorted by ID. */
   public synchronized List<Lease> all() {
     List<Lease> all = new ArrayList<>(entries.size());
     entries.values().forEach(entry -> all.add(entry.lease));
     return all;
   }
 
-  /** The keys on a lease, sorted; empty when it is unknown. */
+  /** Returns the sorted keys attached to a lease, or an empty list if the lease is unknown. */
   public synchronized List<byte[]> keys(long id) {
     Entry entry = entries.get(id);
     return entry == null ? List.of() : List.copyOf(entry.keys);
   }
 
-  /** Adds a lease that is not there yet, or replaces the numbers of one that is. */
+  /** Adds a lease, or updates the TTLs of an existing lease. */
   public void set(Lease lease) {
     boolean added;
     synchronized (this) {
@@ -104,7 +110,7 @@ public final class LeaseTable {
     listener.removed(id);
   }
 
-  /** Moves a key from lease {@code from} to lease {@code to}; 0 is no lease. */
+  /** Moves a key from lease {@code from} to lease {@code to}. The ID 0 means no lease. */
   public void moved(byte[] key, long from, long to) {
     if (from == to) {
       return;

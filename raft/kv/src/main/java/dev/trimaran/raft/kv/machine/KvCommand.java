@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** Encodes commands for the log. The numbers of the kinds are a format on disk and never change. */
+/**
+ * Encodes commands for the log. The kind codes are part of the on-disk format and must never
+ * change.
+ */
 public final class KvCommand {
 
   static final byte PUT = 1;
@@ -47,9 +50,7 @@ public final class KvCommand {
     return encode(COMPACT, request);
   }
 
-  /**
-   * @param request with an id that is not 0
-   */
+  /** Encodes a lease grant. The request must have a nonzero lease ID. */
   public static byte[] leaseGrant(LeaseGrantRequest request) {
     return encode(LEASE_GRANT, request);
   }
@@ -59,8 +60,8 @@ public final class KvCommand {
   }
 
   /**
-   * Revokes a lease that has expired for the leader of {@code term}. The command has no effect in
-   * any other term: a new leader gives each lease its time again.
+   * Encodes the revocation of a lease that the leader of {@code term} found expired. The command
+   * has no effect in any other term, because a new leader restarts the timer of every lease.
    */
   public static byte[] leaseExpire(long term, long id) {
     return ByteBuffer.allocate(17).put(LEASE_EXPIRE).putLong(term).putLong(id).array();
@@ -74,7 +75,7 @@ public final class KvCommand {
     return encode(ALARM, request);
   }
 
-  /** Makes a member's name and URLs known. */
+  /** Encodes the publication of a member's name and URLs. */
   public static byte[] publishMember(Member member) {
     return encode(PUBLISH_MEMBER, member);
   }

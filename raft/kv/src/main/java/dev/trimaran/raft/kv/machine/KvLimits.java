@@ -3,12 +3,12 @@ package dev.trimaran.raft.kv.machine;
 import dev.trimaran.base.Checks;
 
 /**
- * Limits of the machine.
+ * The limits of the state machine.
  *
- * @param quotaBytes bytes of keys and values kept; beyond it writes answer "database space
- *     exceeded"
- * @param maxLeases leases at a time; beyond it grants answer "too many requests"
- * @param compactedPerBatch changes that compaction frees with each applied batch
+ * @param quotaBytes the maximum size of the stored keys and values; beyond it, writes fail with
+ *     "database space exceeded"
+ * @param maxLeases the maximum number of leases; beyond it, grants fail with "too many requests"
+ * @param compactedPerBatch the number of changes that compaction frees after each applied batch
  */
 public record KvLimits(long quotaBytes, int maxLeases, int compactedPerBatch) {
 

@@ -33,7 +33,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The key-value machine. One thread applies commands to it, in the order of the log. */
+/** The key-value state machine. A single thread applies commands to it in log order. */
 public final class KvMachine implements StateMachine {
 
   private static final int MAX_RESPONSE_DEPTH = 101;
@@ -51,17 +51,17 @@ public final class KvMachine implements StateMachine {
     this.reader = new KvReader(store, leases, membersAndAlarms, limits);
   }
 
-  /** Reads, for any thread. */
+  /** Returns the read interface, which any thread may use. */
   public KvReader reader() {
     return reader;
   }
 
-  /** The leases, for the clock of the leader. */
+  /** Returns the lease table, which the leader's lease clock listens to. */
   public LeaseTable leases() {
     return leases;
   }
 
-  /** Watches, for any thread. */
+  /** Returns the watch hub, which any thread may use. */
   public WatchHub watches() {
     return watches;
   }

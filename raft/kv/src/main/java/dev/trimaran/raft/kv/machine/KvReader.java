@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads of the applied state, for any thread; a refusal is a result, never an exception. */
+/** Reads the applied state from any thread. Errors are returned as results, never thrown. */
 public final class KvReader {
 
   /** The reported size of an empty store: one page. It does not count against the quota. */
@@ -48,14 +48,14 @@ public final class KvReader {
   }
 
   /**
-   * The size for Status and metrics. It is never 0, because etcd's database file is never empty and
-   * monitoring tools divide by its size.
+   * Returns the size reported by the Status call and the metrics. It is never 0, because etcd's
+   * database file is never empty and monitoring tools divide by its size.
    */
   public long reportedSizeBytes() {
     return EMPTY_STORE_BYTES + store.sizeBytes();
   }
 
-  /** The number of keys that exist. */
+  /** Returns the number of live keys. */
   public long keyCount() {
     return store.keyCount();
   }
@@ -64,12 +64,12 @@ public final class KvReader {
     return store.counters();
   }
 
-  /** Whether the memory of all compacted versions is free. */
+  /** Returns whether all compacted versions have been freed. */
   public boolean isCompacted() {
     return store.isCompacted();
   }
 
-  /** A range, with all its options; the result's response is a {@code RangeResponse}. */
+  /** Reads a range. The response in the result is a {@code RangeResponse}. */
   public KvResult range(RangeRequest request) {
     return store.read(now -> {
       KvError refusal = Ranges.refusal(store, request, now);
@@ -79,7 +79,7 @@ public final class KvReader {
     });
   }
 
-  /** A transaction without writes; the result's response is a {@code TxnResponse}. */
+  /** Executes a read-only transaction. The response in the result is a {@code TxnResponse}. */
   public KvResult readTxn(TxnRequest request) {
     return store.read(now -> {
       var outcome = Writes.readTxn(store, request, now);
@@ -87,7 +87,7 @@ public final class KvReader {
     });
   }
 
-  /** The error for a compaction at {@code revision}, or null. */
+  /** Returns the error that a compaction at {@code revision} would fail with, or null. */
   public @Nullable KvError compactRefusal(long revision) {
     return compactRefusal(revision, store.revision());
   }
@@ -100,15 +100,16 @@ public final class KvReader {
   }
 
   /**
-   * A hash of everything visible at a revision.
+   * A hash of everything that is visible at a revision.
    *
-   * @param hash meaningful without an error
+   * @param hash the hash value, valid only if {@code error} is null
    */
   public record Hash(int hash, long revision, long compactRevision, @Nullable KvError error) {}
 
   /**
-   * Hashes the versions up to {@code revision} (0 for now): equal on all nodes at the same revision
-   * and the same compacted revision, whatever memory each has freed.
+   * Hashes the versions up to {@code revision}, or up to the current revision if it is 0. All nodes
+   * with the same compacted revision compute the same hash, regardless of how much memory each has
+   * already freed.
    */
   public Hash hashKv(long revision) {
     return store.read(now -> {
@@ -170,22 +171,22 @@ public final class KvReader {
 
   // ---- leases, members, alarms
 
-  /** The lease, or null when unknown. */
+  /** Returns the lease, or null if it is unknown. */
   public LeaseTable.@Nullable Lease lease(long id) {
     return leases.get(id);
   }
 
-  /** All leases, by id. */
+  /** Returns all leases, sorted by ID. */
   public List<LeaseTable.Lease> leases() {
     return leases.all();
   }
 
-  /** The keys on a lease, sorted. */
+  /** Returns the sorted keys attached to a lease. */
   public List<byte[]> leaseKeys(long id) {
     return leases.keys(id);
   }
 
-  /** The names and addresses that members have published, by id. */
+  /** Returns the names and addresses that members have published, sorted by ID. */
   public List<Member> members() {
     return membersAndAlarms.members();
   }
@@ -194,12 +195,15 @@ public final class KvReader {
     return membersAndAlarms.alarms();
   }
 
-  /** Whether the machine refuses writes because some member has no space. */
+  /** Returns whether writes are rejected because a member has raised the NOSPACE alarm. */
   public boolean noSpace() {
     return isRaised(AlarmType.NOSPACE);
   }
 
-  /** Whether the members refuse to read and write keys, because nodes may have different data. */
+  /**
+   * Returns whether reads and writes are rejected because of the CORRUPT alarm, which means that
+   * nodes may have different data.
+   */
   public boolean corrupt() {
     return isRaised(AlarmType.CORRUPT);
   }
@@ -213,7 +217,7 @@ public final class KvReader {
     return false;
   }
 
-  /** Whether {@code bytes} more would go over the quota. */
+  /** Returns whether adding {@code bytes} would exceed the quota. */
   public boolean overQuota(long bytes) {
     return store.sizeBytes() + bytes > limits.quotaBytes();
   }

@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link dev.trimaran.raft.kv.txn.Outcome} of a command, with the kind of the command.
+ * The {@link dev.trimaran.raft.kv.txn.Outcome} of a command, together with the command's kind.
  *
  * @param kind the kind of the command, which determines the type of the response
- * @param revision for the reply's header
- * @param response the reply without header; null with an error
+ * @param revision the revision for the response header
+ * @param response the response without its header, or null if the command failed
  */
 public record KvResult(
     byte kind, long revision, @Nullable MessageLite response, @Nullable KvError error)

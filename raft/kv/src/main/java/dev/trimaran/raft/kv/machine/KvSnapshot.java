@@ -20,9 +20,10 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The state at one revision as a stream of chunks: a head (format, revisions, leases, members,
- * alarms), then each key with its versions, oldest first, then an end mark. It has no later
- * changes, since a pin keeps the versions of its revision.
+ * A snapshot of the state at one revision, produced as a stream of chunks. The stream consists of a
+ * header (format, revisions, leases, members, alarms), each key with its versions from oldest to
+ * newest, and an end marker. Later changes are left out, and a pin prevents compaction from freeing
+ * the versions that the snapshot needs.
  */
 final class KvSnapshot implements StateMachine.Snapshot {
 
@@ -131,7 +132,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
     pin.close();
   }
 
-  // ---- the way back
+  // ---- restoring
 
   static void restore(
       InputStream from, MvccStore store, LeaseTable leases, MembersAndAlarms membersAndAlarms)

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The names and addresses that members have published, and the alarms. Its maps are replaced, never
- * changed.
+ * The names and addresses that members have published, and the active alarms. Both lists are copied
+ * on write, so any thread can read them.
  */
 final class MembersAndAlarms {
 
@@ -33,7 +33,7 @@ final class MembersAndAlarms {
     members = List.copyOf(next);
   }
 
-  /** Raises, clears or lists alarms; returns those alarms. */
+  /** Raises, clears or lists alarms, and returns the alarms concerned. */
   List<AlarmMember> alarm(AlarmRequest request) {
     return switch (request.getAction()) {
       case GET -> alarms.stream().filter(alarm -> matches(alarm, request.getAlarm())).toList();

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What this node's store has done since the process started, for metrics. The counts are no part of
- * the replicated state, and include the commands that were replayed at start-up. Thread-safe.
+ * Counts the operations of this node's store since the process started, for metrics. The counts are
+ * not replicated, and they include the commands replayed at startup. This class is thread-safe.
  */
 public final class KvCounters {
 
-  /** What is counted. Operations inside a transaction count singly. */
+  /** The counted operations. Each operation inside a transaction is counted separately. */
   public enum Counter {
     PUTS,
     DELETES,

@@ -1,8 +1,8 @@
 package dev.trimaran.raft.kv.model;
 
 /**
- * The errors of the etcd v3 API: gRPC status codes and message texts, both of which clients match.
- * Nodes send each other the position of an error in this list, so new errors go to its end.
+ * The errors of the etcd v3 API. Clients match both the gRPC status code and the message. Nodes
+ * send errors to each other by ordinal, so new errors must be added at the end.
  */
 public enum KvError {
   EMPTY_KEY(Code.INVALID_ARGUMENT, "etcdserver: key is not provided"),

@@ -6,11 +6,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees the versions that compaction made unreachable. Of each key it keeps the newest version at
- * or before the compacted revision, unless that is a tombstone, and all later ones. It walks the
- * revision log from its start, so the cost depends only on the number of freed changes. The changes
- * of the compacted revision itself stay in the log: a watch may start there, and must receive them,
- * deletes too.
+ * Frees the versions that a compaction made unreachable. For each key, it keeps all versions after
+ * the compacted revision, plus the newest version at or before that revision unless it is a
+ * tombstone.
+ *
+ * <p>It walks the revision log from the start, so the cost depends only on the number of freed
+ * changes. The changes of the compacted revision itself stay in the log, because a watch may start
+ * at that revision and must receive them, including deletes.
  */
 final class Compactor {
 
@@ -20,8 +22,8 @@ final class Compactor {
   private volatile long done = -1;
 
   /**
-   * The position to continue from. The log may begin before it, with the changes of the compacted
-   * revision.
+   * The log position at which to resume. The log may start earlier, because it retains the changes
+   * of the compacted revision.
    */
   private long next;
 

@@ -5,16 +5,19 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys a request names: one key, {@code [key, end)}, or all from {@code key} when the end is a
- * single zero byte.
+ * The keys that a request addresses: a single key, the range {@code [key, end)}, or all keys from
+ * {@code key} on.
  *
- * @param end null for the single key; empty for no end
+ * @param end the exclusive upper bound, null for a single key, or empty for no upper bound
  */
 public record KeySpan(byte[] key, byte @Nullable [] end) {
 
   private static final byte[] NO_END = new byte[0];
 
-  /** From the fields {@code key} and {@code range_end} of the API. */
+  /**
+   * Creates a span from the API's {@code key} and {@code range_end} fields. A range end of one zero
+   * byte means no upper bound.
+   */
   public static KeySpan of(byte[] key, byte[] rangeEnd) {
     if (rangeEnd.length == 0) {
       return new KeySpan(key, null);
@@ -27,13 +30,13 @@ public record KeySpan(byte[] key, byte @Nullable [] end) {
     return end == null;
   }
 
-  /** Whether it has no end. */
+  /** Returns whether this span has no upper bound. */
   public boolean open() {
     byte[] last = end;
     return last != null && last.length == 0;
   }
 
-  /** Whether it covers {@code other}. */
+  /** Returns whether this span contains the key {@code other}. */
   public boolean contains(byte[] other) {
     byte[] last = end;
     if (last == null) {

@@ -15,19 +15,19 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All keys in all versions. One thread writes, and {@link #publish} makes its changes visible to
- * readers, one batch at a time. Readers share a lock; only compaction and a restore take it
- * exclusively, and compaction does so in short slices.
+ * Stores all versions of all keys. A single thread writes, and {@link #publish} makes its changes
+ * visible to readers one batch at a time. Readers share a lock. Only compaction and restores
+ * acquire it exclusively, and compaction holds it only for short slices.
  */
 public final class MvccStore {
 
-  /** The revision of an empty store, as etcd counts. */
+  /** The revision of an empty store, as in etcd. */
   public static final long FIRST_REVISION = 1;
 
-  /** Keys that a scan visits before it lets compaction run. */
+  /** The number of keys that a scan visits before it yields to compaction. */
   private static final int SLICE = 1024;
 
-  /** How long compaction waits for readers before it leaves its work to the next call. */
+  /** How long compaction waits for readers before it defers its work to the next call. */
   private static final long LONGEST_WAIT_MS = 2;
 
   private final ConcurrentNavigableMap<byte[], Version> index =
@@ -41,8 +41,8 @@ public final class MvccStore {
   private final Compactor compactor = new Compactor(index, log, bytes);
 
   /**
-   * The writer's revision, which is ahead of {@link #published} inside a batch. Except during a
-   * restore {@code published <= current}.
+   * The writer's revision, which is ahead of {@link #published} inside a batch. The invariant
+   * {@code published <= current} holds except during a restore.
    */
   private long current = FIRST_REVISION;
 
@@ -50,27 +50,27 @@ public final class MvccStore {
   private volatile long publishedEnd;
   private volatile long compacted = -1;
 
-  /** Counts how often the whole state was replaced. */
+  /** The number of times that the whole state has been replaced. */
   private volatile long era;
 
   // ---- any thread
 
-  /** The revision that readers see. */
+  /** Returns the revision that readers see. */
   public long revision() {
     return published;
   }
 
-  /** Reads before this revision are refused; -1 before the first compaction. */
+  /** Returns the oldest readable revision, or -1 before the first compaction. */
   public long compactedRevision() {
     return compacted;
   }
 
-  /** Bytes of keys and values kept, with their overhead. */
+  /** Returns the size of the stored keys and values in bytes, including their overhead. */
   public long sizeBytes() {
     return bytes.get();
   }
 
-  /** The number of keys that exist at the writer's revision. */
+  /** Returns the number of live keys at the writer's revision. */
   public long keyCount() {
     return liveKeys.get();
   }
@@ -80,8 +80,8 @@ public final class MvccStore {
   }
 
   /**
-   * Runs {@code reading}, and compacts no version that it can see meanwhile. Runs it again if the
-   * whole state was replaced in the middle of a long scan.
+   * Runs {@code reading} while protecting the versions that it can see from compaction. If the
+   * whole state is replaced during a long scan, {@code reading} runs again.
    *
    * @param reading receives the published revision
    */
@@ -100,7 +100,7 @@ public final class MvccStore {
     }
   }
 
-  /** Changes when the whole state is replaced. */
+  /** Returns a counter that increases whenever the whole state is replaced. */
   public long era() {
     return era;
   }
@@ -142,7 +142,7 @@ public final class MvccStore {
     }
   }
 
-  /** A long scan with a pin releases the lock for a moment if compaction waits for it. */
+  /** Briefly releases the read lock if compaction is waiting for it. The caller must hold a pin. */
   private void yieldToCompaction() {
     if (compacting.hasQueuedThreads() && compacting.getReadHoldCount() == 1) {
       compacting.readLock().unlock();
@@ -159,34 +159,37 @@ public final class MvccStore {
     }
   }
 
-  /** The newest versions in the order of their keys, for a caller with a pin. */
+  /** Returns the newest version of each key, in key order. The caller must hold a pin. */
   public Iterator<Version> newest() {
     return index.values().iterator();
   }
 
-  /** Position in the order of revisions of the first change at {@code revision} or later. */
+  /** Returns the position in the revision log of the first change at or after {@code revision}. */
   public long positionOf(long revision) {
     return Math.min(log.firstFrom(revision), publishedEnd);
   }
 
-  /** Position after the last published change. */
+  /** Returns the position after the last published change. */
   public long publishedEnd() {
     return publishedEnd;
   }
 
-  /** The change at a position from {@link #positionOf} to before {@link #publishedEnd}. */
+  /**
+   * Returns the change at a position between {@link #positionOf} (inclusive) and {@link
+   * #publishedEnd} (exclusive).
+   */
   public Version change(long position) {
     return log.get(position);
   }
 
   // ---- the writer
 
-  /** The writer's revision, which readers may not see yet. */
+  /** Returns the writer's revision, which readers may not see yet. */
   public long writerRevision() {
     return current;
   }
 
-  /** Begins the changes of one revision; at most one is open. */
+  /** Starts the write transaction for the next revision. Only one may be open at a time. */
   public WriteTransaction begin() {
     return new WriteTransaction(this, current + 1);
   }
@@ -198,8 +201,8 @@ public final class MvccStore {
   }
 
   /**
-   * Refuses reads before {@code revision} from now on. {@link #compactSome} then frees the versions
-   * that only they could see.
+   * Rejects further reads before {@code revision}. {@link #compactSome} then frees the versions
+   * that only those reads could see.
    */
   public void compact(long revision) {
     Checks.that(
@@ -209,10 +212,10 @@ public final class MvccStore {
   }
 
   /**
-   * Frees up to {@code limit} changes that compaction made unreachable. Frees none while a reader
-   * or a pin prevents it.
+   * Frees up to {@code limit} changes that compaction made unreachable. Frees nothing while a
+   * reader or a pin needs them.
    *
-   * @return whether something is left to do
+   * @return whether more changes remain to be freed
    */
   public boolean compactSome(int limit) {
     if (isCompacted()) {
@@ -244,7 +247,8 @@ public final class MvccStore {
   }
 
   /**
-   * Whether every version is freed that compaction made unreachable and no pin needs; any thread.
+   * Returns whether all compacted versions have been freed, apart from pinned ones. Any thread may
+   * call this method.
    */
   public boolean isCompacted() {
     return !compactor.pending(unneeded());
@@ -261,7 +265,7 @@ public final class MvccStore {
     void run() throws java.io.IOException;
   }
 
-  /** Runs {@code restoring} while no reader reads. */
+  /** Runs {@code restoring} with all readers locked out. */
   public void exclusively(Restoring restoring) throws java.io.IOException {
     compacting.writeLock().lock();
     try {
@@ -284,8 +288,8 @@ public final class MvccStore {
   }
 
   /**
-   * Restores one version. The versions of a key must come oldest first, and {@link #restored} ends
-   * the restore.
+   * Restores one version. The versions of a key must be restored from oldest to newest. Call {@link
+   * #restored} after the last version.
    */
   public void restore(byte[] key, byte @Nullable [] value, long[] numbers) {
     Version before = index.get(key);
@@ -296,7 +300,7 @@ public final class MvccStore {
     bytes.addAndGet(version.bytes());
   }
 
-  /** Ends a restore: rebuilds the revision log. */
+  /** Completes a restore by rebuilding the revision log. */
   public void restored(long revision, long compactedRevision) {
     current = revision;
     compacted = compactedRevision;

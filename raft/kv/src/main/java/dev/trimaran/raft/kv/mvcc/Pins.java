@@ -35,7 +35,7 @@ public final class Pins {
     return new Pin(revision);
   }
 
-  /** The lowest revision pinned, or the largest long. */
+  /** Returns the lowest pinned revision, or {@link Long#MAX_VALUE} if there is none. */
   long lowest() {
     synchronized (counts) {
       return counts.isEmpty() ? Long.MAX_VALUE : counts.firstKey();

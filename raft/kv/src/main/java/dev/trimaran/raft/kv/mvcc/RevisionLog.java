@@ -5,15 +5,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All versions that are not compacted, in the order of their revisions, with 4 to 8 bytes for each.
- * Only the applier writes it; any thread reads it up to {@link #end}.
+ * All versions that have not been compacted, in revision order. Each takes 4 to 8 bytes here. Only
+ * the applier thread writes to the log, but any thread may read it up to {@link #end}.
  */
 final class RevisionLog {
 
   private static final int CHUNK = 4096;
 
   /**
-   * The chunks from the one with {@link #start} on. To grow, the record is replaced, never changed.
+   * The chunks, starting with the chunk that contains {@link #start}. When the log grows, this
+   * record is replaced instead of modified.
    */
   private record Chunks(long first, @Nullable Version[][] arrays) {}
 
@@ -40,12 +41,12 @@ final class RevisionLog {
     end = at + 1;
   }
 
-  /** Position of the oldest version kept. */
+  /** Returns the position of the oldest retained version. */
   long start() {
     return start;
   }
 
-  /** Position after the newest version. */
+  /** Returns the position after the newest version. */
   long end() {
     return end;
   }
@@ -56,7 +57,7 @@ final class RevisionLog {
     return Objects.requireNonNull(version, "a position inside the log");
   }
 
-  /** First position whose revision is {@code revision} or later. */
+  /** Returns the first position whose revision is at least {@code revision}. */
   long firstFrom(long revision) {
     long low = start;
     long high = end;
@@ -71,7 +72,7 @@ final class RevisionLog {
     return low;
   }
 
-  /** Forgets the versions before {@code position}. */
+  /** Discards the versions before {@code position}. */
   void dropBefore(long position) {
     Checks.that(position >= start && position <= end, "the new start is within the log");
     start = position;

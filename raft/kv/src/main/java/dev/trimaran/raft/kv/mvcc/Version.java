@@ -33,7 +33,7 @@ public final class Version {
     return key;
   }
 
-  /** The value; null for a tombstone. Not to be changed. */
+  /** Returns the value, or null for a tombstone. Callers must not modify the array. */
   public byte @Nullable [] value() {
     return value;
   }
@@ -42,49 +42,49 @@ public final class Version {
     return value == null;
   }
 
-  /** The revision that wrote it. */
+  /** Returns the revision that wrote this version. */
   public long modRevision() {
     return main;
   }
 
-  /** Its position among the changes of that revision. */
+  /** Returns the position of this version among the changes of its revision. */
   public int sub() {
     return sub;
   }
 
-  /** The revision that created the key; 0 for a tombstone. */
+  /** Returns the revision that created the key, or 0 for a tombstone. */
   public long createRevision() {
     return create;
   }
 
-  /** Changes since creation, from 1; 0 for a tombstone. */
+  /** Returns the number of puts since the key was created, starting at 1, or 0 for a tombstone. */
   public long count() {
     return count;
   }
 
-  /** The lease of the key, or 0. */
+  /** Returns the ID of the key's lease, or 0 if it has none. */
   public long lease() {
     return lease;
   }
 
-  /** The version before it, unless compacted. */
+  /** Returns the previous version, or null if there is none or it was compacted. */
   public @Nullable Version previous() {
     return previous;
   }
 
-  /** Compaction drops all older versions. */
+  /** Discards all older versions during compaction. */
   void dropPrevious() {
     previous = null;
   }
 
-  /** Bytes that count towards the quota. */
+  /** Returns the number of bytes that count toward the quota. */
   public long bytes() {
     return (long) key.length + (value == null ? 0 : value.length) + OVERHEAD;
   }
 
   private static final int OVERHEAD = 96;
 
-  /** The newest version not after {@code revision}, tombstones included. */
+  /** Returns the newest version at or before {@code revision}, which may be a tombstone. */
   static @Nullable Version atOrBefore(@Nullable Version newest, long revision) {
     Version version = newest;
     while (version != null && version.main > revision) {
@@ -93,7 +93,7 @@ public final class Version {
     return version;
   }
 
-  /** A revision: main numbers the transaction, sub the change in it. */
+  /** A revision. {@code main} identifies the transaction, and {@code sub} the change within it. */
   record Revision(long main, int sub) {}
 
   /** The values that a version inherits from the ones before it. */

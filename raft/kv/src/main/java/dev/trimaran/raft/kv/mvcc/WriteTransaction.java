@@ -4,7 +4,10 @@ import dev.trimaran.raft.kv.mvcc.Version.Lineage;
 import dev.trimaran.raft.kv.mvcc.Version.Revision;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one revision, in order. Without a change the revision is not used. */
+/**
+ * The changes of one revision, in order. A transaction that changes nothing does not consume a
+ * revision.
+ */
 public final class WriteTransaction implements AutoCloseable {
 
   private final MvccStore store;
@@ -17,19 +20,19 @@ public final class WriteTransaction implements AutoCloseable {
   }
 
   /**
-   * The revision that a read inside the transaction sees, and its reply has. After the first change
-   * that is the transaction's own.
+   * Returns the revision that reads inside the transaction see, which is also the revision of its
+   * response. After the first change, this is the transaction's own revision.
    */
   public long revision() {
     return changes == 0 ? main - 1 : main;
   }
 
-  /** The revision of its changes. */
+  /** Returns the revision that this transaction's changes get. */
   public long writeRevision() {
     return main;
   }
 
-  /** The live version of a key as the transaction sees it, or null. */
+  /** Returns the live version of a key as this transaction sees it, or null. */
   public @Nullable Version get(byte[] key) {
     Version newest = store.newest(key);
     return newest == null || newest.tombstone() ? null : newest;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The guards of a transaction. */
+/** Evaluates the compares of a transaction. */
 final class Compares {
 
   private Compares() {}
@@ -23,8 +23,8 @@ final class Compares {
   }
 
   /**
-   * Whether all keys of the compare's range satisfy it. An absent key compares as zero, and never
-   * satisfies a compare of values.
+   * Returns whether all keys in the compare's range satisfy it. A missing key compares as zero, and
+   * never satisfies a comparison of values.
    */
   private static boolean holds(MvccStore store, long revision, Compare compare) {
     var all =

@@ -5,10 +5,11 @@ import dev.trimaran.raft.kv.model.KvError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a read or a transaction: a reply, or an error without any change.
+ * The result of a read or a transaction: either a response, or an error that left the store
+ * unchanged.
  *
- * @param revision the revision for the reply's header
- * @param response the reply, without header; null with an error
+ * @param revision the revision for the response header
+ * @param response the response without its header, or null if there is an error
  */
 public record Outcome(long revision, @Nullable MessageLite response, @Nullable KvError error) {
 

@@ -19,17 +19,20 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads: every option of a range, in the order in which etcd applies them. */
+/** Executes range reads, applying their options in the same order as etcd. */
 public final class Ranges {
 
   private Ranges() {}
 
-  /** The span of a request's {@code key} and {@code range_end}. */
+  /** Returns the span for a request's {@code key} and {@code range_end}. */
   public static KeySpan span(ByteString key, ByteString rangeEnd) {
     return KeySpan.of(key.toByteArray(), rangeEnd.toByteArray());
   }
 
-  /** The error for a read at the request's revision when the store is at {@code now}, or null. */
+  /**
+   * Returns the error for a read whose revision is unavailable when the store is at {@code now}, or
+   * null.
+   */
   public static @Nullable KvError refusal(MvccStore store, RangeRequest request, long now) {
     if (request.getRevision() > now) {
       return KvError.FUTURE_REVISION;
@@ -39,8 +42,8 @@ public final class Ranges {
   }
 
   /**
-   * As {@link #refusal}, for a range inside a transaction: only there etcd treats a negative
-   * revision as a compacted one.
+   * Same as {@link #refusal}, but for a range inside a transaction, where etcd treats a negative
+   * revision as compacted.
    */
   static @Nullable KvError nestedRefusal(MvccStore store, RangeRequest request, long now) {
     boolean negative = request.getRevision() < 0;
@@ -50,9 +53,9 @@ public final class Ranges {
   }
 
   /**
-   * Answers a range for which {@link #refusal} has returned null.
+   * Executes a range read for which {@link #refusal} returned null.
    *
-   * @param now the revision to read at when the request names none
+   * @param now the revision to read at if the request does not specify one
    */
   public static RangeResponse.Builder read(MvccStore store, RangeRequest request, long now) {
     long at = request.getRevision() > 0 ? request.getRevision() : now;
@@ -75,7 +78,7 @@ public final class Ranges {
     return response;
   }
 
-  /** A version as the API shows it. */
+  /** Converts a version to the API's {@code KeyValue} message. */
   public static KeyValue keyValue(Version version, boolean withValue) {
     var kv =
         KeyValue.newBuilder()
@@ -122,8 +125,8 @@ public final class Ranges {
   }
 
   /**
-   * Counts all versions and keeps those that the filters and the limit allow. As in etcd, the limit
-   * applies before filters and order only if the request has neither.
+   * Counts all versions, and collects those that pass the filters and the limit. As in etcd, the
+   * limit is applied during the scan only if the request has no filters and no sort order.
    */
   private static final class Found implements MvccStore.Visitor {
 

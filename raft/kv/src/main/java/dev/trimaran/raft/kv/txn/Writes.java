@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Applies puts, deletes and transactions: checks everything first, then changes all or nothing. */
+/**
+ * Applies puts, deletes and transactions atomically, by checking everything before the first
+ * change.
+ */
 public final class Writes {
 
   private final MvccStore store;
@@ -35,7 +38,7 @@ public final class Writes {
 
   public Outcome put(PutRequest request) {
     try (WriteTransaction transaction = store.begin()) {
-      // As in etcd, a single put checks its lease first, and a put in a transaction its key.
+      // As in etcd, a standalone put checks its lease first. In a transaction, the key comes first.
       KvError refusal =
           lacksLease(request) ? KvError.LEASE_NOT_FOUND : refusal(transaction, request);
       if (refusal != null) {
@@ -53,7 +56,7 @@ public final class Writes {
     }
   }
 
-  /** Deletes the keys of a revoked lease, in one revision, in their order. */
+  /** Deletes the keys of a revoked lease, in key order and in a single revision. */
   public long deleteKeys(List<byte[]> sortedKeys) {
     store.counters().add(Counter.DELETES, sortedKeys.size());
     try (WriteTransaction transaction = store.begin()) {
@@ -84,7 +87,7 @@ public final class Writes {
     }
   }
 
-  /** A transaction that changes nothing, read at {@code revision} by any thread. */
+  /** Executes a read-only transaction at {@code revision}. Any thread may call this method. */
   public static Outcome readTxn(MvccStore store, TxnRequest request, long revision) {
     boolean succeeded = Compares.allHold(store, revision, request.getCompareList());
     var response = TxnResponse.newBuilder().setSucceeded(succeeded);
@@ -116,7 +119,7 @@ public final class Writes {
     return new Outcome(revision, response.build(), null);
   }
 
-  // ---- which branches are taken; all guards see the state before the transaction
+  // ---- branch selection; all compares see the state before the transaction
 
   private static final class Path {
     private final List<Boolean> taken;
@@ -254,12 +257,16 @@ public final class Writes {
     return ResponseHeader.newBuilder().setRevision(revision).build();
   }
 
-  /** Whether a transaction, its nested ones included, has no put and no delete. */
+  /**
+   * Returns whether a transaction, including its nested transactions, contains no put or delete.
+   */
   public static boolean readOnly(TxnRequest request) {
     return readOnly(request.getSuccessList()) && readOnly(request.getFailureList());
   }
 
-  /** Whether a branch of a transaction, taken or not, puts anything. */
+  /**
+   * Returns whether any branch of a transaction contains a put, even a branch that is not taken.
+   */
   public static boolean puts(TxnRequest request) {
     return puts(request.getSuccessList()) || puts(request.getFailureList());
   }

@@ -1,6 +1,4 @@
-/**
- * The rules of reads and transactions over the versions: etcd's ranges, compares and operations.
- */
+/** etcd's semantics for range reads, compares and transactions, implemented on the MVCC store. */
 @NullMarked
 package dev.trimaran.raft.kv.txn;
 

@@ -6,7 +6,7 @@ import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.kv.txn.Ranges;
 import org.jspecify.annotations.Nullable;
 
-/** A change as an event of the API, built once however many watches want it. */
+/** Converts a change to an API event, which is built once and shared by all watches. */
 final class Change {
 
   final Version version;
@@ -15,7 +15,7 @@ final class Change {
   private @Nullable Event withPrevious;
 
   /**
-   * @param compacted the last compacted revision: the event has no earlier value
+   * @param compacted the compacted revision; an event at or before it has no previous value
    */
   Change(Version version, long compacted) {
     this.version = version;
@@ -50,8 +50,8 @@ final class Change {
   }
 
   /**
-   * The version before this revision. A transaction can put a key and then delete it, so that is
-   * not always the version before this one.
+   * Returns the key's last version from an earlier revision. This is not always the immediately
+   * preceding version, because a transaction can put a key and then delete it.
    */
   private @Nullable Version beforeItsRevision() {
     Version before = version.previous();

@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the watches whose range covers a key. It is a treap in the order in which ranges begin.
- * Each node has the furthest end of all ranges below it, so a search skips subtrees that end too
- * early.
+ * Finds the watches whose range contains a key. It is an interval tree, implemented as a treap
+ * ordered by range start. Each node stores the largest range end in its subtree, so a search can
+ * skip subtrees that end before the key.
  */
 final class SpanIndex {
 

@@ -8,17 +8,23 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 
 /**
- * All watches of a node. Its lock is held for one applied batch, or for one slice of catching up.
+ * Dispatches changes to all watches of a node. Its lock is held for one applied batch or one
+ * catch-up slice at a time.
  */
 public final class WatchHub {
 
-  /** The most watches that catch up together: each change is read once for all of them. */
+  /**
+   * The maximum number of watches that catch up together. Each change is read once for all of them.
+   */
   private static final int SLICE_WATCHES = 256;
 
-  /** Bytes of keys and values that a slice sends at once; a revision stays whole. */
+  /** The target size of the keys and values in one slice, in bytes. A revision is never split. */
   private static final long SLICE_BYTES = 1 << 20;
 
-  /** A slice may send this many times more, if many watches want the same large revision. */
+  /**
+   * The factor by which a slice may exceed its target size if many watches need the same large
+   * revision.
+   */
   private static final int SLICE_SHARE = 8;
 
   private final MvccStore store;
@@ -32,20 +38,20 @@ public final class WatchHub {
   private volatile Runnable catchUpWanted = () -> {};
 
   /**
-   * How far events were sent to synced watches: a position in the order of changes, and its
-   * revision.
+   * The position in the revision log up to which events have been sent to synced watches. {@link
+   * #sentRevision} is the corresponding revision.
    */
   private long sentPosition;
 
   private long sentRevision = MvccStore.FIRST_REVISION;
 
   /**
-   * The era of the store. From a restore until {@link #restored} the store already has the next
-   * one.
+   * The store's era as last seen by this hub. It lags behind the store between a restore and the
+   * call to {@link #restored}.
    */
   private long era;
 
-  /** Bytes that the watches of the present slice have gathered together. */
+  /** The total number of bytes collected by the watches of the current slice. */
   private long sliceBytes;
 
   public WatchHub(MvccStore store) {
@@ -53,8 +59,8 @@ public final class WatchHub {
   }
 
   /**
-   * Sets the callback that asks for a run of {@link #catchUp}; any thread calls it, and it must not
-   * block.
+   * Sets the callback that requests a run of {@link #catchUp}. It may be called on any thread and
+   * must not block.
    */
   public void onCatchUpWanted(Runnable wake) {
     catchUpWanted = wake;
@@ -80,7 +86,7 @@ public final class WatchHub {
     return watch;
   }
 
-  /** Ends a watch; its sink receives nothing after this returns. */
+  /** Cancels a watch. Its sink receives nothing after this method returns. */
   public void cancel(Watcher watch) {
     lock.lock();
     try {
@@ -92,11 +98,11 @@ public final class WatchHub {
   }
 
   /**
-   * Reports the revision up to which all these watches have received every event. Reports nothing
-   * if one lags or begins later: a client that resumed there would get events that it has not asked
-   * for.
+   * Reports the revision up to which all the given watches have received every event. Reports
+   * nothing if a watch lags or starts at a later revision, because a client that resumed from the
+   * reported revision would receive events that it did not request.
    *
-   * @param report called under the lock, so that the report is in order with events
+   * @param report called under the lock, so that the report is ordered with the events
    */
   public void progress(Collection<Watcher> watches, LongConsumer report) {
     lock.lock();
@@ -115,7 +121,7 @@ public final class WatchHub {
     catchUpWanted.run();
   }
 
-  /** The number of watches, and of those that lag, for metrics. */
+  /** Returns two counts for metrics: all watches, and the watches that lag. */
   public int[] counts() {
     lock.lock();
     try {
@@ -154,7 +160,10 @@ public final class WatchHub {
     }
   }
 
-  /** Sends the gathered events. If the sink is full, the watch lags, and reads them again later. */
+  /**
+   * Sends the collected events. If the sink is full, the watch becomes unsynced and reads them
+   * again later.
+   */
   private void sendOrLag(Watcher watch) {
     if (watch.sink.ready()) {
       watch.send(sentRevision);
@@ -167,7 +176,10 @@ public final class WatchHub {
     catchUpWanted.run();
   }
 
-  /** The whole state was replaced: every watch must find its position again. */
+  /**
+   * Marks every watch as unsynced after the whole state was replaced, so that it finds its position
+   * again.
+   */
   public void restored() {
     lock.lock();
     try {
@@ -188,17 +200,17 @@ public final class WatchHub {
   // ---- catching up
 
   /**
-   * Lets the first unsynced watch whose sink is ready, and others that want the same changes, look
-   * at up to {@code limit} of them.
+   * Processes one slice of up to {@code limit} changes. The slice serves the first unsynced watch
+   * whose sink is ready, and other watches that need the same changes.
    *
-   * @return whether another call now would make progress
+   * @return whether an immediate further call could make progress
    */
   public boolean catchUp(int limit) {
     lock.lock();
     try {
       return store.<Boolean>read(_ -> {
         if (store.era() != era) {
-          return false; // restored() will follow, and knows what these watches have received
+          return false; // a restore is in progress, and restored() will reposition the watches
         }
         for (Watcher watch : unsynced.all()) {
           if (watch.sink.ready()) {
@@ -249,8 +261,8 @@ public final class WatchHub {
   }
 
   /**
-   * The watches that want changes from the position of {@code first} on, and not only after {@code
-   * last}.
+   * Returns the ready watches whose next revision is between the next revision of {@code first} and
+   * {@code last}.
    */
   private List<Watcher> together(Watcher first, long last) {
     List<Watcher> slice = new ArrayList<>();
@@ -267,8 +279,8 @@ public final class WatchHub {
   }
 
   /**
-   * Sends the events of a slice. Watches for which there is no room in it keep their position, and
-   * come first the next time.
+   * Sends the events of a slice. Watches that do not fit into the slice's byte budget keep their
+   * position and are served first next time.
    */
   private void send(List<Watcher> slice, long upTo, boolean finished) {
     long sent = 0;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A set of watches in the order of their arrival, which finds them by the keys that they want. */
+/** A set of watches in insertion order, indexed by the keys that they watch. */
 final class WatchIndex {
 
   private final Set<Watcher> all = new LinkedHashSet<>();

@@ -10,18 +10,18 @@ import java.util.List;
 public interface WatchSink {
 
   /**
-   * Whether it can accept more. If not, the watch becomes unsynced. Whoever makes the sink ready
-   * again must call {@link WatchHub#wake}.
+   * Returns whether this sink can accept more events. If it cannot, the watch becomes unsynced, and
+   * the sink's owner must call {@link WatchHub#wake} once the sink is ready again.
    */
   boolean ready();
 
   /**
-   * Events in order, whole revisions.
+   * Receives the events of one or more whole revisions, in order.
    *
-   * @param revision the store's revision now, for the header
+   * @param revision the store's current revision, for the response header
    */
   void events(Watcher watch, List<Event> events, long revision);
 
-  /** The next events of the watch were compacted, so it has ended. */
+  /** Reports that the watch was canceled because its next events have been compacted. */
   void compacted(Watcher watch, long compactRevision, long revision);
 }

@@ -5,7 +5,7 @@ import dev.trimaran.raft.kv.mvcc.KeySpan;
 /**
  * The keys and events that a client watches.
  *
- * @param startRevision first revision to send, 0 for the next one
+ * @param startRevision the first revision to send, or 0 to start with the next change
  */
 public record WatchSpec(
     KeySpan span, long startRevision, boolean noPut, boolean noDelete, boolean prevKv) {}

@@ -13,12 +13,12 @@ public final class Watcher {
   /** The first revision that was not sent yet; earlier changes are skipped. */
   long next;
 
-  /** Events gathered in the pass under way. */
+  /** The events collected in the current pass. */
   List<Event> gathered = new ArrayList<>();
 
   long gatheredBytes;
 
-  /** Whether it takes part in the slice of catching up under way. */
+  /** Whether this watch takes part in the current catch-up slice. */
   boolean inSlice;
 
   Watcher(WatchSpec spec, WatchSink sink) {
@@ -30,7 +30,7 @@ public final class Watcher {
     return spec;
   }
 
-  /** Gathers a change if the watch wants it; returns whether it did. */
+  /** Collects a change if it passes this watch's filters, and returns whether it did. */
   boolean gather(Change change) {
     boolean filtered = change.version.tombstone() ? spec.noDelete() : spec.noPut();
     if (change.version.modRevision() < next || filtered) {
@@ -41,7 +41,7 @@ public final class Watcher {
     return true;
   }
 
-  /** Forgets the gathered events, which will be read again later. */
+  /** Discards the collected events, which will be read again later. */
   void drop() {
     gathered.clear();
     gatheredBytes = 0;
