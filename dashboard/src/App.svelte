@@ -9,7 +9,7 @@
 
   const views = $derived(page.hello?.file ? ["raft"] : ["cluster", "raft", "cache", "events"]);
 
-  /** What limits everything on the page, if anything does. */
+  /** A warning that applies to all data on the page, or the empty string. */
   const caveat = $derived.by(() => {
     const [own, all] = [page.hello?.node, Object.keys(page.hello?.nodes ?? {}).length];
     if (page.hello?.file || page.needsPassword) return "";
@@ -20,7 +20,7 @@
     if (2 * reached > all) return "";
     const pending = page.missing.filter((node) => page.healthOf(node) === "unknown");
     if (2 * (reached + pending.length) > all) return `Waiting for current data from ${pending.join(", ")} …`;
-    return `Only ${reached} of ${all} nodes answer ${own}. This is a minority's view.`;
+    return `Only ${reached} of ${all} nodes respond to ${own}. This is a minority's view.`;
   });
 
   function travel(move: () => void) {
@@ -28,7 +28,7 @@
     move();
   }
 
-  function hitLeader(fault: string) {
+  function injectAtLeader(fault: string) {
     const leader = page.moment().leader;
     if (page.hello?.chaos && page.isLive && leader) page.fault(fault, leader.node);
   }
@@ -39,9 +39,9 @@
     "[": () => travel(() => page.stepElection(-1)),
     "]": () => travel(() => page.stepElection(1)),
     l: () => page.seek(),
-    k: () => hitLeader("kill"),
-    p: () => hitLeader("pause"),
-    c: () => hitLeader("cut"),
+    k: () => injectAtLeader("kill"),
+    p: () => injectAtLeader("pause"),
+    c: () => injectAtLeader("cut"),
     h: () => page.hello?.chaos && page.fault("heal"),
   };
 
@@ -75,10 +75,10 @@
   </nav>
   {#if page.hello?.chaos}
     <span class="chaos">
-      Faults are allowed: <kbd>k</kbd> kill, <kbd>p</kbd> pause, <kbd>c</kbd> cut the leader; <kbd>h</kbd> heal
+      Inject a fault: <kbd>k</kbd> kill, <kbd>p</kbd> pause or <kbd>c</kbd> isolate the leader; <kbd>h</kbd> heal
     </span>
   {/if}
-  <span class="faint">{page.hello?.file ? "a recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
+  <span class="faint">{page.hello?.file ? "recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
 </header>
 <main>
   <p role="status" class="notice">
@@ -88,7 +88,7 @@
   </p>
   {#if page.needsPassword}
     <section>
-      <h2>This dashboard needs its password</h2>
+      <h2>Enter the dashboard password</h2>
       <Form fields={["password"]} button="Log in" submit={logIn} />
     </section>
   {:else if page.view === "raft"}

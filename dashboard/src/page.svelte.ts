@@ -1,6 +1,6 @@
-// What the page shows: the address, and what the feed has brought.
+// The state of the dashboard: the parameters in the URL, and the data received from the feed.
 import { untrack } from "svelte";
-import { Connection, type Figures, type Hello } from "./api/connection";
+import { Connection, type Hello, type Statistics } from "./api/connection";
 import { Freshness, STALE_MS, type Report } from "./api/freshness";
 import { Rates } from "./api/rates";
 import type { Line } from "./trace/lines";
@@ -10,25 +10,25 @@ import { Timeline } from "./trace/timeline";
 
 const FRAME_MS = 100;
 
-/** How long a notice stays: by then a fault has healed, and what it says may no longer hold. */
+/** How long a notice is displayed. An injected fault has healed by then, so the notice may be out of date. */
 const NOTICE_MS = 30_000;
 
 class Page {
   readonly connection = new Connection();
   private recording = new Recording();
-  private latest = new Map<string, Figures>();
+  private latest = new Map<string, Statistics>();
   private freshness = new Freshness();
   readonly rates = new Rates();
 
-  /** Counts up when lines have come; the recording itself is too large to be watched. */
+  /** Incremented when trace lines arrive. The recording itself is too large to be reactive state. */
   private version = $state(0);
   private hash = $state(location.hash);
   hello = $state.raw<Hello>();
-  figures = $state.raw<Report[]>([]);
+  statistics = $state.raw<Report[]>([]);
   /** The page's monotonic clock at the latest frame. */
   now = $state(performance.now());
   private outcome = $state.raw<{ text: string; isError: boolean; view: string; at: number }>();
-  /** The node that served the feed before, and when another one took over. */
+  /** The node that previously served the feed, and the time at which another node replaced it. */
   private lost = $state.raw<{ node: string; replacedAt?: number }>();
   needsPassword = $state(false);
 
@@ -38,15 +38,15 @@ class Page {
   readonly groups = $derived([...this.recorded().groups.keys()].sort());
   readonly group = $derived(this.param("group") || (this.groups.includes("kv") ? "kv" : this.groups[0]));
 
-  /** The line up to which the group is shown. */
+  /** The index of the last trace line that the displayed state includes. */
   readonly index = $derived(this.indexIn(this.group));
 
-  /** Whether the serving node is too old a release to say how current its data is. */
+  /** Whether the serving node runs a release that does not report the age of its data. */
   readonly isUnmeasured = $derived(this.hello !== undefined && !this.hello.file && this.freshness.isUnmeasured);
   readonly feedAgeMs = $derived(this.hello?.file ? 0 : this.freshness.feedAgeMs(this.now));
   readonly isCurrent = $derived(this.feedAgeMs <= STALE_MS);
 
-  /** The nodes that the serving node has no answer from. */
+  /** The nodes that do not respond to the serving node. */
   readonly missing = $derived(Object.keys(this.hello?.nodes ?? {}).filter((node) => this.healthOf(node) !== "alive"));
 
   readonly notice = $derived(
@@ -56,9 +56,9 @@ class Page {
   readonly gone = $derived.by(() => {
     if (!this.lost) return "";
     const { node, replacedAt } = this.lost;
-    if (replacedAt === undefined) return `The connection to ${node} is lost. Looking for another node …`;
+    if (replacedAt === undefined) return `The connection to ${node} was lost. Looking for another node …`;
     const holds = node !== this.hello?.node && this.missing.includes(node) && this.now - replacedAt < NOTICE_MS;
-    return holds ? `${node}, which served this page, is gone. ${this.hello?.node} goes on.` : "";
+    return holds ? `${node}, which served this page, is unreachable. Switched to ${this.hello?.node}.` : "";
   });
 
   constructor() {
@@ -70,7 +70,7 @@ class Page {
       hasNews = false;
     }, FRAME_MS);
     this.connection.follow({
-      got: (line) => {
+      received: (line) => {
         hasNews = true;
         if (line.kind === "hello") {
           this.hello = line;
@@ -99,10 +99,10 @@ class Page {
     this.recording.settle();
     this.version++;
     this.now = performance.now();
-    this.figures = Object.keys(this.hello?.nodes ?? {})
+    this.statistics = Object.keys(this.hello?.nodes ?? {})
       .flatMap((node) => this.latest.get(node) ?? [])
-      .map((figures) => this.freshness.report(figures, this.now));
-    this.rates.add(this.figures);
+      .map((statistics) => this.freshness.report(statistics, this.now));
+    this.rates.add(this.statistics);
   }
 
   healthOf(node: string): string {
@@ -113,7 +113,7 @@ class Page {
     return this.recorded().groups.get(group) ?? new Timeline();
   }
 
-  /** Whoever reads the recording by this is run again when it has grown. */
+  /** Returns the recording, and makes the calling effect run again whenever the recording grows. */
   private recorded(): Recording {
     void this.version;
     return this.recording;
@@ -129,15 +129,15 @@ class Page {
     return this.isLive && !this.hello?.file ? this.present(group) : this.timeline(group).moment(this.indexIn(group), true);
   }
 
-  /** The group as it is now, whatever moment the address names. */
+  /** Returns the current state of a group, even if the URL selects an earlier moment. */
   present(group: string) {
     const timeline = this.timeline(group);
-    const reports = new Map(this.figures.map((report) => [report.node, report]));
+    const reports = new Map(this.statistics.map((report) => [report.node, report]));
     const recorded = timeline.moment(timeline.lines.length - 1, false);
     return present(recorded, (node) => this.freshness.of(node, this.now), reports);
   }
 
-  /** The node to read a group's data from: the serving node, unless only others are with the majority. */
+  /** Returns a node of the majority to read from, or undefined if the serving node should be used. */
   sourceFor(group: string): string | undefined {
     const names = majority(this.present(group)).map((node) => node.name);
     return names.includes(this.hello?.node ?? "") ? undefined : names[0];
@@ -147,7 +147,7 @@ class Page {
     return this.query.get(name) ?? "";
   }
 
-  /** The address with some parameters changed; an empty one is left out. */
+  /** Returns the current URL with some parameters changed. Empty parameters are omitted. */
   link(changes: Record<string, string>, view = this.view): string {
     const query = new URLSearchParams(this.query);
     Object.entries(changes).forEach(([name, value]) => (value ? query.set(name, value) : query.delete(name)));
@@ -159,7 +159,7 @@ class Page {
     history.replaceState(null, "", this.hash);
   }
 
-  /** Shows the moment after a line; without one, the present. */
+  /** Shows the state after the trace line at `index`, or the live state if there is no index. */
   seek(index?: number) {
     const place = index === undefined ? undefined : this.timeline().place(index);
     this.go({ t: place ? `${place.t}` : "", n: place?.nth ? `${place.nth}` : "" });
@@ -171,12 +171,12 @@ class Page {
     if (next !== undefined) this.seek(next);
   }
 
-  /** To the moment at which a node became leader. */
+  /** Moves to the previous or next moment at which a node became leader. */
   stepElection(by: 1 | -1) {
     this.step(by, (line) => line.kind === "state" && line.role === "leader" && line.notable === true);
   }
 
-  /** Asks a node to do something, and tells what came of it. */
+  /** Sends an action to a node and displays the outcome as a notice. */
   async act(path: string, body: Record<string, string>, node = "") {
     const say = (text: string, isError = false) =>
       (this.outcome = { text, isError, view: this.view, at: performance.now() });
@@ -184,7 +184,7 @@ class Page {
     await this.connection.post(path, body, node).then(say, (error: Error) => say(`Error: ${error.message}`, true));
   }
 
-  /** A fault goes through another node than its victim, which might not answer any more. */
+  /** Injects a fault. The request goes to a node other than the target, which may no longer respond. */
   fault(fault: string, node = "") {
     const others = this.present(this.group).nodes.filter((each) => each.name !== node && each.health === "alive");
     const isOwn = node === this.hello?.node;
@@ -194,10 +194,10 @@ class Page {
 
 export const page = new Page();
 
-/** The latest answer of a route. It outlives later failures, and is then marked as stale. */
+/** The latest response from an API route. If a later request fails, the response is kept and marked as stale. */
 export interface Answer<T> {
   readonly value: T | undefined;
-  /** The node that gave it. */
+  /** The node that sent the response. */
   readonly node: string;
   readonly ageMs: number;
   readonly isStale: boolean;
@@ -205,9 +205,9 @@ export interface Answer<T> {
 }
 
 /**
- * The answer of a route, asked again every so often while its component is shown.
+ * Polls an API route every `everyMs` milliseconds while the calling component is displayed.
  *
- * @param source names the node to ask, if that is not the serving node
+ * @param source returns the node to query, or undefined for the serving node
  */
 export function polled<T>(
   path: string,
@@ -215,7 +215,7 @@ export function polled<T>(
   everyMs: number,
   source: () => string | undefined,
 ): Answer<T> {
-  let trouble = $state("");
+  let failure = $state("");
   let latest = $state.raw<{ value: T; node: string; at: number }>();
   const wanted = $derived(JSON.stringify(page.hello ? (query() ?? null) : null));
   const ageMs = $derived(latest ? page.now - latest.at : Infinity);
@@ -227,13 +227,13 @@ export function polled<T>(
       try {
         const at = performance.now();
         const [value, node] = await page.connection.get<T>(path, asked, untrack(source));
-        if (isShown) [latest, trouble] = [{ value, node, at }, ""];
+        if (isShown) [latest, failure] = [{ value, node, at }, ""];
       } catch (error) {
-        if (isShown) trouble = (error as Error).message;
+        if (isShown) failure = (error as Error).message;
       }
       if (everyMs) setTimeout(ask, everyMs);
     };
-    [latest, trouble] = [undefined, ""];
+    [latest, failure] = [undefined, ""];
     if (asked) ask();
     return () => (isShown = false);
   });
@@ -248,10 +248,10 @@ export function polled<T>(
       return ageMs;
     },
     get isStale() {
-      return trouble !== "" || (everyMs > 0 && ageMs > everyMs + STALE_MS);
+      return failure !== "" || (everyMs > 0 && ageMs > everyMs + STALE_MS);
     },
     get error() {
-      return trouble;
+      return failure;
     },
   };
 }

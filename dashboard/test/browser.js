@@ -72,7 +72,7 @@ async function rewind(page, winner) {
   await page.keyboard.press("[");
   await shows(page, "#moment", `${winner} is leader`);
   const pictures = [await picture(page)];
-  while (!/sends n\d: pre-vote\?/.test(await text(page, "#moment"))) {
+  while (!/sends to n\d: pre-vote\?/.test(await text(page, "#moment"))) {
     assert.ok(pictures.length < 60, "no election was recorded");
     await page.keyboard.press("ArrowLeft");
     pictures.push(await picture(page));
@@ -141,9 +141,9 @@ async function live() {
   await shows(page, ".notice", `kill ${leader}`);
   await check("a kill is seen", () => row(page, "kv", ([node, role]) => node === leader && role === "dead"));
   const [winner] = await leaderIn(page, "kv", leader);
-  await shows(page, ".gone", "goes on");
+  await shows(page, ".gone", "Switched to");
   assert.doesNotMatch(await text(page, "header"), new RegExp(`served by ${leader}`));
-  assert.match(await text(page, ".gone"), new RegExp(`${leader}, which served this page, is gone`));
+  assert.match(await text(page, ".gone"), new RegExp(`${leader}, which served this page, is unreachable`));
   console.log(" ", (await demo.said(/n\d killed, n\d leads after \d+ ms, 0 acknowledged writes lost/))[0]);
   await check("back and forth give the same pictures", () => rewind(page, winner));
   await page.keyboard.press("ArrowLeft");
@@ -216,7 +216,7 @@ async function hunt() {
   await page.keyboard.press("[");
   await shows(page, "#moment", "n3 is leader");
   await row(page, "Nodes", ([node, role]) => node === "n1" && role === "dead");
-  await row(page, "Story", ([, what]) => what === "n3 times out");
+  await row(page, "History", ([, what]) => what === "n3 times out");
   await inspect(page, "hunt");
   await page.close();
 }
@@ -235,7 +235,7 @@ async function large() {
     console.log(`  view ${key}: the longest frame took ${Math.round(longest)} ms`);
   }
   await page.keyboard.press("4");
-  await shows(page, "main", "10,000, the newest first");
+  await shows(page, "main", "10,000, newest first");
 }
 
 try {

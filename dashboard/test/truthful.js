@@ -48,7 +48,7 @@ async function onlyTheMinorityAnswers(cluster, visit) {
   n1.figures.projections = [{ name: "orders", state: "running", position: 40, quarantined: 0, atMs: 9e12 }];
   for (const node of [n2, n3]) Object.assign(node, { health: "silent", silenceMs: 9_000 });
   const page = await visit("cache");
-  await shows(page, /Only 1 of 3 nodes answer n1/);
+  await shows(page, /Only 1 of 3 nodes respond to n1/);
   await shows(page, /minority's view: n1 sees only 1 of 3 voters/);
   await row(page, "Caches", (cells) => cells[0] === "n2" && /\d+ s ago/.test(cells.at(-1)));
   await inspect(page, "minority");
@@ -103,14 +103,14 @@ async function aRateSurvivesANodeThatJoins(cluster, visit) {
   const page = await visit("cache");
   const seen = [];
   const reaches = (wanted) =>
-    until(`${wanted} commands a second`, async () => {
-      seen.push(Number((await text(page)).match(/Commands a second: (\d+)/)?.[1] ?? 0));
+    until(`${wanted} commands per second`, async () => {
+      seen.push(Number((await text(page)).match(/Commands per second: (\d+)/)?.[1] ?? 0));
       return Math.abs(seen.at(-1) - wanted) <= 3;
     });
   await reaches(20);
   delete n3.figures.cache;
   await reaches(30);
-  assert.ok(Math.max(...seen) < 40, `${Math.max(...seen)} commands a second`);
+  assert.ok(Math.max(...seen) < 40, `${Math.max(...seen)} commands per second`);
 }
 
 /** Each story is a function without arguments. */

@@ -1,7 +1,7 @@
 import type { Line } from "../trace/lines";
 
-/** A feed that is silent for so long has a node that hangs. */
-const PATIENCE_MS = 2_000;
+/** A node that sends nothing for this long is considered unresponsive. */
+const SILENCE_TIMEOUT_MS = 2_000;
 
 export interface Hello {
   kind: "hello";
@@ -13,7 +13,7 @@ export interface Hello {
   now?: number;
 }
 
-/** When the serving node last asked another node, and last got an answer, by the clock of `now`. */
+/** When the serving node last polled another node and last received a response, on the clock of `now`. */
 export interface Contact {
   health: string;
   asked: number | null;
@@ -30,13 +30,13 @@ export interface Checkpoint {
 /** A reply of the cache. */
 export type Reply = string | number | Reply[];
 
-export interface Figures {
+export interface Statistics {
   kind: "figures";
   node: string;
   t: number;
   /** Identifies the incarnation of the process. */
   run?: string;
-  /** How long before `t` the figures were gathered. */
+  /** How long before `t` the statistics were collected. */
   ageMs?: number;
   cache?: Record<string, number>;
   ringNodesAlive?: number;
@@ -50,18 +50,18 @@ export interface Figures {
 }
 
 export interface Listener {
-  got(line: Hello | Figures | Checkpoint | Line): void;
+  received(line: Hello | Statistics | Checkpoint | Line): void;
   lost(node: string, health: "unreachable" | "silent"): void;
   needsPassword(): void;
 }
 
-/** A map of the cache: names and values in turn. */
+/** Converts a reply of alternating field names and values into an object. */
 export function fields(reply: Reply): Record<string, Reply> {
   const words = reply as Reply[];
   return Object.fromEntries(words.flatMap((word, i) => (i % 2 ? [] : [[word, words[i + 1]]])));
 }
 
-/** Talks to the node that served the page, and to the next when that one is gone. */
+/** Connects to the node that served the page, and fails over to the next node when that connection is lost. */
 export class Connection {
   private hello?: Hello;
   private base = ".";
@@ -75,11 +75,11 @@ export class Connection {
   async follow(listener: Listener) {
     for (let turn = 0; ; turn++) {
       let node: string | undefined;
-      const heard = (line: Hello | Figures | Checkpoint | Line) => {
+      const onLine = (line: Hello | Statistics | Checkpoint | Line) => {
         if (line.kind === "hello") [this.hello, node] = [line, line.node];
-        listener.got(line);
+        listener.received(line);
       };
-      const end = await this.read(heard).catch((error: Error) => error.name);
+      const end = await this.read(onLine).catch((error: Error) => error.name);
       if (end === 401) return listener.needsPassword();
       if (this.hello?.file) return;
       if (node) listener.lost(node, end === "AbortError" ? "silent" : "unreachable");
@@ -91,7 +91,7 @@ export class Connection {
   }
 
   /** Reads server-sent events by `fetch`, since an EventSource cannot send a password. */
-  private async read(heard: Listener["got"]): Promise<number> {
+  private async read(onLine: Listener["received"]): Promise<number> {
     const stop = new AbortController();
     let timer = 0;
     const watch = (ms: number) => {
@@ -99,7 +99,7 @@ export class Connection {
       const lateAt = performance.now() + 1.25 * ms;
       timer = window.setTimeout(() => (performance.now() > lateAt ? watch(ms) : stop.abort()), ms);
     };
-    watch(2 * PATIENCE_MS);
+    watch(2 * SILENCE_TIMEOUT_MS);
     const answer = await fetch(`${this.base}/api/feed`, { headers: this.headers(), signal: stop.signal });
     if (!answer.ok) return answer.status;
     const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader();
@@ -107,27 +107,27 @@ export class Connection {
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
       const events = (rest + part.value).split("\n\n");
       rest = events.pop()!;
-      events.forEach((event) => heard(JSON.parse(event.slice("data: ".length))));
+      events.forEach((event) => onLine(JSON.parse(event.slice("data: ".length))));
       clearTimeout(timer);
-      if (!this.hello?.file) watch(PATIENCE_MS);
+      if (!this.hello?.file) watch(SILENCE_TIMEOUT_MS);
     }
     return answer.status;
   }
 
   /**
-   * Asks the preferred node, and returns the answer with the name of the node that gave it. The node of
-   * the feed answers instead if the other one cannot be reached, as through a tunnel.
+   * Queries the preferred node and returns the response with the name of the node that sent it. Falls back to
+   * the serving node if the preferred node is unreachable, for example when the browser uses an SSH tunnel.
    */
   async get<T>(path: string, query: Record<string, string>, preferred = ""): Promise<[T, string]> {
     const rest = `/api/${path}?${new URLSearchParams(query)}`;
     const other = preferred === this.hello?.node ? undefined : this.hello?.nodes[preferred];
-    const answer = other && (await this.call<T>(other + rest, {}, PATIENCE_MS).catch(() => undefined));
+    const answer = other && (await this.call<T>(other + rest, {}, SILENCE_TIMEOUT_MS).catch(() => undefined));
     if (answer) return [answer, preferred];
     const own = this.hello?.node ?? "";
     return [await this.call<T>(this.base + rest, {}), own];
   }
 
-  /** Asks the node of the feed, or the one that is named. */
+  /** Sends a request to the named node, or by default to the serving node. */
   async post(path: string, body: Record<string, string>, node = ""): Promise<string> {
     const url = `${this.hello?.nodes[node] ?? this.base}/api/${path}`;
     return (await this.call<{ said: string }>(url, { method: "POST", body: JSON.stringify(body) })).said;
@@ -136,7 +136,7 @@ export class Connection {
   private async call<T>(url: string, request: RequestInit, timeoutMs = 15_000): Promise<T> {
     const signal = AbortSignal.timeout(timeoutMs);
     const answer = await fetch(url, { ...request, headers: this.headers(), signal }).catch(() => {
-      throw new Error(`The node does not answer${request.body ? "; the outcome of the request is unknown" : ""}.`);
+      throw new Error(`The node did not respond${request.body ? "; the outcome of the request is unknown" : ""}.`);
     });
     const body = await answer.json();
     if (!answer.ok) throw new Error(body.error);

@@ -1,5 +1,5 @@
-// How old the page's knowledge of each node is.
-import type { Checkpoint, Contact, Figures, Hello } from "./connection";
+// Tracks the age of the dashboard's data about each node.
+import type { Checkpoint, Contact, Statistics, Hello } from "./connection";
 
 /** Data that is older than this is not presented as current. */
 export const STALE_MS = 3_000;
@@ -7,16 +7,16 @@ export const STALE_MS = 3_000;
 /** A node gathers its statistics about once a second, so they may be this much older. */
 const GATHERING_MS = 2_000;
 
-/** The health of a node, and the age of what the page knows of it: Infinity if it never answered. */
+/** The health of a node, and the age of its latest response, which is Infinity if it has never responded. */
 export interface Sighting {
   health: string;
   ageMs: number;
 }
 
 /** The statistics of a node, with their age at this moment. */
-export interface Report extends Figures {
+export interface Report extends Statistics {
   ageMs: number;
-  /** The age of the answer that carried them, whose time is `t`. */
+  /** The age of the response that carried the statistics. `t` is the timestamp of that response. */
   answerAgeMs: number;
   isFresh: boolean;
 }
@@ -31,7 +31,7 @@ export class Freshness {
   private checkpointAt = -Infinity;
   private contacts = new Map<string, { health: string; askedAt: number; answeredAt: number }>();
 
-  /** Whether the serving node is of a release that sends no checkpoints. */
+  /** Whether the serving node runs a release that sends no checkpoints. */
   isUnmeasured = false;
 
   connected(hello: Hello, now: number) {
@@ -52,7 +52,7 @@ export class Freshness {
     this.contacts.set(node, { health, askedAt: asked + this.offset, answeredAt });
   }
 
-  /** The page itself has lost its connection to a node. */
+  /** Records that the browser has lost its connection to a node. */
   lost(node: string, health: string, now: number) {
     this.contacts.set(node, { health, askedAt: now, answeredAt: this.contacts.get(node)?.answeredAt ?? -Infinity });
   }
@@ -62,7 +62,7 @@ export class Freshness {
     return now - this.checkpointAt;
   }
 
-  /** Neither "alive" nor "dead" is believed for longer than {@link STALE_MS}. */
+  /** Returns the health of a node. Any health status becomes "unknown" after {@link STALE_MS}. */
   of(node: string, now: number): Sighting {
     const contact = this.contacts.get(node);
     if (!contact) return { health: "unknown", ageMs: Infinity };
@@ -70,15 +70,15 @@ export class Freshness {
     return { health: isKnown ? contact.health : "unknown", ageMs: now - contact.answeredAt };
   }
 
-  report(figures: Figures, now: number): Report {
-    const sighting = this.of(figures.node, now);
-    const ageMs = sighting.ageMs + (figures.ageMs ?? 0);
+  report(statistics: Statistics, now: number): Report {
+    const sighting = this.of(statistics.node, now);
+    const ageMs = sighting.ageMs + (statistics.ageMs ?? 0);
     const isFresh = sighting.health === "alive" && ageMs <= STALE_MS + GATHERING_MS;
-    return { ...figures, ageMs, answerAgeMs: sighting.ageMs, isFresh };
+    return { ...statistics, ageMs, answerAgeMs: sighting.ageMs, isFresh };
   }
 }
 
-/** A duration in its largest fitting unit. */
+/** Formats a duration in the largest suitable unit. */
 export function duration(ms: number): string {
   if (ms < 1_000) return `${Math.round(ms)} ms`;
   if (ms < 120_000) return `${Math.floor(ms / 1_000)} s`;

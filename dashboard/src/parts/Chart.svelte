@@ -1,4 +1,4 @@
-<!-- The last two minutes of a figure, from when its view was opened. -->
+<!-- Plots the last two minutes of a metric. Sampling starts when the view is opened. -->
 <script lang="ts">
   import uPlot from "uplot";
 
@@ -13,7 +13,7 @@
       height: 130,
       legend: { show: false },
       cursor: { show: false },
-      scales: { y: { range: (_, __, most) => [0, 1.1 * most || 1] } },
+      scales: { y: { range: (_, __, max) => [0, 1.1 * max || 1] } },
       axes: [{ ...axis, size: 24, space: 90, values: "{HH}:{mm}:{ss}" }, axis],
       series: [{}, { stroke: "#2f86cf", fill: "#2f86cf22", width: 2, points: { show: false } }],
     };

@@ -1,4 +1,4 @@
-<!-- The virtual nodes: outside each one's primary, inside its copy. -->
+<!-- Draws the virtual nodes, with primaries on the outer circle and replicas on the inner circle. -->
 <script lang="ts" module>
   export interface VNode {
     primary: string;
@@ -19,7 +19,7 @@
     return `${(radius * Math.sin(angle)).toFixed(2)} ${(-radius * Math.cos(angle)).toFixed(2)}`;
   }
 
-  /** One path for all virtual nodes that are wanted; each is two arcs, so that one can be a circle. */
+  /** Builds one path for the selected virtual nodes. Each takes two SVG arcs, because one arc cannot close a circle. */
   function arcs(radius: number, wanted: (vnode: VNode) => boolean): string {
     const to = (place: number) => `A${radius} ${radius} 0 0 1 ${point(place, radius)}`;
     return vnodes.map((v, i) => (wanted(v) ? `M${point(i, radius)}${to(i + 0.5)}${to(i + filled)}` : "")).join("");

@@ -20,7 +20,7 @@
   const term = ({ state }: NodeMoment) => (state ? `term ${state.term}` : "");
   const seen = (ageMs: number) => (Number.isFinite(ageMs) ? ago(ageMs) : "");
 
-  /** A point on the way between two nodes, beside the middle so that both directions can be seen. */
+  /** Returns a point between two nodes, offset from the center line so that both directions are visible. */
   function between(from: string, to: string, part: number) {
     const [a, b] = [places.get(from) ?? { x: 0, y: 0 }, places.get(to) ?? { x: 0, y: 0 }];
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
@@ -48,7 +48,7 @@
   {/each}
   {#each moment.nodes as node}
     {@const at = places.get(node.name)!}
-    {@const word = node.health === "alive" ? (node.state?.role ?? "no record") : node.health}
+    {@const word = node.health === "alive" ? (node.state?.role ?? "no trace") : node.health}
     <g transform="translate({at.x} {at.y})" class="node {word} hue{(node.state?.term ?? 0) % 6} {node.health === 'alive' ? '' : 'missing'}">
       <circle r={radius} />
       {#if isSmall}

@@ -1,4 +1,4 @@
-<!-- Says where an answer came from, and warns when it is missing, stale or a minority's. -->
+<!-- Shows which node sent a response, and warns if the response is missing, stale or from a minority. -->
 <script lang="ts">
   import { ago } from "../api/freshness";
   import type { Answer } from "../page.svelte";

@@ -1,4 +1,4 @@
-<!-- The end of each log. A colour is a term; what is not committed is pale. -->
+<!-- Draws the tail of each node's log. Each term has a color, and uncommitted entries are pale. -->
 <script lang="ts">
   import { ago } from "../api/freshness";
   import type { State } from "../trace/lines";

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** Text, always shown as text; or a link or button with such a text. */
+  /** Plain text, a link or a button. The text is never interpreted as HTML. */
   export type Cell = string | number | undefined | { text: string | number; href?: string; act?: () => void };
 </script>
 

@@ -1,4 +1,4 @@
-<!-- The controls of time. -->
+<!-- The controls that step through a recorded trace. -->
 <script lang="ts">
   import { page } from "../page.svelte";
   import { clock, describe } from "../trace/lines";
@@ -8,10 +8,10 @@
 </script>
 
 <section class="wide travel" aria-label="Time">
-  <button onclick={() => page.stepElection(-1)}><kbd>[</kbd> election</button>
+  <button onclick={() => page.stepElection(-1)}><kbd>[</kbd> previous election</button>
   <button onclick={() => page.step(-1)}><kbd>←</kbd> back</button>
-  <button onclick={() => page.step(1)}><kbd>→</kbd> on</button>
-  <button onclick={() => page.stepElection(1)}><kbd>]</kbd> election</button>
+  <button onclick={() => page.step(1)}><kbd>→</kbd> forward</button>
+  <button onclick={() => page.stepElection(1)}><kbd>]</kbd> next election</button>
   <button onclick={() => page.seek()} aria-pressed={page.isLive && page.isCurrent}>
     <kbd>l</kbd>
     {page.hello?.file ? "end" : "live"}
@@ -25,11 +25,11 @@
   />
   <p id="moment" aria-live={page.isLive ? "off" : "polite"}>
     {#if !line}
-      No trace is kept of this moment.
+      The trace does not cover this moment.
     {:else if page.isLive && !page.isCurrent}
-      <time>{clock(line.t)}</time> This is the last moment received, not the present.
+      <time>{clock(line.t)}</time> This is the last state received. It is not current.
     {:else if page.isLive}
-      <time>{clock(line.t)}</time> The left arrow steps back in time.
+      <time>{clock(line.t)}</time> Press the left arrow key to step back in time.
     {:else}
       <time>{clock(line.t)}</time> <strong>{describe(line)}</strong>
     {/if}

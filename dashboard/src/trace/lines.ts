@@ -1,10 +1,10 @@
-// The lines of a trace, as docs/reference/formats.md has them, and the same in words.
+// The lines of a trace, as specified in docs/reference/formats.md, and their descriptions for display.
 
 interface Common {
   /** Microseconds. */
   t: number;
   node: string;
-  /** Set here: whether the arrow keys stop at it. */
+  /** Whether the arrow keys stop at this line. Computed by the dashboard. */
   notable?: boolean;
 }
 
@@ -38,7 +38,7 @@ export interface Message extends Common {
 export interface Health extends Common {
   kind: "health";
   health: string;
-  /** As `n2=cut,n3=slow`: what becomes of the frames that the node sends. */
+  /** The faults injected into the node's outgoing links, for example `n2=cut,n3=slow`. */
   links: string;
 }
 
@@ -50,11 +50,11 @@ export function content(message: Message): string {
     case "VoteRequest":
       return `${vote}?`;
     case "VoteResponse":
-      return `${vote} ${message.ok ? "granted" : "refused"}`;
+      return `${vote} ${message.ok ? "granted" : "denied"}`;
     case "AppendRequest":
-      return message.entries ? `append ${message.entries} after ${message.index}` : "heartbeat";
+      return message.entries ? `append ${message.entries} after index ${message.index}` : "heartbeat";
     case "AppendResponse":
-      return message.ok ? `has ${message.index}` : `no match at ${message.index}`;
+      return message.ok ? `matched up to ${message.index}` : `no match at ${message.index}`;
     default:
       return message.type;
   }
@@ -63,19 +63,19 @@ export function content(message: Message): string {
 export function describe(line: Line): string {
   switch (line.kind) {
     case "state":
-      return `${line.node} is ${line.role} in term ${line.term}, has ${line.last}, commits ${line.commit}`;
+      return `${line.node} is ${line.role} in term ${line.term} (last index ${line.last}, commit index ${line.commit})`;
     case "send":
-      return `${line.node} sends ${line.peer}: ${content(line)} (term ${line.term})`;
+      return `${line.node} sends to ${line.peer}: ${content(line)} (term ${line.term})`;
     case "receive":
-      // The course's scripts end a node's timer by a message from itself.
+      // The course's scenarios represent an election timeout as a message from a node to itself.
       if (line.peer === line.node) return `${line.node} times out`;
-      return `${line.node} gets from ${line.peer}: ${content(line)} (term ${line.term})`;
+      return `${line.node} receives from ${line.peer}: ${content(line)} (term ${line.term})`;
     case "health":
-      return `${line.node} is ${line.health}${line.links && `, and its links are ${line.links}`}`;
+      return `${line.node} is ${line.health}${line.links && `, with link faults ${line.links}`}`;
   }
 }
 
-/** The clock of a simulation starts at zero, and that of a real node in 1970. */
+/** Simulated clocks start at zero, whereas real timestamps count from 1970. */
 export function isSimulated(t: number): boolean {
   return t < 1e15;
 }

@@ -1,4 +1,4 @@
-// The present of a Raft group: its latest recorded moment, corrected by what is known to be current.
+// The live state of a Raft group: its latest recorded state, with outdated nodes marked as such.
 import type { Report, Sighting } from "../api/freshness";
 import { leaderOf, type Moment, type NodeMoment } from "./timeline";
 
@@ -41,11 +41,11 @@ export function majority({ nodes }: Moment): NodeMoment[] {
   return led.filter((node) => node.state?.term === term);
 }
 
-/** One sentence on who leads a group, and on which nodes are not with that leader. */
+/** Describes which node leads a group, and which nodes do not follow that leader. */
 export function leadership(moment: Moment): string {
   const led = majority(moment);
   const state = led[0]?.state;
-  if (!state) return "No node that answers has a leader.";
+  if (!state) return "No reachable node has a leader.";
   const others = moment.nodes.filter((node) => node.health === "alive" && node.state && !led.includes(node));
   const apart = others.length ? ` Not following this leader: ${others.map((node) => node.name).join(", ")}.` : "";
   return `${state.leader} leads term ${state.term}.${apart}`;

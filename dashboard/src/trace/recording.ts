@@ -1,7 +1,7 @@
 import type { Health, Line } from "./lines";
 import { Timeline } from "./timeline";
 
-/** All lines that the page has got, by group. */
+/** All trace lines received so far, by Raft group. */
 export class Recording {
   readonly groups = new Map<string, Timeline>();
   private healths: Health[] = [];
@@ -9,12 +9,12 @@ export class Recording {
   private latest = new Map<string, number>();
   private known = new Map<string, number>();
 
-  /** A new feed repeats what its node has kept. */
+  /** A new feed resends its node's recorded lines, so lines that were already received must be skipped. */
   reconnected() {
     this.known = new Map(this.latest);
   }
 
-  /** The node of the feed is gone. Nobody else may have seen when: after its last line. */
+  /** Records the loss of the serving node directly after its last line. No other node may know the exact time. */
   ended(node: string, health: string) {
     const times = [...this.latest].flatMap(([source, t]) => (source.startsWith(`${node} `) ? [t] : []));
     this.add({ kind: "health", t: Math.max(0, ...times) + 1, node, health, links: "" });
@@ -42,7 +42,7 @@ export class Recording {
     return made;
   }
 
-  /** All but the routine of a term: elections, refusals, deaths, and each link's first append. */
+  /** Elections, rejections, health changes and the first append of a term on each link are notable. */
   private isNotable(source: string, line: Line): boolean {
     if (line.kind === "health") return this.changes(source, line.health + line.links, "alive");
     if (line.kind === "state") return this.changes(source, `${line.role} ${line.term}`);

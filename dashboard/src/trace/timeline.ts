@@ -1,10 +1,10 @@
 import { isSimulated, type Health, type Line, type Message, type State } from "./lines";
 
-const MOST_LINES = 200_000;
+const MAX_LINES = 200_000;
 
-/** A message that nobody got is drawn for so many microseconds. */
+/** How long a message that was never received is drawn as in flight, in microseconds. */
 const FLIGHT = 250_000;
-const MOST_IN_FLIGHT = 200;
+const MAX_IN_FLIGHT = 200;
 
 /** How far apart the samples of two nodes can be, in microseconds. */
 const MAX_SAMPLE_SKEW = 3_000_000;
@@ -18,15 +18,15 @@ export interface NodeMoment {
   ageMs?: number;
 }
 
-/** All that is drawn of one group. It follows from the lines up to an index, and from nothing else. */
+/** The displayed state of one group. It depends only on the trace lines up to a given index. */
 export interface Moment {
   nodes: NodeMoment[];
   leader?: State;
-  /** Of each link the latest message that has not arrived. */
+  /** For each link, the latest message that has not arrived yet. */
   inFlight: Message[];
 }
 
-/** The lines of one Raft group from all nodes, in the order of time. */
+/** The lines of one Raft group from all nodes, in chronological order. */
 export class Timeline {
   lines: Line[] = [];
   private fresh: Line[] = [];
@@ -37,14 +37,14 @@ export class Timeline {
     this.names.add(line.node);
   }
 
-  /** Sorts new lines in. They come in batches from each node, so most belong near the end. */
+  /** Merges new lines into the timeline. They arrive in batches from each node, so most belong near the end. */
   settle() {
     if (this.fresh.length === 0) return;
-    const earliest = this.fresh.reduce((least, line) => Math.min(least, line.t), Infinity);
+    const earliest = this.fresh.reduce((min, line) => Math.min(min, line.t), Infinity);
     const tail = this.lines.splice(this.firstFrom(earliest)).concat(this.fresh);
     this.fresh = [];
     for (const line of tail.sort((a, b) => a.t - b.t)) this.lines.push(line);
-    if (this.lines.length > 1.2 * MOST_LINES) this.lines = this.lines.slice(-MOST_LINES);
+    if (this.lines.length > 1.2 * MAX_LINES) this.lines = this.lines.slice(-MAX_LINES);
   }
 
   private firstFrom(t: number): number {
@@ -57,7 +57,7 @@ export class Timeline {
     return low;
   }
 
-  /** The index of the nth line at a time, or of the last one before. */
+  /** Returns the index of the nth line with timestamp `t`, or of the last earlier line if there is none. */
   find(t: number, nth: number): number {
     return Math.min(this.firstFrom(t) + nth, this.firstFrom(t + 1) - 1);
   }
@@ -68,7 +68,7 @@ export class Timeline {
     return { t, nth: index - this.firstFrom(t) };
   }
 
-  /** The next index in a direction whose line is wanted; undefined where there is none. */
+  /** Returns the index of the nearest matching line in the given direction, or undefined if there is none. */
   next(index: number, by: 1 | -1, wanted: (line: Line) => boolean | undefined): number | undefined {
     for (let i = index + by; i >= 0 && i < this.lines.length; i += by) {
       if (wanted(this.lines[i])) return i;
@@ -121,7 +121,7 @@ export class Timeline {
       if (line.kind === "send") sent.push(line);
       else sent.splice(0, 1 + sent.findLastIndex((each) => isSame(each, line)));
     }
-    return [...links.values()].flatMap((sent) => sent.slice(-1)).slice(0, MOST_IN_FLIGHT);
+    return [...links.values()].flatMap((sent) => sent.slice(-1)).slice(0, MAX_IN_FLIGHT);
   }
 }
 
@@ -136,7 +136,7 @@ function isSame(sent: Message, got: Message): boolean {
   return (["type", "term", "index", "entries"] as const).every((field) => sent[field] === got[field]);
 }
 
-/** A node that has told its state after it was missed is back. */
+/** A node counts as alive again if it has reported its state since it was last found unreachable. */
 function nodeOf(name: string, t: number, state?: State, health?: Health): NodeMoment {
   const isBack = state && health && state.t > health.t;
   const word = !health || isBack ? "alive" : health.health;
@@ -154,7 +154,7 @@ function termAt(state: State, index: number): number | undefined {
   return index > state.last ? undefined : state.terms.findLast((run) => run.index <= index)?.term;
 }
 
-/** The first index at which a log differs from the leader's: from there on it will be replaced. */
+/** The first index at which a log differs from the leader's: its entries from there on will be overwritten. */
 export function divergence(state?: State, leader?: State): number | undefined {
   if (!state || !leader) return undefined;
   const starts = [...state.terms, ...leader.terms].map((run) => run.index).sort((a, b) => a - b);

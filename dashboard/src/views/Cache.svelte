@@ -40,7 +40,7 @@
       });
   });
   const place = $derived(fields(found.value?.place ?? []));
-  const caches = $derived(page.figures.filter((node) => node.cache));
+  const caches = $derived(page.statistics.filter((node) => node.cache));
   const fresh = $derived(caches.filter((node) => node.isFresh));
 
   const minority = $derived.by(() => {
@@ -54,7 +54,7 @@
   const percent = (hits: number, misses: number) => (hits + misses ? (100 * hits) / (hits + misses) : null);
   const rate = (counter: string) => page.rates.perSecond(counter);
 
-  function figures({ node, cache, isFresh, ageMs }: Report) {
+  function nodeRow({ node, cache, isFresh, ageMs }: Report) {
     const { keys, usedBytes, maxBytes, hits, misses, evicted, clients } = cache!;
     const memory = bytes(usedBytes) + (maxBytes ? ` of ${bytes(maxBytes)}` : "");
     const age = isFresh ? "" : ago(ageMs);
@@ -74,7 +74,7 @@
       ]);
   }
 
-  /** One element a line: a field with its value, a member with its score, an id with its fields. */
+  /** Formats one element per line: a field and its value, a member and its score, or an entry ID and its fields. */
   function content({ type, value }: Entry): string {
     if (!Array.isArray(value)) return `${value}`;
     const words = (reply: Reply) => [reply].flat(3).join(" ");
@@ -91,51 +91,51 @@
 </script>
 
 <section>
-  <h2>Ring <span class="faint">colours are nodes: outside primaries, inside replicas; hollow is unavailable; a mark is data that moves</span></h2>
+  <h2>Ring <span class="faint">Each node has a color. Primaries are outside and replicas inside. Hollow segments are unavailable, and marked ones are moving.</span></h2>
   <Status of={shown} warning={minority} />
   <p id="ring">
     {#if shown.value}
-      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("degraded")} with fewer copies, {howMany("unavailable")} unavailable
+      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("degraded")} under-replicated, {howMany("unavailable")} unavailable
     {/if}
   </p>
   <Ring {vnodes} names={nodes.map((node) => `${node.name}`)} marked={place.vnode as number | undefined} />
   <Table
     name="Ring"
-    head={["node", "health", "primary of", "holds", "planned"]}
+    head={["node", "health", "primary of", "in-sync replica of", "planned"]}
     rows={shown.value ? nodes.map((node) => ["name", "health", "primary-of", "in-sets-of", "planned"].map((f) => `${node[f]}`)) : undefined}
   />
 </section>
 <section>
   <h2>Load</h2>
   {#if page.missing.length && fresh.length}
-    <p class="warning">The charts and the hot and big keys leave out {page.missing.join(", ")}: no current data.</p>
+    <p class="warning">The charts and the hot and big keys exclude nodes without current data: {page.missing.join(", ")}.</p>
   {/if}
-  <Chart name="Commands a second" value={() => rate("commands")} />
-  <Chart name="Hits, percent" value={() => percent(rate("hits") ?? 0, rate("misses") ?? 0)} />
+  <Chart name="Commands per second" value={() => rate("commands")} />
+  <Chart name="Hit ratio (%)" value={() => percent(rate("hits") ?? 0, rate("misses") ?? 0)} />
   <Table
     name="Caches"
-    head={["node", "keys", "memory", "hits %", "evicted", "clients", "as of"]}
-    rows={caches.length ? caches.map(figures) : undefined}
+    head={["node", "keys", "memory", "hit ratio (%)", "evicted", "clients", "as of"]}
+    rows={caches.length ? caches.map(nodeRow) : undefined}
   />
 </section>
 <section>
-  <h2>A key</h2>
+  <h2>Key lookup</h2>
   <Form fields={["key"]} button="Look up" values={{ key: page.param("key") }} submit={(v) => page.go(v)} />
   {#if page.param("key")}<Status of={found} warning={found.node === shown.node ? minority : ""} />{/if}
   <p id="found">
     {#if found.value}
-      <strong>{page.param("key")}</strong>: {found.value.type === "none" ? "absent" : found.value.type}
+      <strong>{page.param("key")}</strong>: {found.value.type === "none" ? "not found" : found.value.type}
       {size(found.value)}
       {found.value.ttlMs >= 0 ? `· expires in ${duration(found.value.ttlMs)}` : ""}
       {#if place.primary}
-        · slot {place.slot}, virtual node {place.vnode}, primary {place.primary}, held by {place["in-sync"]}
+        · slot {place.slot}, virtual node {place.vnode}, primary {place.primary}, in-sync replicas {place["in-sync"]}
       {/if}
       <code class="value">{content(found.value)}</code>
     {/if}
   </p>
   <Form fields={["key", "value"]} button="Set" submit={(values) => page.act("cache", values)} />
   <h3>Hot keys</h3>
-  <Table name="Hot keys" head={["key", "node", "a second"]} rows={top("hot", "ops_per_second")} />
+  <Table name="Hot keys" head={["key", "node", "requests/s"]} rows={top("hot", "ops_per_second")} />
   <h3>Big keys</h3>
   <Table name="Big keys" head={["key", "node", "bytes"]} rows={top("big", "bytes")} />
 </section>

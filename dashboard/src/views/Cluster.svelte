@@ -12,8 +12,8 @@
   const TITLES: Record<string, string> = {
     kv: "Key-value store",
     events: "Event store",
-    ring: "Table of the cache's ring",
-    subjects: "Keys of subjects",
+    ring: "Cache ring table",
+    subjects: "Encryption keys of data subjects",
   };
   const FAULTS = ["kill", "pause", "resume", "restart", "cut", "oneway", "slow", "lossy", "heal"];
 
@@ -44,18 +44,18 @@
   {@const moment = page.moment(group)}
   <section>
     <h2><a href={page.link({ group, n: "" }, "raft")}>{TITLES[group]}</a></h2>
-    <p class="leadership">{leadership(moment)} <span class="faint">Colours stand for terms.</span></p>
+    <p class="leadership">{leadership(moment)} <span class="faint">Each term has its own color.</span></p>
     <Scene {moment} name="The nodes of {group}" />
     <Table
       name={group}
-      head={["node", "role", "term", "committed", "lag", "links", "as of"]}
+      head={["node", "role", "term", "committed", "lag", "link faults", "as of"]}
       rows={moment.nodes.map((node) => row(node, moment))}
     />
   </section>
 {/each}
 {#if page.hello?.chaos}
   <section class="wide">
-    <h2>Faults <span class="faint">as <code>trimaran fault</code>; each heals after 30 s</span></h2>
+    <h2>Faults <span class="faint">The same faults as <code>trimaran fault</code>. Each one heals after 30 s.</span></h2>
     {#each Object.keys(page.hello.nodes) as node}
       <p role="group" aria-label="Faults of {node}">
         <strong>{node}</strong>
@@ -69,7 +69,7 @@
 {#if page.groups.includes("kv")}
   <section class="wide">
     <h2>Keys <span class="faint">{keyCount}</span></h2>
-    {#if !page.isLive}<p class="warning">These are the present keys, not those of the moment above.</p>{/if}
+    {#if !page.isLive}<p class="warning">This table shows the current keys, not the keys at the selected moment.</p>{/if}
     <Status of={keys} />
     <Form fields={["prefix"]} button="Find" values={{ prefix: page.param("prefix") }} submit={(v) => page.go(v)} />
     <Form fields={["key", "value"]} button="Put" submit={(values) => page.act("keys", values)} />

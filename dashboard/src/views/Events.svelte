@@ -33,7 +33,7 @@
   );
 
   const led = $derived(majority(page.present("events")).map((node) => node.name));
-  const fresh = $derived(page.figures.filter((node) => node.isFresh));
+  const fresh = $derived(page.statistics.filter((node) => node.isFresh));
 
   /** A total is known only if a node that follows the leader has reported it. */
   function total(field: "events" | "streams"): number | undefined {
@@ -42,7 +42,7 @@
   }
 
   const behind = ({ node }: Answer<unknown>) =>
-    led.includes(node) ? "" : `${node} is not known to be with a majority, so newer data may be missing.`;
+    led.includes(node) ? "" : `${node} may be separated from the majority, so newer data may be missing.`;
 
   const oldestStream = $derived(streams.value?.at(-1)?.number);
   const oldestEvent = $derived(events.value?.at(-1)?.[stream && stream !== "$all" ? "revision" : "position"]);
@@ -53,9 +53,9 @@
     return count(position < 0 || end === undefined ? undefined : Math.max(0, end - position));
   }
 
-  /** A runner reports to any node: the latest report of each projection counts. */
+  /** A projection may report to any node, so its latest report across all nodes is used. */
   const projections = $derived.by(() => {
-    const reports = page.figures
+    const reports = page.statistics
       .flatMap(({ projections = [], t, answerAgeMs }) =>
         projections.map((each) => ({ ...each, ageMs: answerAgeMs + t / 1000 - each.atMs })),
       )
@@ -93,18 +93,18 @@
 </script>
 
 <section>
-  <h2>Subscriptions</h2>
+  <h2>Persistent subscriptions</h2>
   <Table name="Subscriptions" head={["stream", "group", "consumers", "lag", "in flight", "parked", "action"]} rows={groups} />
   <h2>Projections <span class="faint">that have reported in the last minute</span></h2>
   <Table name="Projections" head={["name", "state", "lag", "quarantined", "as of"]} rows={projections} />
-  <h2>An event, and its causes</h2>
+  <h2>Event and causation chain</h2>
   <Form fields={["position"]} button="Show" values={{ position: page.param("position") }} submit={(v) => page.go(v)} />
   <ol id="causes">
     {#each chain.value ?? [] as event, i}
       <li>
         {i ? "caused by" : ""} <strong>{event.type}</strong> in {event.stream}, position {event.position}
         <code class="value">{event.data}{"\n"}{event.metadata}</code>
-        {#if event.cause && i + 1 === chain.value!.length}Its cause {event.cause} is no recent event.{/if}
+        {#if event.cause && i + 1 === chain.value!.length}Its cause {event.cause} was not found among the recent events.{/if}
       </li>
     {/each}
   </ol>
@@ -115,12 +115,12 @@
   <h2>{stream || "All events"} <span class="faint">events in the store: {count(total("events"))}</span></h2>
   <Status of={events} warning={behind(events)} />
   <Form fields={["stream"]} button="Read" values={{ stream }} submit={(v) => page.go({ ...v, from: "" })} />
-  <a href={page.link({ from: "" })}>newest, live</a>
+  <a href={page.link({ from: "" })}>newest events (live)</a>
   {#if oldestEvent}<a href={page.link({ from: `${oldestEvent - 1}` })}>older events</a>{/if}
   <Table name="Events" head={["position", "stream", "revision", "type", "data"]} rows={events.value?.map(row)} />
 </section>
 <section class="wide">
-  <h2>Streams <span class="faint">{count(total("streams"))}, the newest first</span></h2>
+  <h2>Streams <span class="faint">{count(total("streams"))}, newest first</span></h2>
   <Status of={streams} warning={behind(streams)} />
   <p id="streams">
     {#each streams.value ?? [] as { name }}<a href={toStream(name).href}>{name}</a>{/each}

@@ -48,19 +48,19 @@
   <Scene {moment} {line} name="The nodes, and the messages in flight" />
 </section>
 <section>
-  <h2>What has happened</h2>
+  <h2>History</h2>
   <label>
     <input
       type="checkbox"
       checked={page.param("all") !== ""}
       onchange={(event) => page.go({ all: event.currentTarget.checked ? "1" : "" })}
     />
-    stop at heartbeats and appends too
+    Include heartbeats and appends
   </label>
-  <Table name="Story" head={["time", "what"]} rows={moment.nodes.length ? story : undefined} />
+  <Table name="History" head={["time", "event"]} rows={moment.nodes.length ? story : undefined} />
 </section>
 <section class="wide">
-  <h2>Logs <span class="faint">a colour is a term; pale is not committed; a frame will be replaced; grey is an old sample</span></h2>
+  <h2>Logs <span class="faint">Each term has a color. Pale entries are uncommitted, outlined entries will be overwritten, and gray logs are stale.</span></h2>
   <Strips {moment} />
   <Table
     name="Nodes"
