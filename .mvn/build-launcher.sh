@@ -1,10 +1,10 @@
-# Sourced by ./trimaran when a source is newer than the build. build_alone makes a new generation of
-# jars in $out, and leaves its name in $generation.
+# Sourced by ./trimaran when a source is newer than the build. build_alone creates a new generation of
+# jars in $out and sets $generation to its name.
 
 build_alone() {
   check_writable
   need_maven || exit 1
-  # What is built is for all who may read the checkout.
+  # The build output must be readable by every user who can read the checkout.
   own_umask=$(umask)
   umask 022
   mkdir -p "$out"
@@ -14,7 +14,7 @@ build_alone() {
   umask "$own_umask"
 }
 
-# Every directory that the build writes to: the checkout may be another user's, or mounted read-only.
+# Checks every directory that the build writes to. The checkout may belong to another user or be read-only.
 check_writable() {
   for place in "$out" "$root"/*/pom.xml "$root"/*/*/pom.xml; do
     case $place in
@@ -26,17 +26,17 @@ check_writable() {
     if [ ! -w "$place" ]; then
       if is_built; then
         fail "a source is newer than the build, and you can't write to $place: run this once as" \
-          "the checkout's owner, or set TRIMARAN_NO_BUILD=1 to run what was built before"
+          "the checkout's owner, or set TRIMARAN_NO_BUILD=1 to use the existing build"
       fi
       fail "nothing is built yet, and you can't write to $place: run this once as the checkout's" \
-        "owner, or copy the checkout to a place of your own"
+        "owner, or copy the checkout to a writable directory"
     fi
   done
 }
 
-# One launcher builds, the others wait for it. The lock is a directory with one file, named by the
-# number of its owner, who touches it every few seconds: one that is older than a minute was left behind.
-# A directory that isn't empty can't be removed, so nobody takes the lock from a new owner by mistake.
+# Only one launcher builds at a time. The lock is a directory with one file, named after the owner's process ID.
+# The owner touches the file every few seconds, so a file older than a minute is stale. rmdir fails on a
+# non-empty directory, which prevents a launcher from removing the lock of a new owner.
 lock() {
   lock=$out/building
   waits=
@@ -44,7 +44,7 @@ lock() {
     rm -f "$lock/$$"
     find "$lock" -type f -mmin +1 -exec rm -f {} + 2>/dev/null || true
     if ! rmdir "$lock" 2>/dev/null; then
-      [ -n "$waits" ] || [ ! -t 2 ] || echo "trimaran: another command builds; waiting ..." >&2
+      [ -n "$waits" ] || [ ! -t 2 ] || echo "trimaran: waiting for another command to finish building ..." >&2
       waits=yes
       sleep 0.3
     fi
@@ -73,16 +73,16 @@ build() {
   new=$out/$generation
   mkdir "$new"
   : >"$new/stamp"
-  # Files from the future, as a wrong clock or an archive leaves them, must not ask for each build.
+  # Files with future timestamps, from a wrong clock or an archive, must not trigger a build on every run.
   latest=$(newer_than "$new/stamp" -exec ls -dt {} + | head -n 1)
   [ -z "$latest" ] || touch -r "$latest" "$new/stamp" || true
-  [ ! -t 2 ] || echo "trimaran: building (a minute the first time) ..." >&2
-  rm -f "$root"/cli/target/trimaran-cli-*.jar # one of another version may lie there
+  [ ! -t 2 ] || echo "trimaran: building (the first build takes a few minutes) ..." >&2
+  rm -f "$root"/cli/target/trimaran-cli-*.jar # a jar of another version may be left over
   if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dlauncher -Dmaven.test.skip=true \
     -pl cli -am package) >"$out/build.log" 2>&1 </dev/null; then
     rm -rf "$new"
     grep -v '^\[WARNING\]' "$out/build.log" | tail -n 30 >&2
-    fail "the build failed; its whole output is in $out/build.log"
+    fail "the build failed; the full output is in $out/build.log"
   fi
   collect
   train
@@ -109,11 +109,11 @@ collect() {
     }
     printf '%s\n' "$copy"
   done >"$new/jars"
-  # A verb logs nothing, and starts faster without.
+  # Client subcommands do not log, and they start faster without the logging libraries.
   grep -v -e /logback- -e /slf4j- "$new/jars" >"$new/cli.jars"
 }
 
-# Makes the jar of the verbs; without it they run from the list.
+# Creates a single jar for the client subcommands. If that fails, they run from the jar list.
 join() {
   picocli=$out/$(grep /picocli- "$new/cli.jars") || true
   others=$(sed -e '/picocli-/d' -e "s#^$generation/##" -e 's#^lib/#../lib/#' "$new/cli.jars")
@@ -123,9 +123,9 @@ join() {
   [ ! -s "$new/draft.jar" ] || mv "$new/draft.jar" "$new/cli.jar"
 }
 
-# Runs one node and a few verbs once, and keeps what their JVMs loaded as archives: a node then
-# starts with half the work, a verb with a fifth. Where anything fails there is no archive, and all
-# runs without.
+# Runs one node and a few subcommands, and saves the classes that they load as class data archives. The archives
+# reduce the startup work of a node to half, and that of a subcommand to a fifth. They are optional: if
+# this step fails, everything runs without them.
 train() {
   log=$new/training.log
   : >"$log"
@@ -141,7 +141,7 @@ train() {
     --cache-bus-listen "127.0.0.1:$((port + 5))" \
     >>"$log" 2>&1 </dev/null &
   trained=$!
-  # Another's node may have the port: only this one is written to.
+  # Another server may own the port, so write only after this node has reported that it is ready.
   tries=0
   until [ "$(grep -c '^ready: n1' "$log")" = 3 ]; do
     tries=$((tries + 1))
@@ -181,7 +181,7 @@ EOF
   rm -rf "$new/training" "$new"/*.draft
 }
 
-# learn VERB: archives what the verbs on standard input load, for all verbs that run as VERB does.
+# learn SUBCOMMAND: runs the commands on standard input and saves the class data archive that SUBCOMMAND uses.
 learn() {
   choose "$1"
   # shellcheck disable=SC2086 # flags are words

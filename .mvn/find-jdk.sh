@@ -5,7 +5,7 @@
 # TRIMARAN_JDK_ROOTS, a colon-separated list of directories that hold JDKs, replaces the usual
 # places of the operating system.
 
-# What a JDK must have in its bin: one that only runs programs has no compiler.
+# The program that must exist in the bin directory. A runtime-only installation has no compiler.
 jdk_program=javac
 
 jdk_major() {
@@ -48,7 +48,7 @@ shim_home() {
 }
 
 find_jdk() {
-  # An archive may bring a runtime of its own.
+  # An archive may include its own runtime.
   for home in "${TRIMARAN_JAVA_HOME:-}" "${packaged:+$root/runtime}" "${JAVA_HOME:-}"; do
     if [ -n "$home" ] && is_new_enough "$home"; then
       printf '%s\n' "$home"
@@ -82,8 +82,8 @@ find_jdk() {
   return 1
 }
 
-# The JVM reads arguments and paths in the encoding of the locale. That of the C locale, and of a
-# locale that isn't installed, has no accents.
+# The JVM reads arguments and paths in the encoding of the locale. The C locale, and any locale
+# that is not installed, supports only ASCII.
 allow_accents() {
   if [ "$(locale charmap 2>/dev/null)" = ANSI_X3.4-1968 ]; then
     export LC_ALL=C.UTF-8

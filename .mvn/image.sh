@@ -1,25 +1,25 @@
-# Sourced by ./trimaran package --image: writes an image as the OCI's image specification lays it out, with
-# tar and gzip alone. Nothing is downloaded: the C library and a shell are those of this machine.
+# Sourced by ./trimaran package --image: writes an image in the OCI image layout, using only tar and gzip.
+# Nothing is downloaded: the C library and the shell are copied from the build machine.
 
-# Not root. Any user of the group 0 may write the data too, as OpenShift needs it.
+# An unprivileged user. The data directories are also writable by group 0, as OpenShift requires.
 image_user=1001
 
 # Where etcd's, Redis's and KurrentDB's images keep data. A new volume gets the owner of its directory.
 image_data="data bitnami var/lib/eventstore var/lib/kurrentdb"
 
-# make_image PROGRAM FILE: of the directory of an archive with its runtime.
+# make_image PROGRAM FILE: builds the image FILE from PROGRAM, an unpacked archive that includes a runtime.
 make_image() {
   case $(uname -m) in
     x86_64) architecture=amd64 ;;
     aarch64) architecture=arm64 ;;
-    *) fail "an image is made on x86_64 or aarch64, not on $(uname -m)" ;;
+    *) fail "an image can be built only on x86_64 or aarch64, not on $(uname -m)" ;;
   esac
   layout=$stage/layout
   mkdir -p "$layout/blobs/sha256" "$stage/java/opt/trimaran" "$stage/program/opt"
   fill_system "$stage/system" "$1/runtime"
   mv "$1/runtime" "$stage/java/opt/trimaran/"
   mv "$1" "$stage/program/opt/trimaran"
-  # What changes with each release comes last, so that a registry keeps the rest once.
+  # The layer that changes with each release comes last, so that a registry can share the other layers.
   pack "$stage/system" 0 -cf "$stage/system.tar" $(ls "$stage/system")
   # shellcheck disable=SC2086 # names are words
   pack "$stage/data" $image_user -rf "$stage/system.tar" $image_data
@@ -77,7 +77,7 @@ END
   echo '{"imageLayoutVersion":"1.0.0"}' >"$layout/oci-layout"
 }
 
-# fill_system DIRECTORY RUNTIME: what the launcher, the runtime and the native code in jars need of Linux.
+# fill_system DIRECTORY RUNTIME: copies the system files that the launcher, the runtime and native code need.
 fill_system() {
   system=$1
   mkdir -p "$system/bin" "$system/dev" "$system/etc" "$system/proc" "$system/tmp" "$system/var/lib"
@@ -90,12 +90,12 @@ fill_system() {
   ldd "$system"/bin/* "$2"/bin/java "$2"/lib/*.so "$2"/lib/server/*.so 2>/dev/null |
     sed -n 's#^[[:space:]].*[[:space:]]\(/[^ ]*\) (0x.*#\1#p; s#^[[:space:]]*\(/[^ ]*\) (0x.*#\1#p' |
     grep -vF "$2/" | LC_ALL=C sort -u >"$stage/libraries"
-  libc=$(grep '/libc\.so\.6$' "$stage/libraries") || fail "an image needs a machine with the GNU C library"
+  libc=$(grep '/libc\.so\.6$' "$stage/libraries") || fail "building an image requires a machine with the GNU C library"
   for more in libdl.so.2 libgcc_s.so.1 libm.so.6 libnss_dns.so.2 libnss_files.so.2 libpthread.so.0 \
     libresolv.so.2 librt.so.1; do
     [ ! -f "${libc%/*}/$more" ] || printf '%s\n' "${libc%/*}/$more" >>"$stage/libraries"
   done
-  # Without this locale, names and passwords have no accents.
+  # Without this locale, names and passwords would be limited to ASCII.
   find /usr/lib/locale/C.utf8 /usr/lib/locale/C.UTF-8 -type f >>"$stage/libraries" 2>/dev/null || true
   while IFS= read -r library; do
     take "$library" "$library"
@@ -117,7 +117,7 @@ take() {
   printf '%s\n%s\n' "$1" "$(readlink -f "$1")" >>"$stage/taken"
 }
 
-# Whoever passes the image on owes the licenses and sources of these files, so it says what they are.
+# Lists the packages that the system files come from. Redistributing the image requires their licenses and sources.
 name_sources() {
   notes=$system/usr/share/doc
   mkdir -p "$notes"

@@ -1,16 +1,19 @@
-# Sourced by ./trimaran package: makes an archive of what the launcher runs.
+# Sourced by ./trimaran package: creates a distribution archive from the current build.
 
-# What the jars need of a JDK, and what lets an operator look into a running node.
+# The JDK modules that the jars need, and the diagnostic tools for inspecting a running node.
 modules=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql
 modules=$modules,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsupported
 
 package_usage() {
   cat <<'END'
 Usage: trimaran package [--runtime | --image] [DIRECTORY]
-Makes an archive that needs a Java 25 and nothing else, and its SHA-256 checksum.
-      [DIRECTORY]   Where they go (default: target).
-      --runtime     With a Java runtime, for this machine's system and processor.
-      --image       An OCI image with that runtime, for Docker, Podman or containerd. Needs Linux.
+Creates a distribution archive, which needs only Java 25, and its SHA-256 checksum.
+      [DIRECTORY]   Output directory (default: target).
+      --runtime     Include a Java runtime for this machine's operating system and architecture.
+      --image       Create an OCI image for Docker, Podman or containerd instead. Requires Linux.
+
+Example:
+  trimaran package --runtime dist
 END
 }
 
@@ -29,7 +32,7 @@ package() {
         ;;
     esac
   done
-  [ "$form" != image ] || [ "$(uname -s)" = Linux ] || fail "an image is made on Linux, of its C library"
+  [ "$form" != image ] || [ "$(uname -s)" = Linux ] || fail "an image can be built only on Linux, because it includes this machine's C library"
   target=${target:-$root/target}
   mkdir -p "$target" || exit 1
   version=$(sed -n 's#.*/trimaran-cli-\(.*\)\.jar$#\1#p' "$out/$generation/jars")
@@ -71,7 +74,7 @@ fill() {
   done <"$out/$generation/jars"
 }
 
-# The table of licenses names each library, the end of its name a star.
+# Fails unless the table of licenses has a pattern that matches the jar's name.
 has_licence() {
   case $1 in
     trimaran-*) return ;;
@@ -86,15 +89,15 @@ has_licence() {
 }
 
 add_runtime() {
-  [ -x "$jdk/bin/jlink" ] || fail "$jdk has no jlink: export TRIMARAN_JAVA_HOME=/path/to/a/whole/jdk-25"
+  [ -x "$jdk/bin/jlink" ] || fail "$jdk has no jlink: export TRIMARAN_JAVA_HOME=/path/to/a/full/jdk-25"
   "$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-header-files \
     --no-man-pages --output "$1/runtime" >"$stage/jlink.log" 2>&1 ||
-    fail "jlink has failed: $(cat "$stage/jlink.log")"
+    fail "jlink failed: $(cat "$stage/jlink.log")"
   chmod -R u+w "$1/runtime"
 }
 
 # pack DIRECTORY OWNER -cf|-rf ARCHIVE NAME...
-# The same files make the same archive: names are sorted, and all have one time and one owner.
+# The archive is reproducible: names are sorted, and all files have the same timestamp and owner.
 pack() (
   case $(tar --version) in
     *GNU*) owner="--owner=$2 --group=0" ;;
