@@ -139,6 +139,14 @@ class SourceCanariesTest {
   }
 
   @Test
+  void aLinkToAHeadingThatDoesNotExist() {
+    String text = "# Top\n[a](#top) [b](#old) [c](q.md#redis-70-and-info) [d](q.md#comment)";
+    String other = "## Redis 7.0, and `INFO`\n```sh\n# comment\n```\n";
+    assertThat(DocLinks.brokenAnchors("p.md", text, _ -> other))
+        .containsExactly("p.md: #old", "p.md: q.md#comment");
+  }
+
+  @Test
   void aDependencyWithoutAReason() {
     String pom =
         """

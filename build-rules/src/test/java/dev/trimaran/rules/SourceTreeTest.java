@@ -3,6 +3,7 @@ package dev.trimaran.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,12 +74,20 @@ class SourceTreeTest {
     for (Path page : SourceTree.files()) {
       if (page.toString().endsWith(".md")) {
         String name = SourceTree.root().relativize(page).toString();
-        broken.addAll(
-            DocLinks.broken(
-                name, Files.readString(page), to -> Files.exists(page.resolveSibling(to))));
+        String text = Files.readString(page);
+        broken.addAll(DocLinks.broken(name, text, to -> Files.exists(page.resolveSibling(to))));
+        broken.addAll(DocLinks.brokenAnchors(name, text, to -> read(page.resolveSibling(to))));
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  private static String read(Path page) {
+    try {
+      return Files.readString(page);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test
