@@ -77,7 +77,7 @@ public final class AclCommands {
         .flags(NOSCRIPT, LOADING, STALE)
         .flags(flags)
         .group(Group.SERVER, "6.0.0")
-        .does("Part of the administration of users.", syntax)
+        .does("Manages users and their permissions.", syntax)
         .runs(handler);
   }
 
@@ -209,7 +209,7 @@ public final class AclCommands {
     String lines = process.readText(Users.FILE);
     if (lines == null) {
       throw new CommandException(
-          "ERR " + Users.FILE + ": No such file or directory; ACL SAVE makes it");
+          "ERR " + Users.FILE + ": No such file or directory; create it with ACL SAVE");
     }
     users.load(lines, revocation);
     call.reply().ok();

@@ -36,7 +36,8 @@ public final class BitmapCommands {
             .runs(single::get));
     table.add(
         spec("setbit", 4, "2.2.0", WRITE, DENYOOM)
-            .does("Sets or clears a bit of a value and returns what it was.", "key offset value")
+            .does(
+                "Sets or clears a bit of a value and returns the previous bit.", "key offset value")
             .runs(single::set));
     table.add(
         spec("bitcount", -2, "2.6.0", READONLY)
@@ -44,7 +45,7 @@ public final class BitmapCommands {
             .runs(search::count));
     table.add(
         spec("bitpos", -3, "2.8.7", READONLY)
-            .does("Finds the first bit that is set, or clear.", "key bit [start [end [BYTE|BIT]]]")
+            .does("Finds the first set or clear bit.", "key bit [start [end [BYTE|BIT]]]")
             .runs(search::find));
     table.add(
         spec("bitop", -4, "2.6.0", WRITE, DENYOOM)

@@ -39,7 +39,7 @@ public final class ClusterCommands {
   private static final CommandException DISABLED =
       new CommandException("ERR This instance has cluster support disabled");
   private static final CommandException BY_RING =
-      new CommandException("ERR this cluster assigns its slots by itself; see RING HELP");
+      new CommandException("ERR this cluster assigns slots automatically; see RING HELP");
   private static final CommandException INVALID_SLOT = new CommandException("ERR Invalid slot");
   private static final CommandException NOT_FORMED =
       new CommandException("CLUSTERDOWN The cluster has not formed yet");
@@ -64,13 +64,13 @@ public final class ClusterCommands {
         CommandSpec.named("cluster")
             .arity(-2)
             .group(Group.CLUSTER, "3.0.0")
-            .does("Shows the cluster, on the cluster port.", "");
+            .does("Describes the cluster. Available on the cluster port.", "");
     cluster.with(
         all.spec("slots", 2, "Returns the node of each slot.", "", ClusterCommands::slots));
     cluster.with(
         all.spec("shards", 2, "Returns the slots of each node.", "", ClusterCommands::shards));
     cluster.with(
-        all.spec("nodes", 2, "Describes the nodes, a line each.", "", ClusterCommands::nodes));
+        all.spec("nodes", 2, "Describes the nodes, one per line.", "", ClusterCommands::nodes));
     cluster.with(
         all.spec("info", 2, "Returns the state of the cluster.", "", ClusterCommands::info));
     cluster.with(
@@ -100,7 +100,7 @@ public final class ClusterCommands {
         all.spec(
             "replicas",
             3,
-            "Returns none: copies are not shown.",
+            "Returns an empty list, because replicas are not exposed to clients.",
             "node-id",
             (call, _) -> call.reply().array(0)));
     for (String name : List.of("reset", "meet", "addslots")) {
@@ -108,7 +108,7 @@ public final class ClusterCommands {
           all.spec(
               name,
               -2,
-              "Is refused: RING changes the cluster.",
+              "Not supported. Use RING to change the cluster.",
               "",
               (_, _) -> {
                 throw BY_RING;

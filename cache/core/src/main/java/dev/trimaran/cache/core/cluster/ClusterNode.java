@@ -187,7 +187,7 @@ public final class ClusterNode {
         fromPeer(kind, from, body);
       }
     } catch (DecodeException e) {
-      host.warn("a frame of another node is dropped: " + e.getMessage());
+      host.warn("dropped a malformed frame from another node: " + e.getMessage());
     }
   }
 

@@ -18,7 +18,8 @@ final class LateJournal implements Journal {
   }
 
   private Units units() {
-    return Objects.requireNonNull(units, "nothing changes while a node is made");
+    return Objects.requireNonNull(
+        units, "the store was modified while the cluster node was being constructed");
   }
 
   @Override

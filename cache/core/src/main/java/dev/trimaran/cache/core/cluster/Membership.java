@@ -82,14 +82,15 @@ final class Membership {
       over = true;
       host.removed();
     } else if (node.state() == RingNode.State.LOST) {
-      refuse("this node was given up by `ring remove --lost`; start it again to join anew");
+      refuse(
+          "this node was declared lost by `ring remove --lost`; restart it to rejoin the cluster");
     } else if (node.run() != peers.self().run()) {
       refuse(
           "another process has joined as "
               + node.name()
               + ", at "
               + node.facts().bus()
-              + "; give each node a name of its own");
+              + "; give each node a unique name");
     }
     return peers.self();
   }
@@ -135,7 +136,7 @@ final class Membership {
 
   private boolean fits() {
     OwnershipTable table = peers.table();
-    String remedy = "; --cache-discard-data drops that data, and joins";
+    String remedy = "; start with --cache-discard-data to delete this node's data and join";
     if (table.id() == 0) {
       return true;
     }
@@ -148,7 +149,10 @@ final class Membership {
     } else if (!settings.discardsData() && isOfAnotherCluster()) {
       refuse("the cache's directory belongs to another cluster" + remedy);
     } else if (!settings.discardsData() && loaded && holdings.hasOwnData() && !mayBeOrigin()) {
-      refuse("this node has data of its own, and the cluster has begun with other data" + remedy);
+      refuse(
+          "this node has data from outside the cluster, and the cluster was formed with different"
+              + " data"
+              + remedy);
     }
     return !over;
   }
@@ -202,12 +206,16 @@ final class Membership {
     }
     holdings.join(peers.table().id());
     if (discards) {
-      host.warn("the data that this node had is dropped: it is not this cluster's");
+      host.warn("discarding this node's existing data, because it does not belong to this cluster");
       holdings.discard();
     }
     holdings.adoptOwnData();
     admitted = true;
-    host.info("this node is " + peers.self() + " in a cluster of " + peers.table().nodes().size());
+    host.info(
+        "joined the cluster as "
+            + peers.self()
+            + "; number of nodes: "
+            + peers.table().nodes().size());
   }
 
   void leave() {

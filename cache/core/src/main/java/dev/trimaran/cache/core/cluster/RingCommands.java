@@ -34,7 +34,8 @@ final class RingCommands {
 
   private static final Word LOST = Word.of("LOST");
   private static final CommandException ALONE =
-      new CommandException("ERR this cache is in no cluster; `trimaran up` starts one");
+      new CommandException(
+          "ERR this cache is not part of a cluster; start a cluster with `trimaran up`");
   private static final CommandException NOT_JOINED =
       new CommandException("CLUSTERDOWN This node has not joined its cluster yet");
 
@@ -55,23 +56,25 @@ final class RingCommands {
                 .runs(call -> show(call.reply(), view())))
         .with(
             spec("lookup", 3)
-                .does("Returns where a key lives.", "key")
+                .does("Returns the nodes that store a key.", "key")
                 .runs(call -> lookUp(call, view())))
         .with(
             spec("plan", -2)
                 .does(
-                    "Returns what would move if nodes joined or left.",
+                    "Shows the data that would move if nodes were added or removed.",
                     "[ADD node [ZONE zone] [WEIGHT weight]] [REMOVE node]")
                 .runs(call -> plan(call, view())))
         .with(
             spec("add", 3)
                 .flags(Flag.ADMIN)
-                .does("Gives a node that was removed its share again.", "node")
+                .does("Assigns data to a previously removed node again.", "node")
                 .runs(call -> add(call, view())))
         .with(
             spec("remove", -3)
                 .flags(Flag.ADMIN)
-                .does("Moves all data off a node; LOST gives up what only it has.", "node [LOST]")
+                .does(
+                    "Moves all data off a node. LOST abandons data that only that node has.",
+                    "node [LOST]")
                 .runs(call -> remove(call, view())))
         .contains();
   }
@@ -254,7 +257,7 @@ final class RingCommands {
 
   private static NodeFacts imagined(String name, String zone, long weight) {
     if (weight < 1 || weight > NodeFacts.MOST_WEIGHT) {
-      throw new CommandException("ERR a weight is 1 to " + NodeFacts.MOST_WEIGHT);
+      throw new CommandException("ERR the weight must be between 1 and " + NodeFacts.MOST_WEIGHT);
     }
     return new NodeFacts(name, "", "", "", zone, (int) weight, false, NodeFacts.RELEASE);
   }
@@ -265,7 +268,7 @@ final class RingCommands {
       throw new CommandException(
           "ERR the ring has no node '"
               + name
-              + "'; it has "
+              + "'; its nodes are "
               + String.join(", ", view.table().nodes().keySet()));
     }
     return node;
@@ -275,7 +278,7 @@ final class RingCommands {
     RingNode node = known(view, call.arguments().text(2));
     if (node.state() == RingNode.State.LOST) {
       throw new CommandException(
-          "ERR " + node.name() + " was given up; it joins again when its process starts");
+          "ERR " + node.name() + " was declared lost; it rejoins when its process is restarted");
     }
     become(call, view, node, node.hasShare() ? node.state() : RingNode.State.ACTIVE);
   }
@@ -288,11 +291,13 @@ final class RingCommands {
     }
     if (view.sharing().equals(List.of(node.facts()))) {
       throw new CommandException(
-          "ERR " + node.name() + " is the last node with a share; add another first");
+          "ERR " + node.name() + " is the last node that stores data; add another node first");
     }
     if (isLost && view.health(node) == Gossip.Health.ALIVE) {
       throw new CommandException(
-          "ERR " + node.name() + " is alive; without LOST its data moves to the others");
+          "ERR "
+              + node.name()
+              + " is alive; remove it without LOST to move its data to the other nodes");
     }
     become(
         call,

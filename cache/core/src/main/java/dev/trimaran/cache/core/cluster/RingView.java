@@ -151,7 +151,9 @@ public final class RingView {
                 table().planned(vnode).contains(self.name())
                     && !table().row(vnode).inSync().contains(self()))
             .size();
-    return lacking > 0 || !isPlanned ? "this node still gets " + lacking + " virtual nodes" : "";
+    return lacking > 0 || !isPlanned
+        ? "this node is still receiving " + lacking + " virtual nodes"
+        : "";
   }
 
   private boolean isPlanCurrent() {
