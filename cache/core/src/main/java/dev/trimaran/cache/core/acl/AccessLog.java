@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The last refusals ({@code ACL LOG}), the newest first; equal ones within a minute are one entry
- * with a count.
+ * The log of recently denied requests ({@code ACL LOG}), newest first. Identical denials within one
+ * minute share one entry with a count.
  */
 final class AccessLog {
 
@@ -40,7 +40,7 @@ final class AccessLog {
     trim();
   }
 
-  /** A refusal, inside a transaction or not, or in a script. */
+  /** Records a denial. {@code inside} is true if the request is part of a transaction. */
   void add(Denial denial, String user, Session session, boolean inside, long nowMs) {
     String context = session.inScript() ? "lua" : inside ? "multi" : "toplevel";
     String client = ClientLine.of(session, nowMs);

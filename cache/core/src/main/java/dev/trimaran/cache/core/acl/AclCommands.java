@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code ACL}. */
+/** The {@code ACL} command and its subcommands. */
 public final class AclCommands {
 
   private static final CommandException NO_FILE =

@@ -1,13 +1,13 @@
 package dev.trimaran.cache.core.acl;
 
 /**
- * Why a request is not allowed.
+ * The reason why a request was denied.
  *
- * @param what the command, key or channel
+ * @param what the command, key or channel that the user may not access
  */
 record Denial(Reason reason, String what) {
 
-  /** What was not allowed. */
+  /** The kind of check that failed. */
   enum Reason {
     COMMAND("command"),
     KEY("key"),
@@ -25,7 +25,7 @@ record Denial(Reason reason, String what) {
     }
   }
 
-  /** The error reply for the client. */
+  /** Returns the error reply for the client. */
   String refusal() {
     return switch (reason) {
       case COMMAND -> "NOPERM this user has no permissions to run the '" + what + "' command";
@@ -36,7 +36,10 @@ record Denial(Reason reason, String what) {
     };
   }
 
-  /** The reply of {@code EXEC} for a request that was allowed when it was queued. */
+  /**
+   * Returns the error that {@code EXEC} reports for a request that was allowed when it was queued
+   * but is now denied.
+   */
   String withdrawal() {
     return "NOPERM ACLs rules changed between the moment the transaction was accumulated and the"
         + " EXEC call. This command is no longer allowed for the following reason: no permission to "
@@ -47,7 +50,7 @@ record Denial(Reason reason, String what) {
         };
   }
 
-  /** The error for a script. */
+  /** Returns the error for a request sent by a script. */
   String inScript() {
     return "ERR The user executing the script can't "
         + switch (reason) {
@@ -57,7 +60,7 @@ record Denial(Reason reason, String what) {
         };
   }
 
-  /** The reply of {@code ACL DRYRUN}. */
+  /** Returns the reply to {@code ACL DRYRUN}. */
   String explanation() {
     return switch (reason) {
       case COMMAND -> "This user has no permissions to run the '" + what + "' command";

@@ -1,11 +1,14 @@
 package dev.trimaran.cache.core.acl;
 
-/** Ends connections and subscriptions that users may not have any more. */
+/**
+ * A callback that closes connections and subscriptions after their user has lost the required
+ * permissions.
+ */
 public interface Revocation {
 
-  /** A user was removed. */
+  /** Called after a user has been deleted. */
   void removed(String user);
 
-  /** A user lost the right to some channels. */
+  /** Called after a user has lost access to some channels. */
   void narrowed(String user);
 }

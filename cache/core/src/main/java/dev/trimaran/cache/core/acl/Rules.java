@@ -3,12 +3,12 @@ package dev.trimaran.cache.core.acl;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits the rules of a user into words. */
+/** Helpers for parsing the ACL rules of a user. */
 final class Rules {
 
   private Rules() {}
 
-  /** Joins the words of a selector in parentheses. */
+  /** Converts words to rules. The words of a parenthesized selector are joined into one rule. */
   static List<String> joined(List<String> words) {
     List<String> rules = new ArrayList<>();
     for (String word : words) {

@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One set of permissions: commands, and the keys and channels they may touch. */
+/**
+ * One set of permissions: the allowed commands, and the keys and channels that those commands may
+ * access.
+ */
 final class Selector {
 
-  /** A pattern of keys, and what may be done to those it accepts. */
+  /** A key pattern and the kind of access that is allowed to matching keys. */
   record Keys(String pattern, boolean read, boolean write) {
     Keys and(Keys more) {
       return new Keys(pattern, read || more.read, write || more.write);
@@ -59,7 +62,7 @@ final class Selector {
     return copy;
   }
 
-  /** Whether it allows everything. */
+  /** Returns whether this selector allows all commands, keys and channels. */
   boolean unlimited() {
     return all && allKeys() && channels.contains("*");
   }
@@ -78,7 +81,7 @@ final class Selector {
         && first.contains(request.text(1).toLowerCase(Locale.ROOT));
   }
 
-  /** Whether the patterns allow that use of a key. */
+  /** Returns whether a key pattern allows the given kind of access to the key. */
   boolean allowsKey(byte[] key, KeyUse use) {
     for (Keys each : keys) {
       boolean enough = (each.read || !use.reads()) && (each.write || !use.writes());
@@ -89,13 +92,16 @@ final class Selector {
     return false;
   }
 
-  /** Whether that command may read every key. */
+  /** Returns whether the command is allowed and may read every key. */
   boolean readsAllKeys(String command) {
     return (all || commands.contains(command) || firstArguments.containsKey(command))
         && keys.stream().anyMatch(key -> key.pattern.equals("*") && key.read);
   }
 
-  /** Whether a channel is allowed; a pattern of channels must be one of those that are given. */
+  /**
+   * Returns whether a channel is allowed. A channel pattern is allowed only if it equals one of the
+   * configured patterns, or if all channels are allowed.
+   */
   boolean allowsChannel(byte[] channel, boolean pattern) {
     for (String each : channels) {
       boolean same = each.equals(new String(channel, StandardCharsets.UTF_8));
@@ -113,9 +119,9 @@ final class Selector {
   }
 
   /**
-   * Applies a rule on commands, keys or channels.
+   * Applies a rule for commands, keys or channels.
    *
-   * @throws IllegalArgumentException when it is not a rule
+   * @throws IllegalArgumentException if the rule is invalid
    */
   void apply(String rule) {
     String lower = rule.toLowerCase(Locale.ROOT);
@@ -194,7 +200,10 @@ final class Selector {
     rules.add(allowed ? "+@all" : "-@all");
   }
 
-  /** {@code +select|0}: the command, where its first argument is that one. */
+  /**
+   * Applies a rule such as {@code +select|0}, which allows a command only with the given first
+   * argument. Returns false if the rule has a different form.
+   */
   private boolean firstArgument(String name) {
     String[] parts = name.split("\\|", -1);
     CommandSpec spec = parts.length == 2 ? named(parts[0]) : null;
@@ -243,7 +252,7 @@ final class Selector {
     }
   }
 
-  /** Whether a rule on {@code name} leaves nothing of one on {@code earlier}. */
+  /** Returns whether a rule for {@code name} completely overrides a rule for {@code earlier}. */
   private static boolean supersedes(String name, String earlier) {
     return earlier.equals(name) || earlier.startsWith(name + "|");
   }
@@ -279,7 +288,7 @@ final class Selector {
     return String.join(" ", channels.stream().map(channel -> "&" + channel).toList());
   }
 
-  /** As {@code ACL LIST} shows it, its commands last. */
+  /** Formats this selector for {@code ACL LIST}, with the command rules last. */
   String text() {
     List<String> parts = new ArrayList<>();
     if (!keys.isEmpty()) {

@@ -3,7 +3,10 @@ package dev.trimaran.cache.core.acl;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** SHA-256 (FIPS 180-4), written out since the core uses no provider of the platform. */
+/**
+ * SHA-256 (FIPS 180-4). It is implemented here because the core does not use the platform's
+ * security providers.
+ */
 final class Sha256 {
 
   private static final int BLOCK = 64;
@@ -12,7 +15,7 @@ final class Sha256 {
 
   private Sha256() {}
 
-  /** The digest in 64 lower-case hexadecimal digits. */
+  /** Returns the digest as 64 lowercase hexadecimal digits. */
   static String hex(byte[] message) {
     StringBuilder text = new StringBuilder(64);
     for (int word : digest(message)) {
@@ -23,7 +26,7 @@ final class Sha256 {
     return text.toString();
   }
 
-  /** Compares in a time that does not depend on where the texts differ. */
+  /** Compares two strings in constant time, so that timing does not reveal where they differ. */
   static boolean same(String one, String other) {
     byte[] first = one.getBytes(StandardCharsets.US_ASCII);
     byte[] second = other.getBytes(StandardCharsets.US_ASCII);
@@ -92,7 +95,10 @@ final class Sha256 {
     }
   }
 
-  /** The fractions of the square roots of the first eight primes. */
+  /**
+   * Returns the initial hash value: the fractional parts of the square roots of the first eight
+   * primes.
+   */
   private static int[] roots() {
     return new int[] {
       0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a,
@@ -100,7 +106,10 @@ final class Sha256 {
     };
   }
 
-  /** The first 32 bits of the fractions of the cube roots of the first 64 primes. */
+  /**
+   * Returns the round constants: the first 32 bits of the fractional parts of the cube roots of the
+   * first 64 primes.
+   */
   private static int[] constants() {
     int[] found = new int[64];
     int count = 0;

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A user: who may log in as it, and what it may do. */
+/** An ACL user with its passwords and permissions. */
 public final class User implements Identity {
 
   private static final String NO_SUCH_PASSWORD =
@@ -25,7 +25,7 @@ public final class User implements Identity {
   private boolean withoutPassword;
   private boolean unlimited;
 
-  /** A new user, which may do nothing and has no password. */
+  /** Creates a user without permissions or passwords. */
   User(String name, CommandTable table) {
     this.name = name;
     this.table = table;
@@ -48,13 +48,15 @@ public final class User implements Identity {
         || selectors.stream().anyMatch(selector -> selector.readsAllKeys(command));
   }
 
-  /** Whether it may subscribe to a channel, or to a pattern. */
+  /** Returns whether this user may subscribe to the channel or channel pattern. */
   public boolean hears(byte[] channel, boolean pattern) {
     return root.allowsChannel(channel, pattern)
         || selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, pattern));
   }
 
-  /** Whether it may subscribe to everything that another user may. */
+  /**
+   * Returns whether this user may subscribe to every channel that {@code other} may subscribe to.
+   */
   boolean hearsAllOf(User other) {
     return Stream.concat(Stream.of(other.root), other.selectors.stream())
         .flatMap(selector -> selector.channels().stream())
@@ -77,7 +79,7 @@ public final class User implements Identity {
     return root;
   }
 
-  /** The further sets of permissions, each of which is enough by itself. */
+  /** Returns the additional sets of permissions. A request is allowed if any one set allows it. */
   List<Selector> selectors() {
     return selectors;
   }
@@ -99,7 +101,7 @@ public final class User implements Identity {
     unlimited = other.unlimited;
   }
 
-  /** Whether this is one of its passwords, or it needs none. */
+  /** Returns whether the user is enabled and either has this password or needs no password. */
   boolean accepts(byte[] password) {
     if (!enabled) {
       return false;
@@ -113,9 +115,9 @@ public final class User implements Identity {
   }
 
   /**
-   * Applies a rule, as {@code ACL SETUSER} takes them.
+   * Applies a rule in the syntax of {@code ACL SETUSER}.
    *
-   * @throws IllegalArgumentException when it is not a rule
+   * @throws IllegalArgumentException if the rule is invalid
    */
   void apply(String rule) {
     switch (rule.toLowerCase(Locale.ROOT)) {
@@ -181,7 +183,7 @@ public final class User implements Identity {
     return (letter >= '0' && letter <= '9') || (letter >= 'a' && letter <= 'f');
   }
 
-  /** As {@code ACL LIST} shows it. */
+  /** Formats this user for {@code ACL LIST}. */
   String text() {
     StringBuilder text = new StringBuilder("user ").append(name);
     text.append(enabled ? " on" : " off");

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** All users. There is always a user named default; new connections act as that user. */
 public final class Users {
 
-  /** The file of {@code ACL SAVE}. */
+  /** The name of the file that {@code ACL SAVE} writes. */
   public static final String FILE = "users.acl";
 
   private static final String DEFAULT = "default";
@@ -31,7 +31,9 @@ public final class Users {
   private final AccessLog log = new AccessLog();
   private final Map<String, User> byName = new TreeMap<>();
 
-  /** Only the default user: it needs no password, and may do everything. */
+  /**
+   * Creates a registry with only the default user, who needs no password and has all permissions.
+   */
   public Users(CommandTable table) {
     this.table = table;
     byName.put(DEFAULT, almighty());
@@ -45,14 +47,14 @@ public final class Users {
     return user;
   }
 
-  /** The line of each user, by its name. */
+  /** Returns the {@code ACL LIST} line of each user, by user name. */
   public SortedMap<String, String> descriptions() {
     SortedMap<String, String> lines = new TreeMap<>();
     byName.forEach((name, user) -> lines.put(name, user.text()));
     return lines;
   }
 
-  /** All of them, a line each, as {@link #load} takes them. */
+  /** Returns all users, one per line, in the format that {@link #load} reads. */
   String lines() {
     StringBuilder lines = new StringBuilder();
     byName.values().forEach(user -> lines.append(user.text()).append('\n'));
@@ -60,10 +62,10 @@ public final class Users {
   }
 
   /**
-   * Replaces all users by those in the lines, or none if a line is wrong. Without a line for it,
-   * the default user gets its initial rights.
+   * Replaces all users with the users defined in {@code lines}. If any line is invalid, nothing
+   * changes. If no line defines the default user, that user is reset to its initial permissions.
    *
-   * @throws CommandException which names the line that is wrong
+   * @throws CommandException if a line is invalid; the message gives the line number
    */
   public void load(String lines, Revocation revocation) {
     Map<String, User> loaded = new TreeMap<>(Map.of(DEFAULT, almighty()));
@@ -89,7 +91,7 @@ public final class Users {
     loaded.forEach((name, user) -> replace(name, user, revocation));
   }
 
-  /** Changes the rights of a user in place, so that they also change for its connected clients. */
+  /** Updates a user in place, so that the new permissions also apply to its connected clients. */
   private void replace(String name, User by, Revocation revocation) {
     User before = byName.putIfAbsent(name, by);
     if (before != null) {
@@ -125,22 +127,25 @@ public final class Users {
     return log;
   }
 
-  /** How many refusals are kept ({@code acllog-max-len}). */
+  /** Sets the maximum number of entries in the ACL log ({@code acllog-max-len}). */
   public void logLength(int most) {
     log.length(most);
   }
 
-  /** The user of a new connection. */
+  /** Returns the user that new connections act as. */
   public User defaultUser() {
     return Objects.requireNonNull(byName.get(DEFAULT));
   }
 
-  /** Whether a new connection needs no password. */
+  /** Returns whether new connections may send commands without authenticating. */
   public boolean open() {
     return defaultUser().enabled() && defaultUser().withoutPassword();
   }
 
-  /** Gives the default user this password alone; none with an empty one ({@code requirepass}). */
+  /**
+   * Sets the only password of the default user ({@code requirepass}). An empty password turns
+   * authentication off.
+   */
   public void requirePassword(String password) {
     defaultUser().apply("resetpass");
     defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password);
@@ -155,8 +160,8 @@ public final class Users {
   }
 
   /**
-   * The user of that name, new if there was none, with rules applied: all or none. Returns whether
-   * it may no longer listen to all that it could.
+   * Applies the rules to a user atomically, creating the user if necessary. Returns whether the
+   * user lost access to any channel.
    */
   boolean set(String name, List<String> rules) {
     User before = byName.get(name);
@@ -182,7 +187,7 @@ public final class Users {
     return byName.remove(name) != null;
   }
 
-  /** The user, if the password is one of its own; a failure is logged. */
+  /** Returns the user if the password is valid. Otherwise logs the failure and returns null. */
   public @Nullable User authenticate(String name, byte[] password, Session session, long nowMs) {
     User user = byName.get(name);
     if (user != null && user.accepts(password)) {
@@ -192,7 +197,10 @@ public final class Users {
     return null;
   }
 
-  /** Refuses a request that the session's user may not make, and logs that. */
+  /**
+   * Checks that the session's user may send the request. A denial is logged and thrown as a {@link
+   * CommandException}.
+   */
   public void check(Session session, CommandSpec spec, Arguments request, long nowMs) {
     Denial denial = logged(session, spec, request, isQueueing(session), nowMs);
     if (denial != null) {
@@ -200,7 +208,10 @@ public final class Users {
     }
   }
 
-  /** The same at {@code EXEC}: the rights may have changed since the request was queued. */
+  /**
+   * Repeats the permission check at {@code EXEC}, because permissions may have changed since the
+   * request was queued.
+   */
   public void checkAgain(Session session, CommandSpec spec, Arguments request, long nowMs) {
     Denial denial = logged(session, spec, request, true, nowMs);
     if (denial != null) {
@@ -208,7 +219,7 @@ public final class Users {
     }
   }
 
-  /** The same for the request of a script. */
+  /** Checks the permissions for a request sent by a script. */
   public void checkInScript(Session session, CommandSpec spec, Arguments request, long nowMs) {
     Denial denial = logged(session, spec, request, false, nowMs);
     if (denial != null) {
@@ -216,12 +227,12 @@ public final class Users {
     }
   }
 
-  /** Whether the session's user may make a request; nothing is logged. */
+  /** Returns whether the session's user may send the request, without logging a denial. */
   public boolean permits(Session session, CommandSpec spec, Arguments request) {
     if (!(session.identity() instanceof User user)) {
       return true;
     }
-    // Keys are found only in a request of the right length.
+    // Key positions can be determined only if the number of arguments is valid.
     return spec.takes(request.count())
         ? denial(user, spec, request) == null
         : user.root().allows(spec, request);
@@ -243,7 +254,7 @@ public final class Users {
     return denial;
   }
 
-  /** Why a user may not make a request, or null. */
+  /** Returns why the user may not send the request, or null if the request is allowed. */
   static @Nullable Denial denial(User user, CommandSpec spec, Arguments request) {
     Denial denial = denial(user.root(), spec, request);
     for (Selector selector : user.selectors()) {
@@ -251,7 +262,7 @@ public final class Users {
         return null;
       }
       Denial other = denial(selector, spec, request);
-      // Reports the refusal that came furthest: a key rather than the command.
+      // Report the most specific denial, for example a denied key rather than a denied command.
       denial = other == null || other.reason().compareTo(denial.reason()) > 0 ? other : denial;
     }
     return denial;

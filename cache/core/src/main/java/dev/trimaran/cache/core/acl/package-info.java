@@ -1,4 +1,7 @@
-/** Users: their passwords, and the commands, keys and channels that they may use. */
+/**
+ * Access control lists (ACL): users, their passwords, and the commands, keys and channels that each
+ * user may access.
+ */
 @NullMarked
 package dev.trimaran.cache.core.acl;
 

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A string as an array of integers of any width, several of which one command reads and writes. */
+/**
+ * {@code BITFIELD} and {@code BITFIELD_RO}, which treat a string as an array of integers of any
+ * width. One command can read and write several integers.
+ */
 final class BitFields {
 
   private static final Word GET = Word.of("GET");
@@ -25,7 +28,7 @@ final class BitFields {
   private static final CommandException READ_ONLY =
       new CommandException("ERR BITFIELD_RO only supports the GET subcommand");
 
-  /** One thing to do. */
+  /** One operation of a {@code BITFIELD} command. */
   private sealed interface Operation {
     IntegerType type();
 
@@ -155,11 +158,15 @@ final class BitFields {
       call.changed(KeyEvent.STRING, "setbit", 1);
       call.dirty(changes - 1);
     } else if (string.grown()) {
-      call.dirty(1); // no event, because the value reads as before; but the log needs the change
+      // The value reads as before, so publish no event. The growth must still be logged.
+      call.dirty(1);
     }
   }
 
-  /** What is there afterwards, or null where the operation fails. */
+  /**
+   * Returns the value of the field after the operation, or null if it overflows in {@code FAIL}
+   * mode.
+   */
   private static @Nullable Long after(Operation operation, long before) {
     return switch (operation) {
       case Get _ -> before;

@@ -6,7 +6,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** The number of a bit as an argument. */
+/** Parses bit offset arguments. */
 final class BitOffset {
 
   private static final CommandException OUT_OF_RANGE =
@@ -14,13 +14,13 @@ final class BitOffset {
 
   private BitOffset() {}
 
-  /** A bit within the longest string there may be. */
+  /** Parses a bit offset, which must be within the maximum string length. */
   static long of(Call call, int index, ValueLimits limits) {
     Arguments all = call.arguments();
     return checked(all.array(), all.offset(index), all.length(index), 1, limits);
   }
 
-  /** As the other; {@code #n} is the n-th integer of so many bits. */
+  /** Parses a bit offset that may also have the form {@code #n}, meaning n times {@code width}. */
   static long of(Call call, int index, int width, ValueLimits limits) {
     Arguments all = call.arguments();
     int offset = all.offset(index);

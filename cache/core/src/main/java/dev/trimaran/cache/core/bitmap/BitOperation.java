@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.model.Word;
 
-/** Strings combined bit by bit; shorter ones are padded with zeros. */
+/** {@code BITOP}, which combines strings bit by bit. Shorter strings are padded with zeros. */
 final class BitOperation {
 
   private static final CommandException NOT_ONE =

@@ -5,18 +5,18 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 
 /**
- * The bits between two ends that were given as numbers of bytes or of bits, negative ones from the
- * end of the string.
+ * An inclusive range of bits. Clients give the bounds in bytes or bits, and negative bounds count
+ * from the end of the string.
  *
  * @param from the first bit
- * @param to the last bit; below {@code from} where there is none
+ * @param to the last bit; less than {@code from} if the range is empty
  */
 record BitRange(long from, long to) {
 
   private static final Word BIT = Word.of("BIT");
   private static final Word BYTE = Word.of("BYTE");
 
-  /** Whether the unit at argument {@code index} is bits. */
+  /** Returns whether the unit at argument {@code index} is {@code BIT} rather than {@code BYTE}. */
   static boolean inBits(Call call, int index) {
     boolean bits = call.arguments().is(index, BIT);
     if (!bits && !call.arguments().is(index, BYTE)) {
@@ -29,7 +29,7 @@ record BitRange(long from, long to) {
     return from > to;
   }
 
-  /** The bits of a string of {@code bytes} between two ends. */
+  /** Resolves a client's bounds against a string that is {@code bytes} bytes long. */
   static BitRange of(long start, long end, boolean bits, int bytes) {
     long total = bits ? bytes * 8L : bytes;
     long first = Math.max(0, start < 0 ? total + start : start);

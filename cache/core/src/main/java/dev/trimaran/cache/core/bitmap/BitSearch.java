@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.ValueType;
 
-/** Bits that are set or clear, counted and found. */
+/** {@code BITCOUNT} and {@code BITPOS}. */
 final class BitSearch {
 
   private static final CommandException NO_BIT =
@@ -40,8 +40,8 @@ final class BitSearch {
   }
 
   /**
-   * Where no bit is clear and no end was given, the first one behind the string is: to a client it
-   * continues in zeros without end.
+   * Runs {@code BITPOS}. If a search for a clear bit without an end offset finds none, it returns
+   * the first bit after the string, because the string is considered to be padded with zeros.
    */
   void find(Call call) {
     long bit = call.integer(2);

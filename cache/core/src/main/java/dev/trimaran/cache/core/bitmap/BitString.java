@@ -9,8 +9,8 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
 /**
- * The string of a key, long enough for a bit that is about to be written: made where there is none,
- * and filled up with zeros. It is changed in place.
+ * Prepares the string value of a key for writing a bit in place. A missing key is created, and a
+ * string that is too short is padded with zeros.
  */
 final class BitString {
 
@@ -24,7 +24,9 @@ final class BitString {
     this.limits = limits;
   }
 
-  /** Returns the place of the string of key argument 1, which has this bit then. */
+  /**
+   * Extends the string at key argument 1 so that it contains the given bit, and returns its place.
+   */
   long holding(Call call, long bit) {
     Keyspace keys = call.keys();
     long place = call.find(1, Access.WRITE, ValueType.STRING);
@@ -43,7 +45,7 @@ final class BitString {
     return place;
   }
 
-  /** Whether it was made or became longer. */
+  /** Returns whether the last call of {@link #holding} created or extended the string. */
   boolean grown() {
     return grown;
   }

@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** The commands on bits of strings. */
+/** Registers the bitmap commands. */
 public final class BitmapCommands {
 
   private static final String FIELD_SYNTAX =

@@ -2,12 +2,15 @@ package dev.trimaran.cache.core.bitmap;
 
 import dev.trimaran.cache.core.model.LittleEndian;
 
-/** Counting and finding bits in an array, a word at a time. Bit 0 is the first byte's highest. */
+/**
+ * Counts and finds bits in a byte array, one word at a time. Bit 0 is the most significant bit of
+ * the first byte.
+ */
 final class Bits {
 
   private Bits() {}
 
-  /** How many of the bits {@code from} to {@code to}, both included, are set. */
+  /** Counts the set bits from {@code from} to {@code to}, inclusive. */
   static long count(byte[] array, int offset, long from, long to) {
     int first = offset + (int) (from >>> 3);
     int last = offset + (int) (to >>> 3);
@@ -27,7 +30,10 @@ final class Bits {
     return count;
   }
 
-  /** The first of the bits {@code from} to {@code to}, both included, that is as asked, or -1. */
+  /**
+   * Returns the first set or clear bit from {@code from} to {@code to}, inclusive, or -1 if there
+   * is none.
+   */
   static long find(byte[] array, int offset, long from, long to, boolean set) {
     int other = set ? 0 : 0xFF;
     int first = (int) (from >>> 3);
@@ -53,7 +59,10 @@ final class Bits {
     return -1;
   }
 
-  /** {@code width} bits from {@code from} on as an unsigned number; beyond the end all are 0. */
+  /**
+   * Reads {@code width} bits starting at {@code from} as an unsigned number. Bits past the end of
+   * the string are 0.
+   */
   static long read(byte[] array, int offset, int length, long from, int width) {
     long value = 0;
     long at = from;
@@ -69,7 +78,9 @@ final class Bits {
     return value;
   }
 
-  /** The reverse of {@link #read}; all bits lie within the array. */
+  /**
+   * Writes {@code width} bits starting at {@code from}. All of the bits must be within the array.
+   */
   static void write(byte[] array, int offset, long from, int width, long value) {
     long at = from;
     for (int left = width; left > 0; ) {

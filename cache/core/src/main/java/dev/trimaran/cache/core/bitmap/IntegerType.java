@@ -6,10 +6,10 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.text.Numbers;
 
 /**
- * An integer within a string: {@code i1} to {@code i64}, or {@code u1} to {@code u63}.
+ * The type of a bit field: {@code i1} to {@code i64}, or {@code u1} to {@code u63}.
  *
- * @param signed whether its highest bit is a sign
- * @param width in bits
+ * @param signed whether the most significant bit is a sign bit
+ * @param width the width in bits
  */
 record IntegerType(boolean signed, int width) {
 
@@ -43,7 +43,7 @@ record IntegerType(boolean signed, int width) {
     return signed ? ~lowest() : (1L << width) - 1;
   }
 
-  /** The number that these bits are; higher ones don't count. */
+  /** Interprets the low {@code width} bits as a number of this type, ignoring all higher bits. */
   long wrap(long bits) {
     int spare = Long.SIZE - width;
     return signed ? bits << spare >> spare : bits & highest();

@@ -2,21 +2,24 @@ package dev.trimaran.cache.core.bitmap;
 
 import dev.trimaran.cache.core.model.Word;
 
-/** What to do with a result that does not fit into its type. */
+/** The behavior of {@code BITFIELD} when a result does not fit its type. */
 enum Overflow {
-  /** Keeps the lowest bits. */
+  /** Wraps around by keeping the low bits. */
   WRAP,
-  /** Takes the nearest number that fits. */
+  /** Saturates at the minimum or maximum of the type. */
   SAT,
   /** Writes nothing. */
   FAIL;
 
   final Word word = Word.of(name());
 
-  /** 1 where {@code value + by} is above the type's numbers, -1 below, 0 within. */
+  /**
+   * Returns 1 if {@code value + by} exceeds the maximum of the type, -1 if it is below the minimum,
+   * and 0 otherwise.
+   */
   static int of(IntegerType type, long value, long by) {
     if (!type.signed() && value < 0) {
-      return 1; // what was to be set, read as a number without sign
+      return 1; // Interpreted as unsigned, a negative value is too large.
     }
     long low = type.lowest();
     long high = type.highest();

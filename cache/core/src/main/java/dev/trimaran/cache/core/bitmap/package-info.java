@@ -1,6 +1,7 @@
 /**
- * Strings as bits: single ones, runs of them counted and found, whole strings combined, and
- * integers of any width at any bit. Bit 0 is the highest bit of the first byte, as in Redis.
+ * Bit operations on strings: getting, setting, counting and finding bits, combining whole strings,
+ * and accessing integers of any width at any bit offset. As in Redis, bit 0 is the most significant
+ * bit of the first byte.
  */
 @NullMarked
 package dev.trimaran.cache.core.bitmap;

@@ -1,4 +1,7 @@
-/** Commands: their specifications, and the call in which one is run. */
+/**
+ * The command framework: command specifications, the command table, and the {@code Call} object
+ * that gives a running command its arguments, keyspace and reply.
+ */
 @NullMarked
 package dev.trimaran.cache.core.command;
 
