@@ -21,7 +21,7 @@ public final class CommandTable {
 
   public void add(CommandSpec spec) {
     byte[] name = spec.name().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
-    Checks.that(find(name, 0, name.length) == null, "one command by the name " + spec.name());
+    Checks.that(find(name, 0, name.length) == null, "only one command is named " + spec.name());
     Checks.that(all.size() < slots.length / 2, "the table has room for the commands");
     all.add(spec);
     int slot = hash(name, 0, name.length) & (slots.length - 1);

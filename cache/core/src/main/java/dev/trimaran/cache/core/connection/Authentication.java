@@ -52,13 +52,13 @@ final class Authentication {
     table.add(
         ConnectionCommands.spec(
                 "auth", -2, "1.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does("Logs the client in.", "[username] password")
+            .does("Authenticates the connection.", "[username] password")
             .runs(all::auth));
     table.add(
         ConnectionCommands.spec(
                 "hello", -1, "6.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
             .does(
-                "Chooses the protocol, and describes the server.",
+                "Selects the protocol version and describes the server.",
                 "[protover [AUTH username password] [SETNAME clientname]]")
             .runs(all::hello));
   }

@@ -62,7 +62,7 @@ final class ClientCommands {
     client.with(
         spec("kill", -3, ADMIN)
             .does(
-                "Ends connections.",
+                "Closes connections.",
                 "ip:port|[ID client-id] [TYPE NORMAL|MASTER|SLAVE|REPLICA|PUBSUB]"
                     + " [USER username] [ADDR ip:port] [LADDR ip:port] [SKIPME yes/no]")
             .runs(filters::kill));
@@ -78,27 +78,39 @@ final class ClientCommands {
   private void about(CommandSpec.Draft client) {
     client.with(
         spec("id", 2)
-            .does("Returns the number of the connection.", "")
+            .does("Returns the ID of this connection.", "")
             .runs(call -> call.reply().integer(call.session().id())));
     client.with(spec("info", 2).does("Describes this connection.", "").runs(this::info));
-    client.with(spec("getname", 2).does("Returns its name.", "").runs(this::getName));
     client.with(
-        spec("setname", 3).does("Names the connection.", "connection-name").runs(this::setName));
+        spec("getname", 2).does("Returns the name of this connection.", "").runs(this::getName));
+    client.with(
+        spec("setname", 3)
+            .does("Sets the name of this connection.", "connection-name")
+            .runs(this::setName));
     client.with(
         spec("setinfo", 4)
-            .does("Names the client's library.", "LIB-NAME libname|LIB-VER libver")
+            .does(
+                "Sets the name or version of the client library.",
+                "LIB-NAME libname|LIB-VER libver")
             .runs(ClientCommands::setInfo));
-    client.with(spec("reply", 3).does("Wants replies, or none.", "ON|OFF|SKIP").runs(this::reply));
+    client.with(
+        spec("reply", 3)
+            .does("Controls whether the server sends replies on this connection.", "ON|OFF|SKIP")
+            .runs(this::reply));
     client.with(
         spec("no-evict", 3, ADMIN)
-            .does("Is spared when clients are ended for memory.", "ON|OFF")
+            .does(
+                "Protects this connection from being closed when clients use too much memory.",
+                "ON|OFF")
             .runs(call -> {
               call.session().noEvict(isOn(call));
               call.reply().ok();
             }));
     client.with(
         spec("no-touch", 3)
-            .does("Reads keys without counting as their use.", "ON|OFF")
+            .does(
+                "Controls whether this connection's commands update the LRU and LFU data of keys.",
+                "ON|OFF")
             .runs(call -> {
               call.session().noTouch(isOn(call));
               call.reply().ok();
@@ -109,23 +121,27 @@ final class ClientCommands {
     client.with(
         spec("consistency", -2)
             .does(
-                "Sets how many nodes its replies wait for, or returns that.",
+                "Sets or returns the consistency levels: how many nodes a reply waits for.",
                 "[WRITE ONE|QUORUM|ALL] [READ ONE|QUORUM]")
             .runs(this::consistency));
     client.with(
         spec("pause", -3, ADMIN)
-            .does("Lets requests wait for some milliseconds.", "timeout [WRITE|ALL]")
+            .does(
+                "Suspends all requests, or only writes, for the given number of milliseconds.",
+                "timeout [WRITE|ALL]")
             .runs(this::pause));
     client.with(
         spec("unpause", 2, ADMIN)
-            .does("Lets requests wait no more.", "")
+            .does("Resumes the requests suspended by CLIENT PAUSE.", "")
             .runs(call -> {
               clients.pause(0, false);
               call.reply().ok();
             }));
     client.with(
         spec("unblock", -3, ADMIN)
-            .does("Answers a request that waits.", "client-id [TIMEOUT|ERROR]")
+            .does(
+                "Unblocks a client that is waiting in a blocking command.",
+                "client-id [TIMEOUT|ERROR]")
             .runs(this::unblock));
   }
 
@@ -222,7 +238,7 @@ final class ClientCommands {
             case "READ ONE", "READ QUORUM" -> new Consistency(levels.write(), level(level));
             default ->
                 throw new CommandException(
-                    "ERR the levels are WRITE ONE|QUORUM|ALL and READ ONE|QUORUM");
+                    "ERR invalid consistency level; use WRITE ONE|QUORUM|ALL or READ ONE|QUORUM");
           };
     }
     call.session().consistency(levels);

@@ -47,14 +47,17 @@ public final class ConnectionCommands {
   }
 
   private void talk(CommandTable table) {
-    table.add(spec("ping", -1, "1.0.0", FAST).does("Answers.", "[message]").runs(this::ping));
+    table.add(
+        spec("ping", -1, "1.0.0", FAST)
+            .does("Returns PONG, or the given message.", "[message]")
+            .runs(this::ping));
     table.add(
         spec("echo", 2, "1.0.0", LOADING, STALE, FAST)
-            .does("Answers the message.", "message")
+            .does("Returns the given message.", "message")
             .runs(call -> argument(call, 1)));
     table.add(
         spec("quit", -1, "1.0.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does("Ends the connection.", "")
+            .does("Closes the connection.", "")
             .runs(call -> {
               call.reply().ok();
               call.session().close();
@@ -64,11 +67,11 @@ public final class ConnectionCommands {
   private void clientState(CommandTable table) {
     table.add(
         spec("select", 2, "1.0.0", LOADING, STALE, FAST)
-            .does("Goes to a database.", "index")
+            .does("Selects a database.", "index")
             .runs(this::select));
     table.add(
         spec("reset", 1, "6.2.0", NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-            .does("Makes the connection as if it were new.", "")
+            .does("Resets the connection to its initial state.", "")
             .runs(this::reset));
     for (String name : new String[] {"readonly", "readwrite"}) {
       table.add(
@@ -76,7 +79,7 @@ public final class ConnectionCommands {
               .arity(1)
               .flags(LOADING, STALE, FAST)
               .group(Group.CLUSTER, "3.0.0")
-              .does("Changes nothing; only the cluster port accepts it.", "")
+              .does("Has no effect. Accepted only on the cluster port.", "")
               .runs(ConnectionCommands::ofClusterClients));
     }
     table.add(
@@ -84,7 +87,7 @@ public final class ConnectionCommands {
             .arity(1)
             .flags(FAST)
             .group(Group.CLUSTER, "3.0.0")
-            .does("Changes nothing; only the cluster port accepts it.", "")
+            .does("Has no effect. Accepted only on the cluster port.", "")
             .runs(ConnectionCommands::ofClusterClients));
   }
 

@@ -138,14 +138,16 @@ public final class Controller {
     }
     if (!recovered.isEmpty()) {
       notices.warn(
-          "no member of the in-sync sets of virtual nodes "
+          "all in-sync replicas of virtual nodes "
               + Notices.ranges(recovered)
-              + " has run on; they open with the newest copy on a disk or in memory,"
-              + " and writes since that may be missing");
+              + " have stopped or restarted; recovering from the newest replica on disk or in"
+              + " memory, so more recent writes may be lost");
     }
     if (!empty.isEmpty()) {
       notices.warn(
-          "no copy of virtual nodes " + Notices.ranges(empty) + " is left; they open empty");
+          "no replica of virtual nodes "
+              + Notices.ranges(empty)
+              + " remains; their data is lost and they start empty");
     }
     if (!found.isEmpty()) {
       proposals.accept(new TableCommand.SetRows(found));

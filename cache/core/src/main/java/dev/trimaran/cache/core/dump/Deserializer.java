@@ -50,7 +50,7 @@ final class Deserializer {
       case RdbType.SORTED_SET_LISTPACK -> sortedSet(pack(in, CompactEncodings::listpack));
       case RdbType.STREAM, RdbType.STREAM_WITH_COUNTS, RdbType.STREAM_WITH_ACTIVE_TIMES ->
           StreamPayload.read(type, in);
-      default -> throw new BadPayloadException("type");
+      default -> throw new BadPayloadException("unknown value type");
     };
   }
 
@@ -115,7 +115,7 @@ final class Deserializer {
 
   private void add(SortedSetValue set, View member, double score) {
     if (Double.isNaN(score)) {
-      throw new BadPayloadException("score");
+      throw new BadPayloadException("invalid score");
     }
     unique(set.put(member, score, limits));
   }
@@ -158,7 +158,7 @@ final class Deserializer {
 
   private static void unique(boolean added) {
     if (!added) {
-      throw new BadPayloadException("an element twice");
+      throw new BadPayloadException("duplicate element");
     }
   }
 

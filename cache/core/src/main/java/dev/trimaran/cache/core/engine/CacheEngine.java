@@ -352,7 +352,7 @@ public final class CacheEngine {
    * CLIENT PAUSE} delays requests.
    */
   public Client current() {
-    return Objects.requireNonNull(current, "a request is being run");
+    return Objects.requireNonNull(current, "no request is running");
   }
 
   /**

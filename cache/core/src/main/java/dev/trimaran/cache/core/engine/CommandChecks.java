@@ -179,9 +179,9 @@ final class CommandChecks {
     }
     return new CommandException(
         CommandErrors.OUT_OF_MEMORY.text()
-            + " The limit is the heap of this process, which has room for "
+            + " The limit is set by the Java heap, which has room for "
             + databases.memory()
-            + " bytes of entries: give it more (-Xmx).");
+            + " bytes of entries. Increase the heap size (-Xmx).");
   }
 
   /** The reason to refuse writes because they could be lost; null where there is none. */

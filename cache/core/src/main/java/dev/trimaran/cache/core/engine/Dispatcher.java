@@ -24,7 +24,7 @@ final class Dispatcher {
    */
   static final CommandException HTTP =
       new CommandException(
-          "ERR this port speaks the Redis protocol, not HTTP: the connection is closed");
+          "ERR this port uses the Redis protocol, not HTTP; closing the connection");
 
   private static final Word POST = Word.of("POST");
   private static final Word HOST = Word.of("HOST:");
@@ -79,7 +79,7 @@ final class Dispatcher {
 
   /** Runs a command that was found and {@link #check checked}. */
   static void run(CommandSpec spec, Call call) {
-    Objects.requireNonNull(spec.handler(), "it was checked").run(call);
+    Objects.requireNonNull(spec.handler(), "the command has no handler").run(call);
   }
 
   private static String unknown(Arguments request) {

@@ -171,7 +171,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
 
   @Override
   public Reply call(Arguments inner) {
-    Client caller = requireNonNull(client, "a script is running");
+    Client caller = requireNonNull(client, "no script is running");
     Databases databases = engine.databases();
     databases.now(databases.now()); // The store cleans up after the requests before.
     replies.clear();
@@ -279,7 +279,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
       throw UNKILLABLE;
     }
     if (function != isFunction()) {
-      throw requireNonNull(busyError(), "only a busy script lets others ask");
+      throw requireNonNull(
+          busyError(), "other clients can send requests only while a script is busy");
     }
     killed = true;
   }

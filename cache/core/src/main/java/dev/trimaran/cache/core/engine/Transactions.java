@@ -54,20 +54,23 @@ final class Transactions {
   static void register(CommandTable table, CacheEngine engine, Users users) {
     Transactions all = new Transactions(engine, users);
     Flag[] flags = {NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY};
-    table.add(spec("multi", 1, "1.2.0", flags).does("Begins a transaction.", "").runs(all::multi));
+    table.add(spec("multi", 1, "1.2.0", flags).does("Starts a transaction.", "").runs(all::multi));
     table.add(
         spec("exec", 1, "1.2.0", NOSCRIPT, LOADING, STALE, Flag.SKIP_SLOWLOG)
             .does("Runs the requests of the transaction.", "")
             .runs(all::exec));
     table.add(
-        spec("discard", 1, "2.0.0", flags).does("Drops the transaction.", "").runs(all::discard));
+        spec("discard", 1, "2.0.0", flags)
+            .does("Discards the transaction.", "")
+            .runs(all::discard));
     table.add(
         spec("watch", -2, "2.2.0", flags)
             .keys(KeySpec.range(1, -1, 1, KeyUse.ABOUT))
-            .does("Lets the next transaction fail once a key has changed.", "key [key ...]")
+            .does(
+                "Watches keys. The next transaction fails if any of them changes.", "key [key ...]")
             .runs(all::watch));
     table.add(
-        spec("unwatch", 1, "2.2.0", flags).does("Watches no key any more.", "").runs(all::unwatch));
+        spec("unwatch", 1, "2.2.0", flags).does("Stops watching all keys.", "").runs(all::unwatch));
   }
 
   private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
