@@ -19,13 +19,13 @@ import dev.trimaran.cache.core.text.Numbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command being run: its arguments, the session it came from, the keyspace it works on, the
- * reply it writes, and the reports of its effects. Reused from call to call.
+ * The context of one command execution: the arguments, the client's session, the selected database,
+ * the reply buffer, and methods for reporting changes. Instances are reused from call to call.
  *
- * <p>Unless the handler decides otherwise, the append log gets the request of a call that changed
- * something, word by word. What depends on the time, on chance or on a float's rounding is
- * journalled as its effect instead ({@link #journal}): a relative deadline as an absolute one, a
- * random pop as a removal.
+ * <p>By default, a call that modifies data is written to the append-only log exactly as the client
+ * sent it. A command whose result depends on the time, on randomness or on floating-point rounding
+ * logs its effect instead, using {@link #journal}. For example, a relative TTL is logged as an
+ * absolute expiry time, and a random pop as the removal of specific elements.
  */
 public final class Call {
 
@@ -56,10 +56,11 @@ public final class Call {
     keys = databases.database(0);
   }
 
-  /** Makes it the next call: nothing changed, nothing journalled, not blocked. */
+  /** Resets this object for the next call, with no changes, nothing journaled and no blocking. */
   public Call begin(Session session, Arguments arguments, Reply reply, boolean mayBlock) {
     Keyspace selected = databases.database(session.database());
-    // They stay in a pipeline, and under G1 each store of a reference costs a memory fence.
+    // These references rarely change within a pipeline. Skip the stores if possible, because under
+    // G1 each reference store costs a memory fence.
     if (this.session != session
         || this.arguments != arguments
         || this.reply != reply
@@ -92,7 +93,7 @@ public final class Call {
     return reply;
   }
 
-  /** The database that the session has selected. */
+  /** Returns the database that the session has selected. */
   public Keyspace keys() {
     return keys;
   }
@@ -101,7 +102,10 @@ public final class Call {
     return databases;
   }
 
-  /** Milliseconds since the epoch; stands still during a command, and during a transaction. */
+  /**
+   * Returns the time in milliseconds since the epoch. It does not advance during a command or a
+   * transaction.
+   */
   public long now() {
     return databases.now();
   }
@@ -112,7 +116,7 @@ public final class Call {
 
   // Arguments.
 
-  /** A 64-bit integer, or the call is refused. */
+  /** Parses an argument as a 64-bit integer, or throws a {@link CommandException}. */
   public long integer(int index) {
     return integer(index, CommandErrors.NOT_AN_INTEGER);
   }
@@ -127,7 +131,7 @@ public final class Call {
     return Numbers.parse(array, offset, length);
   }
 
-  /** An integer of 32 bits, or the call is refused. */
+  /** Parses an argument as a 32-bit integer, or throws a {@link CommandException}. */
   public int smallInteger(int index) {
     long number = integer(index);
     if (number < Integer.MIN_VALUE || number > Integer.MAX_VALUE) {
@@ -136,7 +140,7 @@ public final class Call {
     return (int) number;
   }
 
-  /** The database of that number, or the call is refused. */
+  /** Returns the database with the given number, or throws a {@link CommandException}. */
   public Keyspace database(int number) {
     if (number < 0 || number >= databases.count()) {
       throw CommandErrors.NO_SUCH_DATABASE;
@@ -144,7 +148,7 @@ public final class Call {
     return databases.database(number);
   }
 
-  /** A double, infinities included, or the call is refused. */
+  /** Parses an argument as a double, allowing infinities, or throws a {@link CommandException}. */
   public double number(int index) {
     return number(index, CommandErrors.NOT_A_FLOAT);
   }
@@ -158,14 +162,17 @@ public final class Call {
     return parsed;
   }
 
-  // Keys, named by the index of their argument.
+  // Keys. Each key is identified by the index of its argument.
 
-  /** The place of a key of any type, or {@link Keyspace#ABSENT}. */
+  /** Looks up a key of any type. Returns the entry's handle, or {@link Keyspace#ABSENT}. */
   public long find(int key, Access access) {
     return keys.find(arguments.array(), arguments.offset(key), arguments.length(key), access);
   }
 
-  /** The place of a key of one type, or {@link Keyspace#ABSENT}; refused where it has another. */
+  /**
+   * Looks up a key of the given type. Returns the entry's handle, or {@link Keyspace#ABSENT}.
+   * Throws the {@code WRONGTYPE} error if the key has a different type.
+   */
   public long find(int key, Access access, ValueType type) {
     long place = find(key, access);
     if (place != Keyspace.ABSENT && keys.type(place) != type) {
@@ -174,7 +181,7 @@ public final class Call {
     return place;
   }
 
-  /** Stores an argument, as the client wrote it, as the string of a key. */
+  /** Stores an argument unchanged as the string value of a key. */
   public long set(int key, int argument, long deadlineMs) {
     return keys.set(
         arguments.array(),
@@ -202,14 +209,14 @@ public final class Call {
     dirty++;
   }
 
-  /** Reports only the event: the change was reported already. */
+  /** Publishes an additional event for a change that has already been reported. */
   public void event(Keyspace where, KeyEvent kind, String event, int key) {
     effects.event(where, kind, event, eventKey.of(arguments, key));
   }
 
   /**
-   * Ends a change of a collection in place: counts its memory, gives it the next version, and
-   * removes its key if it is empty. Call this after {@link #changed}.
+   * Completes an in-place change of a collection. Updates the memory accounting and the entry's
+   * version, or deletes the key if the collection is now empty. Call this after {@link #changed}.
    */
   public void settle(int key, long place, CollectionValue collection) {
     if (collection.keepsItsKey()) {
@@ -224,7 +231,7 @@ public final class Call {
     return effects;
   }
 
-  /** So many changes more ({@code rdb_changes_since_last_save}). */
+  /** Adds to the number of changes ({@code rdb_changes_since_last_save}). */
   public void dirty(long changes) {
     dirty += changes;
   }
@@ -233,7 +240,7 @@ public final class Call {
     return dirty;
   }
 
-  /** Journals this request in place of the call's own; may be called more than once. */
+  /** Journals the given request instead of the client's request. May be called more than once. */
   public void journal(Arguments request) {
     effects.journal(session.database(), request);
     journalled = true;
@@ -244,23 +251,23 @@ public final class Call {
     journalled = true;
   }
 
-  /** Whether the handler has journalled the call itself. */
+  /** Returns whether the handler has taken over journaling for this call. */
   public boolean journalled() {
     return journalled;
   }
 
   // Blocking.
 
-  /** Whether the call may wait: not in a transaction, nor in a script. */
+  /** Returns whether the call may block. Calls in a transaction or a script may not. */
   public boolean mayBlock() {
     return mayBlock;
   }
 
   /**
-   * Leaves the call unanswered until one of its keys is modified, when it is run once more from its
-   * beginning, or until the deadline, when {@code onTimeout} answers it.
+   * Blocks the call without a reply. When one of its keys is modified, the command runs again from
+   * the start. If the deadline passes first, {@code onTimeout} writes the reply.
    *
-   * @param deadlineMs milliseconds since the epoch, 0 for none
+   * @param deadlineMs the deadline in milliseconds since the epoch, or 0 to wait indefinitely
    */
   public void block(long deadlineMs, Handler onTimeout) {
     blocked = true;
@@ -270,8 +277,8 @@ public final class Call {
   }
 
   /**
-   * The same for a call that must remember what it found: once a key is modified, {@code onChange}
-   * runs in place of the command. It answers, or blocks again to wait on.
+   * Blocks a call that must keep state while it waits. When one of its keys is modified, {@code
+   * onChange} runs instead of the command, and either replies or blocks again.
    */
   public void block(long deadlineMs, Handler onTimeout, Handler onChange) {
     block(deadlineMs, onTimeout);
@@ -290,7 +297,7 @@ public final class Call {
     return onTimeout;
   }
 
-  /** Null where the command itself runs again. */
+  /** Returns the handler to run when a key changes, or null if the command itself runs again. */
   public @Nullable Handler onChange() {
     return onChange;
   }

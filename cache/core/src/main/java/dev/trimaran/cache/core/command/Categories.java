@@ -4,10 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The categories by which permissions name commands together, as Redis sorts them. */
+/** The ACL categories of commands, assigned as in Redis. */
 public final class Categories {
 
-  /** All, in Redis's order ({@code ACL CAT}). */
+  /** All categories, in the order of Redis's {@code ACL CAT}. */
   public static final List<String> ALL =
       List.of(
           "keyspace",
@@ -42,7 +42,7 @@ public final class Categories {
 
   private Categories() {}
 
-  /** Those of one command. */
+  /** Returns the categories of a command. */
   public static Set<String> of(CommandSpec spec) {
     Set<String> found = new LinkedHashSet<>();
     String container = spec.name().split("\\|", 2)[0];

@@ -9,20 +9,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of a command: its name and arguments, its keys, its documentation for {@code
+ * The description of a command: its name, arguments and keys, its documentation for {@code
  * COMMAND}, and its handler.
  *
- * @param name in lower case; a subcommand's is {@code container|name}
- * @param arity how many arguments, the name included; negative: at least so many
- * @param flags its properties, by which the server treats it
- * @param keys where its keys are, and what it does to them
- * @param group under which it is documented
- * @param since the version of Redis that had it first
- * @param summary one sentence, ours
- * @param syntax its arguments, as in {@code key [EX seconds|PX milliseconds]}
- * @param subcommands in the order of their registration, and then {@code HELP}
- * @param handler runs it; the handler of a container does not run subcommands
- * @param stats counts and times of its calls
+ * @param name the name in lowercase; {@code container|name} for a subcommand
+ * @param arity the number of arguments including the name; a negative value means at least that
+ *     many
+ * @param flags the properties that determine how the server treats the command
+ * @param keys the positions of the keys and how the command accesses them
+ * @param group the documentation group
+ * @param since the Redis version that introduced the command
+ * @param summary a one-sentence description, written for Trimaran rather than copied from Redis
+ * @param syntax the argument syntax, such as {@code key [EX seconds|PX milliseconds]}
+ * @param subcommands the subcommands in registration order, followed by {@code HELP}
+ * @param handler the code that runs the command; a container's handler does not run its subcommands
+ * @param stats call counts and durations
  */
 public record CommandSpec(
     String name,
@@ -40,22 +41,22 @@ public record CommandSpec(
   public CommandSpec {
     EnumSet<Flag> own = EnumSet.noneOf(Flag.class);
     own.addAll(flags);
-    flags = own; // Without a wrapper: each request asks for several.
+    flags = own; // No unmodifiable wrapper, because every request tests several flags.
     keys = List.copyOf(keys);
     subcommands = List.copyOf(subcommands);
   }
 
-  /** The spec of a command by that name, to be completed. */
+  /** Returns a builder for the command with the given name. */
   public static Draft named(String name) {
     return new Draft(name.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether so many arguments, the name included, are as many as it takes. */
+  /** Returns whether the command accepts this number of arguments, including the name. */
   public boolean takes(int arguments) {
     return arity >= 0 ? arguments == arity : arguments >= -arity;
   }
 
-  /** Whether it is a subcommand of that container. */
+  /** Returns whether this is a subcommand of the given container command. */
   public boolean inside(String container) {
     return name.length() > container.length()
         && name.charAt(container.length()) == '|'
@@ -71,22 +72,24 @@ public record CommandSpec(
     return flags.contains(flag);
   }
 
-  /** Its keys as clients without {@link KeySpec}s know them. */
+  /**
+   * Returns the key positions in the legacy form, for clients that do not support {@link KeySpec}s.
+   */
   public KeyRange keyRange() {
     return KeyRange.of(keys);
   }
 
-  /** Whether it runs a script or a function. */
+  /** Returns whether the command runs a script or a function. */
   public boolean runsScript() {
     return group == Group.SCRIPTING && !keys.isEmpty();
   }
 
-  /** Whether it may name keys. */
+  /** Returns whether the command can have key arguments. */
   public boolean hasKeys() {
     return keys.stream().anyMatch(key -> key.use() != KeyUse.CHANNEL);
   }
 
-  /** A spec in the making. */
+  /** A builder for a {@link CommandSpec}. */
   public static final class Draft {
     private final String name;
     private int arity = 1;
@@ -112,17 +115,19 @@ public record CommandSpec(
       return this;
     }
 
-    /** One key, the first argument, with the use that is usual after its {@link #flags}. */
+    /**
+     * Declares the first argument as the only key, with the access that the {@link #flags} imply.
+     */
     public Draft key() {
       return key(flags.contains(Flag.READONLY) ? KeyUse.READ : KeyUse.READ_AND_UPDATE);
     }
 
-    /** One key, the first argument. */
+    /** Declares the first argument as the only key. */
     public Draft key(KeyUse use) {
       return keys(KeySpec.at(1, use));
     }
 
-    /** Where its keys are among the arguments; nowhere without any. */
+    /** Declares the key arguments. By default a command has no keys. */
     public Draft keys(KeySpec... all) {
       keys = List.of(all);
       return this;
@@ -134,7 +139,7 @@ public record CommandSpec(
       return this;
     }
 
-    /** What it does in one sentence, and its arguments. */
+    /** Sets the one-sentence summary and the argument syntax. */
     public Draft does(String sentence, String arguments) {
       summary = sentence;
       syntax = arguments;
@@ -146,12 +151,12 @@ public record CommandSpec(
       return this;
     }
 
-    /** The spec of a command that {@code handler} runs. */
+    /** Builds a command that is run by {@code handler}. */
     public CommandSpec runs(Handler handler) {
       return made(handler);
     }
 
-    /** The spec of a command that only holds subcommands. */
+    /** Builds a container command, which consists only of subcommands. */
     public CommandSpec contains() {
       return made(null);
     }

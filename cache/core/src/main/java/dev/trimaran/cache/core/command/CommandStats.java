@@ -3,8 +3,8 @@ package dev.trimaran.cache.core.command;
 import java.util.Arrays;
 
 /**
- * Statistics of a command since the start, or since {@code CONFIG RESETSTAT}: counts, and its
- * durations in classes that grow by powers of two.
+ * Statistics for one command since startup or the last {@code CONFIG RESETSTAT}: call counts, and a
+ * latency histogram whose bucket bounds are powers of two.
  */
 public final class CommandStats {
 
@@ -16,7 +16,7 @@ public final class CommandStats {
   private long failed;
   private long[] classes = new long[0];
 
-  /** One run that took so long. */
+  /** Records one execution and its duration. */
   public void ran(long durationNanos) {
     calls++;
     nanos += durationNanos;
@@ -26,12 +26,15 @@ public final class CommandStats {
     classes[CLASSES - Long.numberOfLeadingZeros(Math.max(0, durationNanos / 1000 - 1))]++;
   }
 
-  /** One that was not run: wrong arguments, no permission, no memory. */
+  /**
+   * Records a request that was rejected before execution, for example for wrong arguments, missing
+   * permissions or lack of memory.
+   */
   public void reject() {
     rejected++;
   }
 
-  /** One that answered an error. */
+  /** Records an execution that returned an error. */
   public void fail() {
     failed++;
   }
@@ -60,7 +63,9 @@ public final class CommandStats {
     return failed;
   }
 
-  /** How many took at most 2 to the power of {@code exponent} microseconds. */
+  /**
+   * Returns the number of calls that took at most 2 to the power of {@code exponent} microseconds.
+   */
   public long atMost(int exponent) {
     long sum = 0;
     for (int i = 0; i <= exponent && i < classes.length; i++) {
@@ -69,7 +74,7 @@ public final class CommandStats {
     return sum;
   }
 
-  /** The duration in microseconds that so many of a hundred did not exceed. */
+  /** Returns the given latency percentile in microseconds. */
   public double percentile(double percent) {
     long wanted = Math.max(1, (long) Math.ceil(calls * percent / 100));
     for (int i = 0; i < classes.length - 1; i++) {

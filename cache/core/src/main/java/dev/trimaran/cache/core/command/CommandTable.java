@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** All commands. Finds them by name in any case, without creating a string. */
+/** The table of all commands. Lookup by name is case-insensitive and does not allocate a string. */
 public final class CommandTable {
 
   private final List<CommandSpec> all = new ArrayList<>();
@@ -32,31 +32,31 @@ public final class CommandTable {
     names[slot] = name;
   }
 
-  /** Adds a task that the engine runs at its ticks. */
+  /** Adds a task that the engine runs on each tick. */
   public void add(PeriodicTask periodic) {
     periodics.add(periodic);
   }
 
-  /** All tasks that were added. */
+  /** Returns all periodic tasks. */
   public List<PeriodicTask> periodics() {
     return periodics;
   }
 
-  /** Passes an event of a key to all of them. */
+  /** Passes a keyspace event to all periodic tasks. */
   public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
     for (int i = 0; i < periodics.size(); i++) {
       periodics.get(i).happened(keys, kind, event, key);
     }
   }
 
-  /** Reports to all of them that a database is about to be emptied, or exchanged. */
+  /** Notifies all periodic tasks that a database is about to be flushed or swapped. */
   public void emptied(Keyspace keys, Keyspace by) {
     for (PeriodicTask periodic : periodics) {
       periodic.emptied(keys, by);
     }
   }
 
-  /** The command by that name, or null. */
+  /** Returns the command with the given name, or null. */
   public @Nullable CommandSpec find(byte[] array, int offset, int length) {
     int slot = hash(array, offset, length) & (slots.length - 1);
     while (slots[slot] != null) {
@@ -68,13 +68,13 @@ public final class CommandTable {
     return null;
   }
 
-  /** Whether there is a command by that name. */
+  /** Returns whether a command with the given name exists. */
   public boolean has(String name) {
     byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
     return find(bytes, 0, bytes.length) != null;
   }
 
-  /** All, in the order in which they were added. */
+  /** Returns all commands in registration order. */
   public List<CommandSpec> all() {
     return List.copyOf(all);
   }
@@ -92,7 +92,7 @@ public final class CommandTable {
     return true;
   }
 
-  /** The same for a name in any case; without the bit that differs between upper and lower case. */
+  /** Hashes a name case-insensitively, by clearing the ASCII bit that distinguishes the cases. */
   private static int hash(byte[] array, int offset, int length) {
     int hash = length;
     for (int i = 0; i < length; i++) {

@@ -5,49 +5,58 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.packed.View;
 
-/** Takes the reports of a command about its changes; the engine passes them on. */
+/**
+ * Receives a command's reports of its changes. The engine forwards them to the interested
+ * components.
+ */
 public interface Effects {
 
-  /** A key was changed, and has an event for it: {@link #modified} and {@link #event} in one. */
+  /**
+   * Reports a change to a key together with its event. Combines {@link #modified} and {@link
+   * #event}.
+   */
   default void changed(Keyspace keys, KeyEvent kind, String event, View key) {
     modified(keys, key.array(), key.offset(), key.length());
     event(keys, kind, event, key);
   }
 
   /**
-   * A key was changed: transactions that watch it fail, clients that track it get a message,
-   * clients that are blocked on it are woken once the call has ended.
+   * Reports that a key was changed. Transactions that watch the key fail, clients that track it
+   * receive an invalidation, and clients that are blocked on it are woken after the call returns.
    */
   void modified(Keyspace keys, byte[] key, int offset, int length);
 
   /**
-   * A key is about to be changed by a command that only reads, or by time. Of a command that writes
-   * the engine reports this itself.
+   * Reports that a key is about to be changed by a read-only command or by expiry. For write
+   * commands, the engine reports this itself.
    */
   default void changing(Keyspace keys, byte[] key, int offset, int length) {}
 
-  /** Reports an event of a key, which is published as a keyspace event. */
+  /** Publishes a keyspace event for a key. */
   void event(Keyspace keys, KeyEvent kind, String event, View key);
 
   /**
-   * A whole database is about to be emptied, or to be exchanged with another.
+   * Reports that a database is about to be flushed or swapped with another database.
    *
-   * @param by the database that takes its place; {@code keys} itself if it is emptied
+   * @param by the database that replaces it, or {@code keys} itself for a flush
    */
   void emptied(Keyspace keys, Keyspace by);
 
-  /** A client has emptied databases: called once, after {@link #emptied} for each. */
+  /**
+   * Reports that a client has flushed databases. Called once, after {@link #emptied} has been
+   * called for each database.
+   */
   default void flushed() {}
 
   /**
-   * A command tried to remove a key that does not exist. Nothing is modified, but a value that is
-   * being loaded for it is out of date.
+   * Reports an attempt to delete a key that does not exist. No data changes, but a value that a
+   * client is loading for the key is now out of date.
    */
   default void missed(Keyspace keys, byte[] key, int offset, int length) {}
 
   /** Runs the requests that are blocked on a key again, although the key has not changed. */
   default void wake(Keyspace keys, byte[] key, int offset, int length) {}
 
-  /** Appends a request that repeats the call's effect to the log. */
+  /** Appends to the log a request that reproduces the call's effect. */
   void journal(int database, Arguments request);
 }

@@ -24,7 +24,7 @@ public enum Flag {
   NO_MANDATORY_KEYS,
   MOVABLEKEYS;
 
-  /** As clients see it: {@code skip_monitor}, but {@code movablekeys}. */
+  /** Returns the name that clients see, such as {@code skip_monitor}. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -20,7 +20,7 @@ public enum Group {
   BITMAP,
   STREAM;
 
-  /** As {@code COMMAND DOCS} names it: {@code sorted-set}. */
+  /** Returns the name used by {@code COMMAND DOCS}, such as {@code sorted-set}. */
   public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The help of a command with subcommands, made of their summaries. */
+/**
+ * Generates the {@code HELP} subcommand of a container command from the summaries of its
+ * subcommands.
+ */
 final class Help {
 
   private Help() {}
 
-  /** The subcommand that describes the other subcommands of its container. */
+  /** Returns a {@code HELP} subcommand that describes the given subcommands. */
   static CommandSpec of(String container, Group group, String since, List<CommandSpec> others) {
     List<String> lines = lines(container, others);
     return CommandSpec.named(container + "|help")

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.command;
 
 /**
- * An argument of a request that is a key.
+ * A key argument of a request.
  *
- * @param index which argument
- * @param use what the request does to it
+ * @param index the index of the argument
+ * @param use how the request accesses the key
  */
 public record KeyArgument(int index, KeyUse use) {}

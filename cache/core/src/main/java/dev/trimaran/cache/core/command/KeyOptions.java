@@ -5,7 +5,9 @@ import dev.trimaran.cache.core.model.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The keys of those few commands whose options decide what is done to keys, or name one. */
+/**
+ * Finds the keys of the few commands whose options name a key or determine how a key is accessed.
+ */
 final class KeyOptions {
 
   private static final Word GET = Word.of("GET");
@@ -30,7 +32,7 @@ final class KeyOptions {
     };
   }
 
-  /** Only with {@code GET} or a comparison does it reveal the old value. */
+  /** {@code SET} reveals the old value only with {@code GET} or a comparison option. */
   private static KeyUse set(Arguments request) {
     for (int i = 3; i < request.count(); i++) {
       if (request.is(i, GET) || request.text(i).regionMatches(true, 0, "IF", 0, 2)) {
@@ -40,7 +42,7 @@ final class KeyOptions {
     return KeyUse.OVERWRITE;
   }
 
-  /** Nothing is written where all operations are {@code GET}. */
+  /** {@code BITFIELD} is read-only if all of its operations are {@code GET}. */
   private static KeyUse bitField(Arguments request) {
     int i = 2;
     while (i < request.count()) {
@@ -53,7 +55,10 @@ final class KeyOptions {
     return KeyUse.READ;
   }
 
-  /** The first half of what follows {@code STREAMS}; a group or a consumer may have that name. */
+  /**
+   * Returns the first half of the arguments after {@code STREAMS}. The names after {@code GROUP}
+   * are skipped, because a group or consumer may itself be named "streams".
+   */
   private static List<KeyArgument> streams(Arguments request) {
     int at = 1;
     while (at < request.count() && !request.is(at, STREAMS)) {
@@ -66,7 +71,10 @@ final class KeyOptions {
     return keys;
   }
 
-  /** The last {@code STORE} counts, unless the word is the argument of another option. */
+  /**
+   * Returns the source key and the key after the last {@code STORE}. The word is not an option
+   * where it is the argument of another option.
+   */
   private static List<KeyArgument> sort(Arguments request) {
     List<KeyArgument> keys = new ArrayList<>();
     keys.add(new KeyArgument(1, KeyUse.READ));

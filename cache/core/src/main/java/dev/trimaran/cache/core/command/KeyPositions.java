@@ -5,12 +5,15 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which arguments of a request are keys, by the {@link KeySpec}s of its command. */
+/** Finds the key arguments of a request, using the {@link KeySpec}s of its command. */
 public final class KeyPositions {
 
   private KeyPositions() {}
 
-  /** The index of the first key; 0 where there is none. Most commands need no list for this. */
+  /**
+   * Returns the index of the first key, or 0 if there is none. For most commands this does not
+   * allocate.
+   */
   public static int first(CommandSpec spec, Arguments request) {
     if (spec.keys().isEmpty()) {
       return 0;
@@ -23,14 +26,14 @@ public final class KeyPositions {
     return all.isEmpty() ? 0 : all.getFirst().index();
   }
 
-  /** Whether a command never names more than one key. */
+  /** Returns whether the command never has more than one key. */
   public static boolean hasOne(CommandSpec spec) {
     return spec.keys().size() == 1
         && spec.keys().getFirst().isRange()
         && spec.keys().getFirst().at() == spec.keys().getFirst().last();
   }
 
-  /** The keys in their order; none where the request is not well formed. */
+  /** Returns the keys in argument order, or an empty list if the request is malformed. */
   public static List<KeyArgument> of(CommandSpec spec, Arguments request) {
     List<KeyArgument> found = new ArrayList<>();
     for (KeySpec each : spec.keys()) {
@@ -52,7 +55,7 @@ public final class KeyPositions {
     }
     boolean isAbsent = spec.last() == -1 && last == first - 1 && !found.isEmpty();
     if (isAbsent) {
-      return true; // PFMERGE without sources: its first key is one all the same
+      return true; // PFMERGE without sources still has its destination key.
     }
     if (last < first || last >= request.count()) {
       return false;
@@ -63,7 +66,10 @@ public final class KeyPositions {
     return true;
   }
 
-  /** The number that an argument is, 0 where it is none or too large for a request. */
+  /**
+   * Parses an argument as a key count, capped at the int range. Returns 0 if it is missing or not
+   * an integer.
+   */
   private static long number(Arguments request, int index) {
     if (index >= request.count()) {
       return 0;

@@ -3,12 +3,12 @@ package dev.trimaran.cache.core.command;
 import java.util.List;
 
 /**
- * The keys of a command in the form that older clients read: those at fixed positions. {@link
- * KeySpec}s say more.
+ * The key positions of a command in the legacy form that older clients read. It covers only keys at
+ * fixed positions; {@link KeySpec} is more expressive.
  *
- * @param first the index of the first, 0 where there is none
- * @param last the last's; negative counts from the end
- * @param step from one to the next
+ * @param first the index of the first key, or 0 if there is none
+ * @param last the index of the last key; a negative value counts from the end
+ * @param step the distance between consecutive keys
  */
 public record KeyRange(int first, int last, int step) {
 

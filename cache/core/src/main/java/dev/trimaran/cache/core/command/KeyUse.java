@@ -3,14 +3,15 @@ package dev.trimaran.cache.core.command;
 import java.util.List;
 
 /**
- * What a command does to a key, in Redis's two ways of describing it: to the whole value (it is
- * read, changed, overwritten or removed), and to what the value holds.
+ * How a command accesses a key. As in Redis's key specifications, one flag describes the access to
+ * the value as a whole (read, modified, overwritten or removed), and further flags describe the
+ * access to its contents.
  */
 public enum KeyUse {
-  /** Returns something about the key, but nothing from its value. */
+  /** Returns metadata about the key, but none of its contents. */
   ABOUT("RO"),
   READ("RO", "access"),
-  /** Reads, and may keep in the value what it found out. */
+  /** Reads the value, and may cache a computed result in it. */
   READ_AND_NOTE("RW", "access"),
   INSERT("RW", "insert"),
   UPDATE("RW", "update"),
@@ -21,9 +22,9 @@ public enum KeyUse {
   OVERWRITE("OW", "update"),
   CREATE("OW", "insert"),
   REMOVE("RM", "delete"),
-  /** All that it may do: options of the request decide. */
+  /** Any kind of access, depending on the request's options. */
   BY_OPTIONS("RW", "access", "update", "variable_flags"),
-  /** Stands where others have a key, and is a channel. */
+  /** A channel name in the position where other commands have a key. */
   CHANNEL("not_key");
 
   private final List<String> flags;
@@ -36,12 +37,12 @@ public enum KeyUse {
     writes = this.flags.stream().anyMatch(List.of("insert", "update", "delete")::contains);
   }
 
-  /** As {@code COMMAND INFO} shows it. */
+  /** Returns the flags shown by {@code COMMAND INFO}. */
   public List<String> flags() {
     return flags;
   }
 
-  /** Whether it returns or copies something from the value. */
+  /** Returns whether the command returns or copies any of the value's contents. */
   public boolean reads() {
     return reads;
   }

@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** The argument of commands that wait: seconds with a fraction, or milliseconds; 0 is none. */
+/**
+ * Parses the timeout argument of blocking commands, given in fractional seconds or in milliseconds.
+ * A timeout of 0 waits indefinitely.
+ */
 public final class Timeout {
 
   private static final CommandException NOT_A_FLOAT =
@@ -17,7 +20,10 @@ public final class Timeout {
 
   private Timeout() {}
 
-  /** The end of a timeout in milliseconds since the epoch; 0 for none. */
+  /**
+   * Converts a timeout in seconds to a deadline in milliseconds since the epoch, or 0 for no
+   * deadline.
+   */
   public static long deadlineMs(Call call, int index) {
     Arguments arguments = call.arguments();
     Double seconds =
@@ -35,7 +41,7 @@ public final class Timeout {
     return ms == 0 ? 0 : call.now() + (long) ms;
   }
 
-  /** The same for a timeout in whole milliseconds. */
+  /** Converts a timeout in whole milliseconds to a deadline, or 0 for no deadline. */
   public static long deadlineOfMilliseconds(Call call, int index) {
     long ms = call.integer(index, NOT_AN_INTEGER);
     if (ms < 0) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code AUTH} and {@code HELLO}. */
 final class Authentication {
 
-  /** The version of Redis whose commands and replies these are. */
+  /** The Redis version whose commands and replies the cache implements. */
   static final String VERSION = "7.0.15";
 
   private static final Word AUTH = Word.of("AUTH");

@@ -19,7 +19,7 @@ import dev.trimaran.cache.core.session.Sessions;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code CLIENT} with its subcommands, those of tracking excepted. */
+/** {@code CLIENT} and its subcommands, except those for client tracking. */
 final class ClientCommands {
 
   private static final Word ON = Word.of("ON");
@@ -186,7 +186,10 @@ final class ClientCommands {
     return text.chars().allMatch(letter -> letter >= '!' && letter <= '~');
   }
 
-  /** A name that can stand in a line of {@code CLIENT LIST}; empty is none. */
+  /**
+   * Validates a client name, which must be printable in a {@code CLIENT LIST} line. An empty name
+   * clears the name.
+   */
   static String checkedName(String name) {
     if (!isPrintable(name)) {
       throw BAD_NAME;
@@ -263,7 +266,7 @@ final class ClientCommands {
     call.reply().ok();
   }
 
-  /** One option at most. */
+  /** Rejects a request with more than one option. */
   private static void checkCount(Call call) {
     if (call.count() > 4) {
       throw new CommandException(

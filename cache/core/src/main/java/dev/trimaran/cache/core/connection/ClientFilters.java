@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** {@code CLIENT LIST} and {@code CLIENT KILL}: the filters that choose clients. */
+/** {@code CLIENT LIST} and {@code CLIENT KILL}, with the filters that select clients. */
 final class ClientFilters {
 
   private static final Word TYPE = Word.of("TYPE");
@@ -42,7 +42,7 @@ final class ClientFilters {
     call.reply().verbatim(lines.toString());
   }
 
-  /** In the order in which they are named, as often as they are. */
+  /** Returns the sessions in the order of the ID arguments, including duplicates. */
   private List<Session> byIds(Call call) {
     List<Session> named = new ArrayList<>();
     for (int i = 3; i < call.count(); i++) {

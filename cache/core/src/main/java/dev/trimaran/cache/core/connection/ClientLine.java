@@ -5,12 +5,12 @@ import dev.trimaran.cache.core.session.Outbox;
 import dev.trimaran.cache.core.session.Session;
 import java.util.Locale;
 
-/** One client as a line of {@code CLIENT LIST}. */
+/** Formats a client as a line of {@code CLIENT LIST}. */
 public final class ClientLine {
 
   private ClientLine() {}
 
-  /** Without a line end. */
+  /** Returns the line for a session, without a line terminator. */
   public static String of(Session session, long nowMs) {
     ClientState clientState = session.clientState();
     Outbox outbox = session.outbox();
@@ -49,7 +49,10 @@ public final class ClientLine {
         said("lib-ver", session.libraryVersion()));
   }
 
-  /** What a client has said of itself; Redis 7.0 has no such field. */
+  /**
+   * Formats a field set by {@code CLIENT SETINFO}. An unset field is omitted, because Redis 7.0
+   * does not have these fields.
+   */
   private static String said(String field, String value) {
     return value.isEmpty() ? "" : " " + field + "=" + value;
   }

@@ -5,30 +5,33 @@ import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Session;
 import org.jspecify.annotations.Nullable;
 
-/** The actions on clients that the connection commands need of the engine. */
+/** The engine operations that the connection commands need. */
 public interface Clients {
 
-  /** Ends transaction, subscriptions, tracking and monitoring of a session. */
+  /** Discards a session's transaction, and cancels its subscriptions, tracking and monitoring. */
   void reset(Session session);
 
-  /** Ends the wait of a blocked request; returns whether there was one. */
+  /** Unblocks the session's blocked request. Returns false if it has none. */
   boolean unblock(Session session, boolean asError);
 
-  /** Pauses all requests, or only writes, until then; 0 ends the pause. */
+  /** Pauses all requests, or only writes, until {@code untilMs}. A value of 0 ends the pause. */
   void pause(long untilMs, boolean writesOnly);
 
-  /** The user of that name and password, or null. */
+  /** Returns the user with this name and password, or null. */
   @Nullable Identity authenticate(String user, byte[] password, Session session);
 
-  /** Whether the default user has no password, so that a client begins authenticated. */
+  /**
+   * Returns whether the default user has no password, so that new clients are already
+   * authenticated.
+   */
   boolean open();
 
-  /** The user a connection begins as. */
+  /** Returns the user that new connections act as. */
   Identity defaultUser();
 
-  /** Whether there is a user of that name. */
+  /** Returns whether a user with this name exists. */
   boolean knowsUser(String name);
 
-  /** The levels of clients that have asked for none. */
+  /** Returns the consistency levels for clients that have not set their own. */
   Consistency usualConsistency();
 }

@@ -18,7 +18,7 @@ import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.session.Sessions;
 import java.util.List;
 
-/** {@code PING}, {@code ECHO}, {@code SELECT}, {@code QUIT}, {@code RESET} and their like. */
+/** {@code PING}, {@code ECHO}, {@code SELECT}, {@code QUIT}, {@code RESET} and related commands. */
 public final class ConnectionCommands {
 
   private static final CommandException NO_CLUSTER =
@@ -31,7 +31,9 @@ public final class ConnectionCommands {
   }
 
   /**
-   * @param moreOfClient subcommands of {@code CLIENT} that belong to others
+   * Registers the connection commands.
+   *
+   * @param moreOfClient the {@code CLIENT} subcommands that other packages implement
    */
   public static void register(
       CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> moreOfClient) {

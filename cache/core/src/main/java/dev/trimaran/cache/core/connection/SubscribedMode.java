@@ -5,14 +5,14 @@ import dev.trimaran.cache.core.session.ClientState;
 import dev.trimaran.cache.core.session.Session;
 
 /**
- * RESP2's subscribed mode: a client with subscriptions may only send commands about them, because
- * it cannot tell other replies from messages.
+ * The subscribed mode of RESP2. A client with subscriptions may send only subscription commands,
+ * because it could not distinguish other replies from published messages.
  */
 public final class SubscribedMode {
 
   private SubscribedMode() {}
 
-  /** Whether this holds for a client. */
+  /** Returns whether the client is in subscribed mode. */
   public static boolean limits(Session session, Reply reply) {
     ClientState clientState = session.clientState();
     return !reply.resp3()

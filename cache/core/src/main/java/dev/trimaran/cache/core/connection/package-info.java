@@ -1,4 +1,4 @@
-/** The commands of connections: login, protocol, and {@code CLIENT}. */
+/** Connection commands: authentication, protocol negotiation, and {@code CLIENT}. */
 @NullMarked
 package dev.trimaran.cache.core.connection;
 

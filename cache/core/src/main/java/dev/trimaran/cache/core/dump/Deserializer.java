@@ -17,10 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads a value in any of the forms of its type. */
+/** Deserializes a value from any of the RDB encodings of its type. */
 final class Deserializer {
 
-  /** A node of a list that holds one element as it is. */
+  /** The container type of a list node that holds one unpacked element. */
   private static final int ONE_ELEMENT = 1;
 
   private final ValueLimits limits;
@@ -68,7 +68,10 @@ final class Deserializer {
     return strings;
   }
 
-  /** The elements of all nodes of a list; a node of listpacks may be one large element. */
+  /**
+   * Reads the elements of all nodes of a list. In the listpack encoding, a node may be a single
+   * large element.
+   */
   private static List<byte[]> packs(RdbInput in, boolean listpacks) {
     List<byte[]> elements = new ArrayList<>();
     int nodes = in.length();

@@ -6,15 +6,16 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.ValueType;
 
 /**
- * An entry as the requests that make it, whatever its key held before: {@code SET} for a string,
- * with {@code SOFTEXPIREAT} if it has a soft deadline, and {@code RESTORE} for a collection.
+ * Converts an entry to the requests that recreate it, regardless of the key's previous value. A
+ * string becomes {@code SET}, followed by {@code SOFTEXPIREAT} if it has a soft TTL. A collection
+ * becomes {@code RESTORE}.
  */
 public final class EntryRequests {
 
-  /** Takes requests. */
+  /** Receives the generated requests. */
   public interface Sink {
 
-    /** A request of so many arguments, which follow. */
+    /** Starts a request. The given number of {@code argument} calls follows. */
     void begin(int database, int arguments);
 
     void argument(byte[] bytes, int offset, int length);
@@ -57,7 +58,7 @@ public final class EntryRequests {
     }
   }
 
-  /** Begins a request with its command and the key of an entry. */
+  /** Starts a request by writing its command name and the key of an entry. */
   public static void begin(byte[] command, int arguments, Keyspace keys, long place, Sink sink) {
     sink.begin(keys.number(), arguments);
     sink.argument(command);

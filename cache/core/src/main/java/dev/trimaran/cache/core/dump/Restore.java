@@ -81,7 +81,7 @@ final class Restore implements Handler {
     call.reply().ok();
   }
 
-  /** The value in the payload: the bytes of a string, or a collection. */
+  /** Decodes the payload into a byte array for a string, or into a collection. */
   private Object value(Call call) {
     Arguments all = call.arguments();
     RdbInput in = new RdbInput(all.array(), all.offset(3), all.length(3));
@@ -111,7 +111,10 @@ final class Restore implements Handler {
     }
   }
 
-  /** The deadline as a time: journalled as it was given it would begin anew at each replay. */
+  /**
+   * Journals the request with an absolute expiry time, because a relative TTL would restart on
+   * every replay.
+   */
   private static void journal(Call call, long deadline) {
     Arguments all = call.arguments();
     call.journal(

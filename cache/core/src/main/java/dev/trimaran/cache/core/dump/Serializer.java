@@ -10,12 +10,12 @@ import dev.trimaran.cache.core.sortedset.SortedSetValue;
 import dev.trimaran.cache.core.stream.StreamPayload;
 import dev.trimaran.cache.core.stream.StreamValue;
 
-/** Writes a value in the plain form of its type. */
+/** Serializes a value in the plain (not compact) RDB encoding of its type. */
 public final class Serializer {
 
   private final RdbOutput out = new RdbOutput();
 
-  /** The payload of a value; the serializer may be used again. */
+  /** Returns the {@code DUMP} payload of a value. The serializer can be reused afterward. */
   public byte[] serialize(Keyspace keys, long place) {
     switch (keys.type(place)) {
       case STRING ->
@@ -41,7 +41,10 @@ public final class Serializer {
             .string(value.array(), value.offset(), value.length()));
   }
 
-  /** Each field with its deadline, counted from the earliest; 0 where it has none. */
+  /**
+   * Writes each field with its expiry time relative to the earliest expiry time, plus 1. A field
+   * without a TTL is written with 0.
+   */
   private void hashWithDeadlines(HashValue hash) {
     long earliest = hash.nextDeadline();
     out.type(RdbType.HASH_WITH_DEADLINES).time(earliest).length(hash.size());

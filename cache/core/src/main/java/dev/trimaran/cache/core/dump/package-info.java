@@ -1,4 +1,4 @@
-/** {@code DUMP} and {@code RESTORE}: a key's value as bytes, and back. */
+/** {@code DUMP} and {@code RESTORE}, which serialize and deserialize the value of a key. */
 @NullMarked
 package dev.trimaran.cache.core.dump;
 

@@ -14,12 +14,12 @@ import dev.trimaran.cache.core.sortedset.SortedSetCommands;
 import dev.trimaran.cache.core.stream.StreamCommands;
 import dev.trimaran.cache.core.string.StringCommands;
 
-/** The commands of all families, in one table. */
+/** Builds the table of the data commands of all families. */
 public final class AllCommands {
 
   private AllCommands() {}
 
-  /** A table for one engine, whose collections keep to {@code limits}. */
+  /** Creates a command table for one engine. Its commands enforce the given value limits. */
   public static CommandTable table(ValueLimits limits) {
     CommandTable table = new CommandTable();
     KeysCommands.register(table);

@@ -7,11 +7,11 @@ import dev.trimaran.cache.core.model.Arguments;
 import java.util.List;
 
 /**
- * A request that waits for one of its keys.
+ * A request that is blocked until one of its keys changes.
  *
- * @param order its number among all blocked requests; lower ones are served first
- * @param deadlineMs when {@code onTimeout} answers it; 0 for never
- * @param onChange runs when one of its keys has changed
+ * @param order the sequence number among all blocked requests; lower numbers are served first
+ * @param deadlineMs the time at which {@code onTimeout} replies, or 0 for no timeout
+ * @param onChange the handler that runs when one of the keys has changed
  */
 record BlockedRequest(
     Client client,

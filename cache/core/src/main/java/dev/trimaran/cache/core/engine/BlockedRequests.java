@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The requests that wait for a key, such as {@code BLPOP}; those of one key are served in their
- * order.
+ * The requests that are blocked on keys, such as {@code BLPOP}. Requests on the same key are served
+ * in the order in which they blocked.
  */
 final class BlockedRequests {
 
@@ -59,7 +59,7 @@ final class BlockedRequests {
     waiting.client().waiting = null;
   }
 
-  /** A key has changed: the requests that wait for it are run again. */
+  /** Marks the requests that are blocked on a changed key as ready to run again. */
   void modified(Keyspace keys, byte[] array, int offset, int length) {
     if (byKey.isEmpty()) {
       return;
@@ -79,7 +79,7 @@ final class BlockedRequests {
     });
   }
 
-  /** Takes the requests that are to be run again, in their order. */
+  /** Removes and returns the requests that are ready to run again, oldest first. */
   List<BlockedRequest> takeReady() {
     List<BlockedRequest> taken = new ArrayList<>(ready);
     ready.clear();
@@ -90,7 +90,7 @@ final class BlockedRequests {
     return !ready.isEmpty();
   }
 
-  /** A request whose timeout has passed, if there is one. */
+  /** Returns a request that has timed out, if there is one. */
   java.util.Optional<BlockedRequest> overdue(long nowMs) {
     return byDeadline.isEmpty() || byDeadline.first().deadlineMs() > nowMs
         ? java.util.Optional.empty()
@@ -101,7 +101,7 @@ final class BlockedRequests {
     return byDeadline.isEmpty() ? Keyspace.NO_DEADLINE : byDeadline.first().deadlineMs();
   }
 
-  /** The keys that a request names. */
+  /** Returns the keys of a request. */
   static List<DatabaseKey> keys(CommandSpec spec, Arguments request, int database) {
     List<DatabaseKey> keys = new ArrayList<>();
     for (KeyArgument key : KeyPositions.of(spec, request)) {

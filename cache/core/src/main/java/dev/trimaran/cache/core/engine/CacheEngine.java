@@ -43,9 +43,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cache for one writer: runs the requests of clients in the order of the calls, and acts on the
- * time that it gets with each call. It has no socket, clock or file. Messages and late replies go
- * to an {@link Outbox}, changes to the {@link Journal}.
+ * A single-threaded cache. It runs client requests in the order of the calls, and takes the current
+ * time as an argument; it has no socket, clock or file of its own. Pushed messages and deferred
+ * replies are written to an {@link Outbox}, and changes to the {@link Journal}.
  */
 public final class CacheEngine {
 
@@ -73,9 +73,11 @@ public final class CacheEngine {
   private long nextClient = 1;
 
   /**
-   * @param store makes the databases; they report to the engine which keys they remove on their own
-   * @param table all commands but the engine's own
-   * @param limits the limits that the table was made with
+   * Creates an engine.
+   *
+   * @param store creates the databases, which report expired and evicted keys to the given listener
+   * @param table all commands except those that the engine registers itself
+   * @param limits the limits that {@code table} was created with
    */
   public CacheEngine(
       Function<StoreListener, MaintainedDatabases> store,
@@ -134,12 +136,12 @@ public final class CacheEngine {
     TopKeyCommands.register(table, observer.hotKeys, observer.bigKeys);
   }
 
-  /** What monitoring shows. */
+  /** Returns the statistics for monitoring. */
   public ServerFigures figures() {
     return ServerFigures.of(server);
   }
 
-  /** The parameters, to which the shell adds its own. */
+  /** Returns the configuration parameters. The shell adds its own parameters to them. */
   public Settings settings() {
     return settings;
   }
@@ -148,12 +150,12 @@ public final class CacheEngine {
     return databases;
   }
 
-  /** The libraries of functions, which a snapshot keeps beside the keys. */
+  /** Returns the function libraries, which snapshots store along with the keys. */
   public Libraries libraries() {
     return libraries;
   }
 
-  /** Whether a request would run a script, which may take any time. */
+  /** Returns whether a request would run a script, and could therefore take arbitrarily long. */
   public boolean runsScript(Client client, Arguments request) {
     byte first = request.length(0) == 0 ? 0 : Word.upper(request.array()[request.offset(0)]);
     if (first != 'E' && first != 'F') {
@@ -163,27 +165,30 @@ public final class CacheEngine {
     return spec != null && client.includes(spec, CommandSpec::runsScript);
   }
 
-  /** Whether a script is running that has written: the state is then half of its work. */
+  /**
+   * Returns whether a running script has already written, so that the data shows only part of its
+   * changes.
+   */
   public boolean isHalfWritten() {
     return scriptRun.hasWritten();
   }
 
-  /** The engine as a cluster uses it. */
+  /** Returns the interface through which the cluster uses this engine. */
   public RoutedEngine routed() {
     return new RoutedEngine(this, changes);
   }
 
-  /** Fields and sections of {@code INFO}, to which the shell adds its own. */
+  /** Returns the fields and sections of {@code INFO}. The shell adds its own fields to them. */
   public Counters counters() {
     return observer.counters;
   }
 
-  /** Changes since the start. */
+  /** Returns the number of changes since startup. */
   public long changes() {
     return runner.changes();
   }
 
-  /** Opens a client; its session has selected database 0. */
+  /** Registers a new client, with database 0 selected. */
   public Client open(Outbox outbox) {
     Client client = new Client(nextClient++, outbox);
     client.session.identity(users.defaultUser());
@@ -193,7 +198,7 @@ public final class CacheEngine {
     return client;
   }
 
-  /** Closes a client, whose connection has ended. */
+  /** Releases the state of a client whose connection has closed. */
   public void close(Client client) {
     reset(client);
     tracking.close(client.tracker);
@@ -204,7 +209,9 @@ public final class CacheEngine {
     }
   }
 
-  /** Ends a client's transaction, its subscriptions, tracking and {@code MONITOR}. */
+  /**
+   * Discards a client's transaction, and cancels its subscriptions, tracking and {@code MONITOR}.
+   */
   void reset(Client client) {
     Transactions.end(client, watches);
     tracking.off(client.tracker);
@@ -214,8 +221,8 @@ public final class CacheEngine {
   }
 
   /**
-   * Prefetches the keys of a client's next requests, or, where they are about one key, these
-   * members of it.
+   * Prefetches the keys of a client's next requests into the CPU cache. If all of the requests use
+   * the same key, prefetches the given members of that key instead.
    */
   public void prefetch(Client client, Arguments keys, Arguments members) {
     Keyspace database = databases.database(client.session.database());
@@ -227,8 +234,9 @@ public final class CacheEngine {
   }
 
   /**
-   * Runs one request and writes its reply; a request that blocks gets its reply later. A busy
-   * script lets requests of other clients in; these change neither the time nor any key.
+   * Runs one request and writes its reply. A request that blocks gets its reply later. While a
+   * script is busy, this method is reentered for the requests of other clients; those requests do
+   * not advance the time or change any key.
    */
   public void request(Client client, Arguments request, Reply reply, long nowMs) {
     if (scriptRun.isBusy()) {
@@ -243,7 +251,7 @@ public final class CacheEngine {
     observer.monitors.answered();
     tracking.end(client.tracker, client.queueing || client.postponed, spec);
     runner.serveReady();
-    databases.frozen(pauses.isActive(nowMs)); // The request may have begun or ended a pause.
+    databases.frozen(pauses.isActive(nowMs)); // The request may have started or ended a pause.
   }
 
   private void advance(long nowMs) {
@@ -251,7 +259,10 @@ public final class CacheEngine {
     databases.frozen(pauses.isActive(nowMs));
   }
 
-  /** Checks a request, and runs, queues or delays it; returns its command, if there is one. */
+  /**
+   * Checks a request and then runs, queues or postpones it. Returns its command, or null if the
+   * command is unknown.
+   */
   private @Nullable CommandSpec answer(Client client, Arguments request, Reply reply, long nowMs) {
     int mark = reply.length();
     current = client;
@@ -288,7 +299,10 @@ public final class CacheEngine {
     return spec;
   }
 
-  /** As {@link #request}, for one that is refused with {@code error}, or else runs elsewhere. */
+  /**
+   * Handles a request that does not run on this node. It is rejected with {@code error} if that is
+   * not null. Returns whether the request passed the checks and may run on another node.
+   */
   boolean divert(
       Client client, Arguments request, Reply reply, long nowMs, @Nullable CommandException error) {
     CommandSpec spec = dispatcher.find(request);
@@ -326,8 +340,8 @@ public final class CacheEngine {
   }
 
   /**
-   * A request was refused before it ran: {@code EXEC} will fail then. If it is {@code EXEC} itself,
-   * the transaction ends.
+   * Handles a request that was rejected before it ran. An open transaction will fail at {@code
+   * EXEC}. If the rejected request is {@code EXEC} itself, the transaction is discarded.
    */
   private CommandException rejected(
       Client client, @Nullable CommandSpec spec, Arguments request, CommandException refused) {
@@ -348,17 +362,17 @@ public final class CacheEngine {
   }
 
   /**
-   * The client whose request is running. It need not be the last that sent one, because {@code
-   * CLIENT PAUSE} delays requests.
+   * Returns the client whose request is running. This is not necessarily the client that last sent
+   * a request, because {@code CLIENT PAUSE} postpones requests.
    */
   public Client current() {
     return Objects.requireNonNull(current, "no request is running");
   }
 
   /**
-   * Removes expired keys, evicts while the store is above its limit, answers blocked requests whose
-   * timeout has passed, and runs delayed ones. The work of one call is bounded: {@link #nextTick}
-   * may be due immediately.
+   * Removes expired keys, evicts keys while the store is above its memory limit, replies to blocked
+   * requests that have timed out, and runs postponed requests. The work per call is bounded, so the
+   * {@link #nextTick} may be due immediately.
    */
   public void tick(long nowMs) {
     advance(nowMs);
@@ -373,7 +387,7 @@ public final class CacheEngine {
     burstEnds();
   }
 
-  /** Ends a burst of requests: sends the messages that go out once for all of them. */
+  /** Marks the end of a batch of requests, and sends the messages that are sent once per batch. */
   public void burstEnds() {
     tracking.burstEnds();
   }
@@ -391,7 +405,9 @@ public final class CacheEngine {
     }
   }
 
-  /** When {@link #tick} has something to do, or {@link Keyspace#NO_DEADLINE}. */
+  /**
+   * Returns the time at which {@link #tick} next has work to do, or {@link Keyspace#NO_DEADLINE}.
+   */
   public long nextTick() {
     if (databases.needsShrinking()) {
       return databases.now();
@@ -405,17 +421,17 @@ public final class CacheEngine {
     return next;
   }
 
-  /** The tasks that may run now; they change data, so none runs during a pause. */
+  /** Returns the periodic tasks that may run. They modify data, so none may run during a pause. */
   private List<PeriodicTask> periodics() {
     return databases.frozen() ? List.of() : table.periodics();
   }
 
-  /** Which events of keys are published. */
+  /** Returns the publisher of keyspace events. */
   public KeyspaceEvents events() {
     return changes.events;
   }
 
-  /** Passes changes of keys to a listener. */
+  /** Returns the component that reports key changes to a listener. */
   public KeyChanges keyChanges() {
     return changes.keyChanges;
   }

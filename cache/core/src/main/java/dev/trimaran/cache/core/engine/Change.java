@@ -6,14 +6,15 @@ import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened to one key. The engine reuses it, so a reader copies what it keeps.
+ * A change to one key. The engine reuses the instance, so a consumer must copy any data that it
+ * keeps.
  *
- * <p>Most changes are both: the value is another, and there is an event for it. Some commands have
- * further events, such as {@code del} after the last element has gone.
+ * <p>Most changes both modify the value and have an event. Some commands publish additional events
+ * without a further modification, such as {@code del} after the last element has been removed.
  */
 final class Change {
 
-  /** Why it has happened. */
+  /** The cause of a change. */
   enum Cause {
     COMMAND,
     EXPIRY,
@@ -24,10 +25,10 @@ final class Change {
   Keyspace keys;
   Cause cause = Cause.COMMAND;
 
-  /** Whether the key holds something else than before. */
+  /** Whether the key's value was modified. */
   boolean modifies;
 
-  /** The class of its event; null where it has none. */
+  /** The event class, or null if the change has no event. */
   @Nullable KeyEvent kind;
 
   String event = "";
@@ -37,8 +38,9 @@ final class Change {
   }
 
   /**
-   * Makes this the next change. References that stay are not stored again: under G1 each such store
-   * is a memory fence, which waits for the entry that was just written.
+   * Reuses this object for the next change. Unchanged references are not stored again, because
+   * under G1 each reference store is a memory fence that waits for the preceding write of the
+   * entry.
    */
   @SuppressWarnings("ReferenceEquality")
   Change of(Keyspace keys, View key, @Nullable KeyEvent kind, String event) {

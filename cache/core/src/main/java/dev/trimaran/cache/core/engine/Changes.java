@@ -21,9 +21,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one {@link Change} of each report of a command or of the store, and lets all that depend on
- * keys read it, always in the same order. Effects go to the journal, and so to the append log and
- * to the copies.
+ * Turns each report from a command or the store into a {@link Change}, and dispatches it to all
+ * components that depend on keys, always in the same order. Effects are written to the journal,
+ * which feeds the append-only log and the replicas.
  */
 final class Changes implements Effects, StoreListener {
 
@@ -40,13 +40,19 @@ final class Changes implements Effects, StoreListener {
   private final Journal journal;
   private final Change ofCommand;
 
-  /** A reader of a command's change may meet an expired key. */
+  /**
+   * Separate from {@code ofCommand}, because a key may expire while a command's change is being
+   * dispatched.
+   */
   private final Change ofStore;
 
   private @Nullable CommandObserver observer;
   OtherNodes others = OtherNodes.NONE;
 
-  /** Whether the changes are those of a primary elsewhere, whose clients know of them. */
+  /**
+   * Whether the changes are replicated from a primary on another node, which has already notified
+   * the clients.
+   */
   boolean copying;
 
   Changes(
@@ -80,7 +86,7 @@ final class Changes implements Effects, StoreListener {
       return;
     }
     if (change.modifies) {
-      // Expiry and eviction say nothing about the source of a value, so its lease stays valid.
+      // Expiry and eviction do not mean that the backing data changed, so the lease stays valid.
       if (change.cause == Change.Cause.COMMAND) {
         leases.overtake(keys, key.array(), key.offset(), key.length());
       }
@@ -98,7 +104,7 @@ final class Changes implements Effects, StoreListener {
     }
   }
 
-  // Reports of the commands.
+  // Reports from commands.
 
   @Override
   public void changed(Keyspace keys, KeyEvent kind, String event, View key) {
@@ -135,7 +141,7 @@ final class Changes implements Effects, StoreListener {
   @Override
   public void emptied(Keyspace keys, Keyspace by) {
     if (!others.isSpread()) {
-      table.emptied(keys, by); // Else only a part of the database goes.
+      table.emptied(keys, by); // In a sharded cluster, only part of the database is removed.
     }
     journal.emptied(keys.number());
     if (!copying) {
@@ -161,7 +167,7 @@ final class Changes implements Effects, StoreListener {
     }
   }
 
-  // Reports of the store.
+  // Reports from the store.
 
   @Override
   public void expired(Keyspace keys, byte[] key, int offset, int length, long lateMs) {

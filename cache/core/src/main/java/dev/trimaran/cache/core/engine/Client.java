@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A client: its session, its transaction, and the request that it waits for. */
+/** The engine's state for one client: its session, its transaction, and its blocked request. */
 public final class Client implements Subscriber, ClientState {
 
   /** A request of a transaction, to be run at {@code EXEC}. */
@@ -39,7 +39,7 @@ public final class Client implements Subscriber, ClientState {
 
   private boolean inRequest;
 
-  /** Messages that arrive while a request runs whose reply is dropped. */
+  /** Messages pushed during a request whose own reply is discarded ({@code CLIENT REPLY}). */
   private @Nullable Reply pushes;
 
   @Nullable BlockedRequest waiting;
@@ -75,12 +75,12 @@ public final class Client implements Subscriber, ClientState {
     };
   }
 
-  /** Whether a request joins a transaction whose node is not known yet. */
+  /** Returns whether the request is queued in a transaction that may run on another node. */
   boolean queuesForElsewhere(CommandSpec spec) {
     return queueing && session.port() != Session.Port.ALONE && !Transactions.runsAtOnce(spec);
   }
 
-  /** One of its requests begins to run. */
+  /** Marks the start of one of this client's requests. */
   void beginRequest() {
     inRequest = true;
   }
@@ -125,13 +125,16 @@ public final class Client implements Subscriber, ClientState {
     return queuedBytes;
   }
 
-  /** Another request of the transaction. */
+  /** Adds a request to the transaction. */
   void enqueue(CommandSpec spec, Arguments request) {
     queue.add(new Queued(spec, request));
     queuedBytes += bytes(request);
   }
 
-  /** Whether a command is of a kind, or is the end of a transaction with a request of that kind. */
+  /**
+   * Returns whether the command matches the predicate, or is the {@code EXEC} of a transaction that
+   * contains a matching command.
+   */
   boolean includes(CommandSpec spec, Predicate<CommandSpec> kind) {
     if (kind.test(spec)) {
       return true;
@@ -141,7 +144,7 @@ public final class Client implements Subscriber, ClientState {
         && queue.stream().map(Queued::spec).anyMatch(kind);
   }
 
-  /** Bytes of a queued request. */
+  /** Estimates the memory that a queued request uses, in bytes. */
   static long bytes(Arguments request) {
     long sum = QUEUED_BYTES;
     for (int i = 0; i < request.count(); i++) {
@@ -150,7 +153,7 @@ public final class Client implements Subscriber, ClientState {
     return sum;
   }
 
-  /** Ends the transaction and returns its requests. */
+  /** Clears the transaction queue and returns its requests. */
   List<Queued> takeQueue() {
     List<Queued> all = List.copyOf(queue);
     queue.clear();
@@ -173,7 +176,10 @@ public final class Client implements Subscriber, ClientState {
     return waiting != null && waiting.deadlineMs() > 0;
   }
 
-  /** Whether its last request has no reply yet; until then its next one does not run. */
+  /**
+   * Returns whether the last request is still waiting for its reply. The client's next request must
+   * not run until then.
+   */
   public boolean isBlocked() {
     return blocked();
   }
@@ -189,9 +195,9 @@ public final class Client implements Subscriber, ClientState {
   }
 
   /**
-   * Ends a request whose reply was written after {@code mark}. Drops the reply if the client wants
-   * none, but keeps messages of its channels. Then reports to the outbox whether the client has
-   * subscriptions.
+   * Completes a request whose reply was written after {@code mark}. If the client has turned
+   * replies off, the reply is discarded but published messages are kept. After a pub/sub command,
+   * also updates the outbox's subscription status.
    */
   void answered(@Nullable CommandSpec spec, Reply reply, int mark) {
     inRequest = false;

@@ -17,7 +17,10 @@ import dev.trimaran.cache.core.settings.Settings;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The checks before a request runs or is queued in a transaction; in Redis's order. */
+/**
+ * The checks that a request must pass before it runs or is queued in a transaction. They are made
+ * in the same order as in Redis.
+ */
 final class CommandChecks {
 
   private static final CommandException NOT_AUTHENTICATED =
@@ -63,9 +66,10 @@ final class CommandChecks {
   }
 
   /**
-   * Throws the error reply of a request that its user must not make, or not now.
+   * Checks authentication and permissions, and that the command is allowed in a transaction or
+   * while a script is busy. Throws the error reply on failure.
    *
-   * @param busy the error while a script is busy; else null
+   * @param busy the error to throw while a script is busy, or null if no script is busy
    */
   void checkUser(
       Client client, CommandSpec spec, Arguments request, @Nullable CommandException busy) {
@@ -84,13 +88,16 @@ final class CommandChecks {
     }
   }
 
-  /** Throws where this node has no room for a request, in memory or on disk. */
+  /**
+   * Checks that this node has enough memory and disk space for a request, and throws the error
+   * reply if not.
+   */
   void checkNode(Client client, CommandSpec spec, Arguments request) {
     boolean stores = client.includes(spec, each -> each.is(Flag.DENYOOM));
     if (stores) {
       checkSize(request);
     }
-    // During a pause nothing is evicted; a write waits, and is checked again afterwards.
+    // Nothing is evicted during a pause. Writes are postponed and checked again afterward.
     if (!databases.frozen() && (stores || client.includes(spec, CommandSpec::runsScript))) {
       wasFull = !databases.makeRoom(largeBytes(client, request));
       if (wasFull && stores) {
@@ -123,7 +130,7 @@ final class CommandChecks {
     }
   }
 
-  /** Throws where the state of its connection does not allow a request. */
+  /** Checks that the connection's state allows a request, and throws the error reply if not. */
   void checkConnection(Client client, CommandSpec spec, Arguments request, Reply reply) {
     Session session = client.session;
     if (client.queueing
@@ -149,12 +156,15 @@ final class CommandChecks {
         : spec.is(Flag.ALLOW_BUSY);
   }
 
-  /** Whether there was no room at the last check of a script; eviction waits for its end. */
+  /**
+   * Returns whether memory was full at the last check before a script. No keys are evicted while a
+   * script runs.
+   */
   boolean wasFull() {
     return wasFull;
   }
 
-  /** Throws the reason to refuse writes, if there is one. */
+  /** Throws the error reply if the node currently rejects writes. */
   void checkWritable() {
     CommandException obstacle = obstacleToWrites();
     if (obstacle != null) {
@@ -166,7 +176,10 @@ final class CommandChecks {
     return client.queuedBytes() + more > limits.queuedBytes() || !limits.hasRoom(more);
   }
 
-  /** The bytes that a large request is about to store; 0 for all others. */
+  /**
+   * Returns the number of bytes that a large request is about to store, or 0 if the request is
+   * small.
+   */
   private static long largeBytes(Client client, Arguments request) {
     long bytes = request.span() + client.queuedBytes();
     return bytes < LARGE_BYTES ? 0 : bytes;
@@ -184,7 +197,7 @@ final class CommandChecks {
             + " bytes of entries. Increase the heap size (-Xmx).");
   }
 
-  /** The reason to refuse writes because they could be lost; null where there is none. */
+  /** Returns the error for writes while they cannot be persisted, or null if writes are allowed. */
   private @Nullable CommandException obstacleToWrites() {
     return switch (process.danger()) {
       case NONE -> null;
@@ -198,14 +211,14 @@ final class CommandChecks {
     return settings.text("stop-writes-on-bgsave-error").equals("yes");
   }
 
-  /** Whether it reads or changes keys, or publishes. */
+  /** Returns whether the command reads keys, writes keys or publishes. */
   private static boolean concernsKeys(CommandSpec spec) {
     return spec.is(Flag.READONLY) || spec.is(Flag.WRITE) || publishes(spec);
   }
 
   /**
-   * Whether a command is no write, but has effects that Redis replicates: it publishes, or it is
-   * {@code PFCOUNT}, which stores its estimate in the value.
+   * Returns whether a command that is not a write has effects that Redis replicates. These are the
+   * publishing commands and {@code PFCOUNT}, which caches its estimate in the value.
    */
   static boolean mayReplicate(CommandSpec spec) {
     return publishes(spec) || spec.name().equals("pfcount");

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Finds the command of a request, and checks its number of arguments. */
 final class Dispatcher {
 
-  /** The most bytes of a name, and of the arguments, that an error repeats. */
+  /**
+   * The maximum number of bytes of the command name, and of the arguments, that an error message
+   * quotes.
+   */
   private static final int SHOWN_BYTES = 128;
 
   /**
@@ -35,7 +38,7 @@ final class Dispatcher {
     this.table = table;
   }
 
-  /** The command or subcommand that a request names; refused where there is none. */
+  /** Returns the command or subcommand of a request, or throws the error reply if it is unknown. */
   CommandSpec find(Arguments request) {
     CommandSpec spec = table.find(request.array(), request.offset(0), request.length(0));
     if (spec == null) {
@@ -48,7 +51,7 @@ final class Dispatcher {
     return spec;
   }
 
-  /** The command of a request that {@link #find} and {@link #check} accept; else null. */
+  /** Returns the command of a request that {@link #find} and {@link #check} accept, or null. */
   @Nullable CommandSpec findValid(Arguments request) {
     try {
       CommandSpec spec = find(request);
@@ -58,7 +61,7 @@ final class Dispatcher {
     }
   }
 
-  /** Refuses a request that has too few arguments, or too many. */
+  /** Rejects a request with too few or too many arguments. */
   static void check(CommandSpec spec, Arguments request) {
     if (!spec.takes(request.count()) || spec.handler() == null) {
       throw CommandErrors.wrongNumberOfArguments(spec.name());

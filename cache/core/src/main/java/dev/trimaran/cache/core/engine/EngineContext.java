@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 /**
  * The dependencies of the engine, which its shell provides.
  *
- * @param journal takes the changes
- * @param nanoTime a monotonic clock that times commands
- * @param process reports and actions that need the process
+ * @param journal receives the changes
+ * @param nanoTime a monotonic clock for timing commands
+ * @param process information about the host process, and actions on it
  * @param interpreter compiles scripts
  */
 public record EngineContext(
@@ -20,7 +20,9 @@ public record EngineContext(
     HostProcess process,
     Interpreter interpreter) {
 
-  /** Without a clock, a process and scripts: commands take no time. */
+  /**
+   * Creates a context without a clock, a host process or scripting. All command durations are zero.
+   */
   public static EngineContext of(Randomness randomness, Journal journal) {
     return new EngineContext(randomness, journal, () -> 0, HostProcess.NONE, Interpreter.NONE);
   }

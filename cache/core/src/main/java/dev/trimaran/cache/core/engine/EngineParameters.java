@@ -10,7 +10,9 @@ import dev.trimaran.cache.core.settings.Settings;
 import dev.trimaran.cache.core.topkeys.HotKeys;
 import dev.trimaran.cache.core.tracking.Tracking;
 
-/** The parameters of users, of leases, of hot keys, of scripts and of the events of keys. */
+/**
+ * Registers the configuration parameters for users, leases, hot keys, scripts and keyspace events.
+ */
 final class EngineParameters {
 
   private static final int MOST_LEASES = 10_000_000;
@@ -60,6 +62,6 @@ final class EngineParameters {
     if (EventClasses.parse(text).isEmpty()) {
       throw new IllegalArgumentException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
     }
-    return text; // CONFIG GET shows the classes in another form.
+    return text; // CONFIG GET returns the classes in normalized form.
   }
 }

@@ -53,7 +53,7 @@ final class HotKeyInfo {
     return lines;
   }
 
-  /** The key in quotes; a long one is cut. */
+  /** Quotes a key, truncating it if it is long. */
   private static String shown(byte[] key) {
     return Quoted.of(key.length <= SHOWN_BYTES ? key : Arrays.copyOf(key, SHOWN_BYTES));
   }

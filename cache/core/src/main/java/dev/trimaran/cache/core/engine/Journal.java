@@ -4,36 +4,34 @@ import dev.trimaran.cache.core.command.CommandSpec;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 
-/** Takes the requests that give the same state when they run again in their order. */
+/** Receives the requests that reproduce the cache's state when they are replayed in order. */
 public interface Journal {
 
-  /** Appends a request, which is valid until this returns. */
+  /** Appends a request. The arguments are valid only until this method returns. */
   void append(int database, Arguments request);
 
   /**
-   * Appends the {@code DEL} of a key that has expired or given way, whatever request is running.
+   * Appends the {@code DEL} for a key that has expired or been evicted. This can happen during any
+   * request.
    */
   default void removed(int database, Arguments request) {
     append(database, request);
   }
 
   /**
-   * Begins a transaction or a script: the requests up to {@link #end} are kept together or not at
-   * all. A script in a transaction begins and ends within it.
+   * Starts a transaction or a script. The requests up to {@link #end} are stored atomically. For a
+   * script inside a transaction, the calls are nested.
    */
   void begin();
 
   void end();
 
-  /**
-   * A command that may change its keys is about to run; called before each run of a command that
-   * writes.
-   */
+  /** Called before each execution of a write command, while its keys are still unchanged. */
   default void changing(CommandSpec spec, int database, Arguments request) {}
 
-  /** A key is about to change by other means than a command that writes, such as expiry. */
+  /** Called before a key is changed by something other than a write command, such as expiry. */
   default void changing(Keyspace keys, byte[] key, int offset, int length) {}
 
-  /** A database was emptied, or got the contents of another. */
+  /** Called when a database is flushed or swapped with another database. */
   default void emptied(int database) {}
 }

@@ -4,7 +4,7 @@ import dev.trimaran.cache.core.lease.LeaseCounts;
 import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.server.Counters;
 
-/** The fields of leases in {@code INFO}. */
+/** Registers the {@code INFO} fields for loading leases. */
 final class LeaseInfo {
 
   private LeaseInfo() {}

@@ -6,28 +6,29 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.session.Consistency;
 
 /**
- * What the engine must report to the other nodes of its cluster, and what it must leave to them.
+ * The engine's interface to the rest of its cluster: the changes that it reports, and the decisions
+ * that it delegates.
  */
 public interface OtherNodes {
 
-  /** For a node alone. */
+  /** The implementation for a standalone node. */
   OtherNodes NONE = new OtherNodes() {};
 
-  /** Whether other nodes have other keys. */
+  /** Returns whether the cluster is sharded, so that other nodes store different keys. */
   default boolean isSpread() {
     return false;
   }
 
-  /** A key has changed, of which their clients may have copies. */
+  /** Reports a changed key, which clients of other nodes may have cached. */
   default void modified(View key) {}
 
-  /** Databases were emptied. */
+  /** Reports that databases were flushed. */
   default void flushed() {}
 
-  /** Throws the error for a script's request that leaves the keys of its slot. */
+  /** Throws the error reply if a script's request accesses keys outside the script's slot. */
   default void checkInScript(Arguments script, CommandSpec spec, Arguments request) {}
 
-  /** The levels of clients that have asked for none. */
+  /** Returns the consistency levels for clients that have not set their own. */
   default Consistency usualConsistency() {
     return Consistency.USUAL;
   }

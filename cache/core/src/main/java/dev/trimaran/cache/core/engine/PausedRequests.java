@@ -26,7 +26,10 @@ final class PausedRequests {
     this.libraries = libraries;
   }
 
-  /** A later end and a stricter mode prevail over those of a pause that holds already. */
+  /**
+   * Starts or extends a pause. If a pause is already active, the later end time and the stricter
+   * mode apply.
+   */
   void pause(long until, boolean writes, long nowMs) {
     boolean holds = untilMs > nowMs;
     writesOnly = writes && (!holds || writesOnly);
@@ -41,7 +44,7 @@ final class PausedRequests {
     return untilMs > nowMs;
   }
 
-  /** Whether a request must wait. */
+  /** Returns whether a request must wait for the end of the pause. */
   boolean stops(Client client, CommandSpec spec, Arguments request, long nowMs) {
     if (!isActive(nowMs)) {
       return false;
@@ -70,7 +73,7 @@ final class PausedRequests {
     held.remove(client);
   }
 
-  /** Takes the requests once the pause is over. */
+  /** Removes and returns the postponed requests if the pause has ended. */
   List<Map.Entry<Client, Arguments>> takeReady(long nowMs) {
     if (held.isEmpty() || untilMs > nowMs) {
       return List.of();
@@ -80,7 +83,7 @@ final class PausedRequests {
     return taken;
   }
 
-  /** When the pause ends, if it is active or still holds requests. */
+  /** Returns the end time of the pause if it is active or requests are still postponed. */
   long nextDeadline(boolean active) {
     return held.isEmpty() && !active ? Keyspace.NO_DEADLINE : untilMs;
   }

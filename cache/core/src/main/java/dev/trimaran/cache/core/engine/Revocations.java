@@ -7,8 +7,8 @@ import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.session.Sessions;
 
 /**
- * Disconnects the clients of a user that was removed, and those that have subscribed to a channel
- * that their user may not read any more.
+ * Disconnects the clients of a deleted user, and clients that are subscribed to a channel that
+ * their user may no longer access.
  */
 record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
 
@@ -29,7 +29,8 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
   }
 
   /**
-   * Closes a client once its replies are sent. That may take long, so its subscriptions end now.
+   * Closes a client after its pending replies have been sent. That can take a long time, so its
+   * subscriptions are canceled immediately.
    */
   private void end(Session session) {
     if (session.clientState() instanceof Client client) {

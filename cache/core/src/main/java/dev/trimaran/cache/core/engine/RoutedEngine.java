@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine as a cluster uses it. There a client's request may run on another node, a proxy client
- * stands for a client of another node, and effects of other nodes are applied to copies.
+ * The interface through which the cluster uses the engine. In a cluster, a client's request may run
+ * on another node, a proxy client represents a client of another node, and the effects of other
+ * nodes are applied to local replicas.
  */
 public final class RoutedEngine {
 
@@ -39,7 +40,7 @@ public final class RoutedEngine {
     this.changes = changes;
   }
 
-  /** Makes the engine part of a cluster; before its first client. */
+  /** Connects the engine to a cluster. Must be called before the first client is opened. */
   public void connect(OtherNodes others, PubSub.Relay relay) {
     changes.others = others;
     engine.pubSub().relay(relay);
@@ -52,14 +53,17 @@ public final class RoutedEngine {
     engine.nextClient(id);
   }
 
-  /** Opens a client that stands for the one with that id; {@code CLIENT LIST} does not show it. */
+  /**
+   * Opens a proxy for the remote client with the given ID. {@code CLIENT LIST} does not show
+   * proxies.
+   */
   public Client openProxy(long id, Outbox outbox) {
     Client proxy = new Client(id, outbox);
     proxy.session.since(engine.databases().now());
     return proxy;
   }
 
-  /** Lets a proxy act as a user; false where there is none by that name. */
+  /** Sets the user of a proxy. Returns false if the user does not exist. */
   public boolean actAs(Client proxy, String name) {
     User user = engine.users().byName(name);
     if (user != null) {
@@ -68,68 +72,71 @@ public final class RoutedEngine {
     return user != null;
   }
 
-  /** The command of a request; null where the engine would refuse it for its name or length. */
+  /**
+   * Returns the command of a request, or null if the command is unknown or has the wrong number of
+   * arguments.
+   */
   public @Nullable CommandSpec find(Arguments request) {
     return engine.dispatcher().findValid(request);
   }
 
-  /** Whether a script has run for too long, so that nothing else may be done. */
+  /** Returns whether a long-running script is blocking all other work. */
   public boolean isBusy() {
     return engine.scriptRun().isBusy();
   }
 
-  /** Whether {@code CLIENT PAUSE} delays a request. */
+  /** Returns whether {@code CLIENT PAUSE} delays a request. */
   public boolean isPaused(Client client, CommandSpec spec, Arguments request, long nowMs) {
     return engine.pauses().stops(client, spec, request, nowMs);
   }
 
-  /** Whether the client wants no reply to its next request. */
+  /** Returns whether the client has turned off the reply to its next request. */
   public boolean dropsReply(Client client) {
     return client.dropsReply();
   }
 
   /**
-   * Does all for a request that runs elsewhere but run it: checks its client, and remembers what it
-   * reads. Ends the transaction of an {@code EXEC}.
+   * Performs the local steps for a request that runs on another node: checks the client and records
+   * the keys read for client tracking. For {@code EXEC}, also ends the local transaction.
    *
-   * @return whether it may run; else its error is written
+   * @return whether the request may run; if not, the error reply has been written
    */
   public boolean admit(Client client, Arguments request, Reply reply, long nowMs) {
     return engine.divert(client, request, reply, nowMs, null);
   }
 
-  /** Answers a request with an error; an open transaction fails by it. */
+  /** Replies to a request with an error. An open transaction will fail as a result. */
   public void refuse(
       Client client, Arguments request, Reply reply, CommandException error, long nowMs) {
     engine.divert(client, request, reply, nowMs, error);
   }
 
-  /** The requests of the client's open transaction. */
+  /** Returns the requests queued in the client's open transaction. */
   public List<Arguments> queued(Client client) {
     return client.queue.stream().map(Client.Queued::request).toList();
   }
 
-  /** Whether its {@code EXEC} will run none of them. */
+  /** Returns whether the client's transaction is certain to abort at {@code EXEC}. */
   public boolean isDoomed(Client client) {
     return client.queueingFailed || client.overtaken;
   }
 
-  /** Whether a command is not queued, even in a transaction. */
+  /** Returns whether a command runs immediately, even inside a transaction. */
   public boolean runsAtOnce(CommandSpec spec) {
     return Transactions.runsAtOnce(spec);
   }
 
-  /** Forgets what it has watched. */
+  /** Clears the client's watched keys and transaction state. */
   public void unwatch(Client client) {
     Transactions.end(client, changes.watches);
   }
 
-  /** Lets its next {@code EXEC} answer as if a watched key had changed. */
+  /** Makes the client's next {@code EXEC} fail as if a watched key had changed. */
   public void overtake(Client client) {
     client.overtaken = true;
   }
 
-  /** Lets the request that has just blocked time out so much earlier. */
+  /** Shortens the timeout of the request that has just blocked by {@code ms} milliseconds. */
   public void shortenWait(Client client, long ms) {
     BlockedRequest waiting = requireNonNull(client.waiting);
     if (waiting.deadlineMs() > 0) {
@@ -138,29 +145,35 @@ public final class RoutedEngine {
     }
   }
 
-  /** Answers a blocked request as if its time were over, or with an error; false if none is. */
+  /**
+   * Unblocks the client's request with a timeout reply or an error. Returns false if the client is
+   * not blocked.
+   */
   public boolean unblock(Client client, boolean asError) {
     return engine.runner().unblock(client, asError);
   }
 
-  /** Takes a blocked request back, unanswered. */
+  /** Cancels a blocked request without a reply. */
   public void cancelWait(Client client) {
     changes.blocked.remove(requireNonNull(client.waiting));
   }
 
-  // News of other nodes.
+  // Notifications from other nodes.
 
-  /** Whether any client tracks keys. */
+  /** Returns whether any client has tracking enabled. */
   public boolean tracks() {
     return changes.tracking.clients() > 0;
   }
 
-  /** Whether any client may want events of keys. */
+  /** Returns whether any client may be subscribed to keyspace events. */
   public boolean listens() {
     return !engine.pubSub().isSilent();
   }
 
-  /** A key has changed elsewhere, by the client with that id if it is not 0. */
+  /**
+   * Reports that a key changed on another node. {@code by} is the ID of the client that changed it,
+   * or 0.
+   */
   public void modified(View key, long by) {
     Session session = engine.sessions().byId(by);
     if (session != null && session.clientState() instanceof Client client) {
@@ -172,29 +185,32 @@ public final class RoutedEngine {
     }
   }
 
-  /** Changes may have been missed: clients that track forget everything. */
+  /** Invalidates all keys of all tracking clients, because changes may have been missed. */
   public void forgetTracked() {
     changes.tracking.flushed();
   }
 
-  /** This node has ceased to be a primary: no value that is being loaded may be stored. */
+  /**
+   * Invalidates all loading leases. Called when this node stops being a primary, after which values
+   * that are still being loaded must not be stored.
+   */
   public void endLeases() {
     for (int database = 0; database < engine.databases().count(); database++) {
       changes.leases.overtakeAll(database);
     }
   }
 
-  /** Passes a message that was published elsewhere to the subscribers here. */
+  /** Delivers a message that was published on another node to the local subscribers. */
   public void deliver(PubSub.Audience audience, byte[] channel, byte[] message) {
     engine.pubSub().deliver(audience, channel, message);
   }
 
-  // Copies.
+  // Replicas.
 
   /**
-   * Applies an effect: nothing is checked, journalled or reported to clients.
+   * Applies a replicated effect without checking permissions, journaling it or notifying clients.
    *
-   * @throws CommandException where the entries are not as the effect needs them
+   * @throws CommandException if the effect cannot be applied to the local data
    */
   public void apply(int database, Arguments effect) {
     if (database >= engine.databases().count()) {
@@ -212,16 +228,19 @@ public final class RoutedEngine {
     }
   }
 
-  // What all nodes must know beside keys.
+  // Definitions that all nodes share: users and function libraries.
 
-  /** All users and libraries, by kind and name. Code has one byte in each character. */
+  /**
+   * Returns all users and libraries, keyed by kind and name. Library code is encoded with one byte
+   * per character.
+   */
   public SortedMap<String, String> definitions() {
     SortedMap<String, String> all = libraryDefinitions();
     engine.users().descriptions().forEach((name, line) -> all.put(USER + name, line));
     return all;
   }
 
-  /** The libraries among them. */
+  /** Returns only the libraries from {@link #definitions}. */
   public SortedMap<String, String> libraryDefinitions() {
     SortedMap<String, String> all = new TreeMap<>();
     for (Library library : engine.libraries().all()) {
@@ -231,9 +250,10 @@ public final class RoutedEngine {
   }
 
   /**
-   * Sets users and libraries as {@link #definitions} returns them; an empty text removes one.
+   * Updates users and libraries from entries in the format of {@link #definitions}. An empty value
+   * deletes the definition.
    *
-   * @throws CommandException where this node cannot use one
+   * @throws CommandException if a definition is invalid on this node
    */
   public void define(SortedMap<String, String> changed) {
     SortedMap<String, String> users = engine.users().descriptions();

@@ -29,7 +29,9 @@ final class Runner {
   private final Tracking tracking;
   private final BlockedRequests blocking;
 
-  /** The calls that run within each other: {@code EXEC}, its {@code EVAL}, and the script's. */
+  /**
+   * One call per nesting level: {@code EXEC}, an {@code EVAL} inside it, and the script's request.
+   */
   private final Call[] calls = new Call[3];
 
   private int depth;
@@ -50,12 +52,12 @@ final class Runner {
     return blocking;
   }
 
-  /** Changes since the start. */
+  /** Returns the number of changes since startup. */
   long changes() {
     return changes;
   }
 
-  /** Runs a command and journals it; keeps its request if it blocks. */
+  /** Runs a command and journals its changes. If the command blocks, saves its request. */
   void run(Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
     Call one = calls[depth];
     if (spec.is(Flag.WRITE)) {
@@ -78,7 +80,7 @@ final class Runner {
     }
   }
 
-  /** Runs an effect of another node; it is in the journal already. */
+  /** Applies an effect from another node, which has already been journaled. */
   void apply(Session session, CommandSpec spec, Arguments effect, Reply reply) {
     journal.changing(spec, session.database(), effect);
     Call one = calls[depth].begin(session, effect, reply, false);
@@ -86,7 +88,7 @@ final class Runner {
     changes += one.dirty();
   }
 
-  /** Counts and journals what a call has changed. */
+  /** Counts and journals the changes of a completed call. */
   private void keep(Call done) {
     if (done.dirty() > 0) {
       changes += done.dirty();
@@ -116,7 +118,7 @@ final class Runner {
     }
   }
 
-  /** Answers a blocked client as if its timeout had passed, or with an error. */
+  /** Unblocks a client with a timeout reply or an error. Returns false if it is not blocked. */
   boolean unblock(Client client, boolean asError) {
     BlockedRequest waiting = client.waiting;
     if (waiting == null) {
@@ -141,8 +143,8 @@ final class Runner {
   }
 
   /**
-   * Serves the blocked requests whose keys have changed; each of them may change the keys of
-   * others.
+   * Serves the blocked requests whose keys have changed. Repeats as necessary, because serving one
+   * request may change the keys of others.
    */
   void serveReady() {
     while (blocking.hasReady()) {
@@ -167,7 +169,7 @@ final class Runner {
     } catch (CommandException refused) {
       reply.rewind(mark);
       if (refused == CommandErrors.WRONG_TYPE) {
-        return; // The key holds another type: the request waits on.
+        return; // The key has a different type, so the request stays blocked.
       }
       reply.refused(refused);
       observer.counters.error(refused.text());
@@ -185,7 +187,7 @@ final class Runner {
     waiting.client().outbox.unblocked();
   }
 
-  /** Answers the blocked requests whose timeout has passed. */
+  /** Replies to the blocked requests that have timed out. */
   void timeOut(long nowMs) {
     Optional<BlockedRequest> overdue = blocking.overdue(nowMs);
     while (overdue.isPresent()) {

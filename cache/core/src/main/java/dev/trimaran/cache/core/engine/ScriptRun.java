@@ -21,18 +21,19 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The script that is running: checks and runs its requests, and watches its time. A script is one
- * unit of the journal, and time stands still while it runs.
+ * The execution of the current script. Checks and runs the script's requests, and monitors how long
+ * it takes. A script is journaled atomically, and the cache's time does not advance while it runs.
  *
- * <p>Nothing interrupts a script. After {@code busy-reply-threshold} it is <i>busy</i>: other
- * clients then get an error in place of silence, and may kill it as long as it has not written.
+ * <p>A script is never preempted. After {@code busy-reply-threshold} it is <i>busy</i>: other
+ * clients then receive an error instead of waiting, and may kill the script as long as it has not
+ * written.
  */
 final class ScriptRun implements ScriptRunner, ScriptHost {
 
-  /** The time that the code of a library may take. */
+  /** The maximum time for loading the code of a library. */
   private static final long LOAD_NANOS = 500_000_000;
 
-  /** A process that is to end waits no longer than this for a script. */
+  /** The maximum time that a shutdown waits for a script. */
   private static final long LAST_NANOS = 5_000_000_000L;
 
   private static final CommandException NOT_BUSY =
@@ -63,7 +64,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   private final Reply replies;
   private long thresholdNanos;
 
-  // Of the running script.
+  // State of the running script.
   private @Nullable Script script;
   private @Nullable Client client;
   private Arguments request = new Arguments();
@@ -89,12 +90,12 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     replies = new Reply(Long.MAX_VALUE, limits::hasRoom);
   }
 
-  /** Sets after how long a script is busy; 0 for never. */
+  /** Sets the time after which a script is busy. 0 means never. */
   void threshold(long ms) {
     thresholdNanos = ms == 0 || ms > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE : ms * 1_000_000;
   }
 
-  /** The error for other clients while a script is busy; else null. */
+  /** Returns the error for other clients while a script is busy, or null. */
   @Nullable CommandException busyError() {
     return !busy ? null : isFunction() ? CommandErrors.FUNCTION_BUSY : CommandErrors.SCRIPT_BUSY;
   }
@@ -103,7 +104,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     return busy;
   }
 
-  /** Whether a script is running that has run a write. */
+  /** Returns whether a script is running and has executed a write. */
   boolean hasWritten() {
     return script != null && written;
   }
@@ -145,7 +146,10 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     countError(call.reply(), mark);
   }
 
-  /** A script that has declared its flags is refused before it begins, not in its middle. */
+  /**
+   * Checks a script that declares flags up front, so that it fails before it starts rather than
+   * partway through.
+   */
   private void checkDeclaration(Script next, boolean askedReadOnly) {
     if (next.kind() == Script.Kind.PLAIN || next.is(ScriptFlag.NO_WRITES)) {
       return;
@@ -159,7 +163,10 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     }
   }
 
-  /** Counts the error that a script ends with, unless it passes on one that was counted. */
+  /**
+   * Counts the error that a script returned, unless it only propagates an error that was already
+   * counted.
+   */
   private void countError(Reply reply, int mark) {
     if (reply.length() > mark && reply.array()[mark] == '-') {
       String text = new String(reply.array(), mark + 1, reply.length() - mark - 3, UTF_8);
@@ -173,7 +180,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   public Reply call(Arguments inner) {
     Client caller = requireNonNull(client, "no script is running");
     Databases databases = engine.databases();
-    databases.now(databases.now()); // The store cleans up after the requests before.
+    databases.now(databases.now()); // Lets the store clean up after the previous requests.
     replies.clear();
     try {
       CommandSpec spec = find(inner);
@@ -218,8 +225,9 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * A script that has begun to write may finish, whatever the disk and {@code maxmemory} say. Only
-   * the heap stops it: by its entries, and by its effects, which the journal holds until its end.
+   * Checks a write by a script. Once a script has written, it may finish regardless of the disk and
+   * {@code maxmemory}. Only the heap limits it, because the heap must hold both its entries and its
+   * effects, which the journal buffers until the script ends.
    */
   private void checkWrite(CommandSpec spec, Arguments inner) {
     if (!written) {

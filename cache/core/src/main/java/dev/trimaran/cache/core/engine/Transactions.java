@@ -46,7 +46,7 @@ final class Transactions {
     this.users = users;
   }
 
-  /** Whether a command is not queued, even in a transaction. */
+  /** Returns whether a command runs immediately, even inside a transaction. */
   static boolean runsAtOnce(CommandSpec spec) {
     return AT_ONCE.contains(spec.name());
   }
@@ -147,7 +147,9 @@ final class Transactions {
     watches.unwatch(client);
   }
 
-  /** Ends the transaction whose {@code EXEC} was refused; returns the error for the client. */
+  /**
+   * Discards a transaction whose {@code EXEC} was rejected, and returns the error for the client.
+   */
   static CommandException abort(Client client, Watches watches, CommandException reason) {
     end(client, watches);
     String text = reason.text();

@@ -1,31 +1,33 @@
 /**
- * The engine: one cache for one writer. A request of a client goes in, and its reply comes out; the
- * shell also calls {@code tick} when {@code nextTick} is due.
+ * The engine: a single-threaded cache that takes a client's request and produces its reply. The
+ * shell also calls {@code tick} at the time that {@code nextTick} returns.
  *
  * <pre>
- *   request -> Dispatcher      finds the command, counts the arguments
- *           -> CommandChecks   login, rights, memory, subscribed mode
- *           -> PausedRequests  keeps it while CLIENT PAUSE lasts
- *           -> Client.queue    keeps it between MULTI and EXEC
- *           -> Runner -------> a command of another package -> Keyspace
+ *   request -> Dispatcher      finds the command, checks the argument count
+ *           -> CommandChecks   authentication, permissions, memory, subscribed mode
+ *           -> PausedRequests  holds the request during CLIENT PAUSE
+ *           -> Client.queue    holds the request between MULTI and EXEC
+ *           -> Runner -------> command handler (in another package) -> Keyspace
  *                |  |
- *                |  +-> Journal          requests that repeat the change
+ *                |  +-> Journal          requests that reproduce the change
  *                +----> BlockedRequests  requests that wait for a key
  * </pre>
  *
- * <p>A request runs completely before the next one begins, so a command needs no locks and a
- * transaction needs no copy. A command that blocks leaves a copy of its request. When one of its
- * keys changes, the request runs again from its beginning, after the request that made the change.
+ * <p>Each request runs to completion before the next one starts, so commands need no locks and
+ * transactions need no private copy of the data. When a command blocks, the engine saves a copy of
+ * its request. After another request has changed one of its keys, the blocked request runs again
+ * from the start.
  *
- * <p>A change is reported once, by {@link dev.trimaran.cache.core.command.Effects} or {@link
- * dev.trimaran.cache.core.keyspace.StoreListener}, and {@link
- * dev.trimaran.cache.core.engine.CacheEngine} passes it on: to {@code WATCH}, client tracking,
+ * <p>Each change is reported once, through {@link dev.trimaran.cache.core.command.Effects} or
+ * {@link dev.trimaran.cache.core.keyspace.StoreListener}. {@link
+ * dev.trimaran.cache.core.engine.CacheEngine} forwards it to {@code WATCH}, client tracking,
  * leases, keyspace events and blocked requests.
  *
- * <p>What depends on time, chance or rounding is journalled by its effect: an expired key as {@code
- * DEL}, a relative deadline as an absolute one. So a replay gives the same state at any time.
+ * <p>A change that depends on time, randomness or rounding is journaled as its effect. For example,
+ * an expired key is journaled as {@code DEL}, and a relative TTL as an absolute expiry time.
+ * Replaying the journal therefore produces the same state whenever it is done.
  *
- * <p>More in docs/internals/cache.md, section "One request".
+ * <p>See docs/internals/cache.md.
  */
 @NullMarked
 package dev.trimaran.cache.core.engine;
