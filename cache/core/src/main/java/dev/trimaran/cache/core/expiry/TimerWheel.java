@@ -245,7 +245,7 @@ public final class TimerWheel {
     int index = timer % CHUNK;
     long at = Math.max(chunk.dues[index], time);
     int level = (Long.SIZE - 1 - Long.numberOfLeadingZeros((at ^ time) | (SLOTS - 1))) / BITS;
-    Checks.that(level < LEVELS, "a timer is due within the wheel's reach");
+    Checks.that(level < LEVELS, "a timer's due time is within the range of the wheel");
     int slot = (int) (at >>> (level * BITS)) & (SLOTS - 1);
     int list = level * SLOTS + slot;
     int head = heads[list];
@@ -288,7 +288,7 @@ public final class TimerWheel {
   private Chunk linked(int timer) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null) {
-      throw new InvariantViolation("a timer in a list has links");
+      throw new InvariantViolation("the chunk of an armed timer is allocated");
     }
     return chunk;
   }

@@ -80,7 +80,7 @@ public final class Gossip {
   }
 
   Gossip(int self, GossipTimes times, Randomness randomness, Sender sender, GossipBug bug) {
-    Checks.argument(self >= 0, "a run id is not negative");
+    Checks.argument(self >= 0, "the incarnation ID must not be negative");
     this.times = times;
     view = new GossipView(times, randomness, rumours, bug);
     outbox = new GossipOutbox(self, sender, view, rumours);
@@ -255,7 +255,9 @@ public final class Gossip {
    * @throws IllegalArgumentException if there are more than {@link #MOST_FACTS_BYTES}
    */
   public void facts(byte[] mine) {
-    Checks.argument(mine.length <= MOST_FACTS_BYTES, "facts: up to 64 bytes, not " + mine.length);
+    Checks.argument(
+        mine.length <= MOST_FACTS_BYTES,
+        "gossip metadata must be at most 64 bytes, but is " + mine.length);
     if (!Arrays.equals(mine, self.facts.bytes())) {
       self.facts = new Facts(self.facts.number() + 1, mine.clone());
     }

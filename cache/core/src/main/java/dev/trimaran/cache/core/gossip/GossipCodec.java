@@ -66,7 +66,8 @@ final class GossipCodec {
     Decoder in = new Decoder(ByteBuffer.wrap(bytes));
     int format = in.u8();
     if (format != FORMAT) {
-      throw new DecodeException("gossip of format " + format + "; this release reads " + FORMAT);
+      throw new DecodeException(
+          "unsupported gossip format " + format + "; this release supports format " + FORMAT);
     }
     GossipMessage message = new GossipMessage(number(in), body(in), rumours(in));
     in.end();
@@ -88,7 +89,7 @@ final class GossipCodec {
         }
         yield new Push(kind == PUSH_AND_PULL, members);
       }
-      default -> throw new DecodeException("gossip of the unknown kind " + kind);
+      default -> throw new DecodeException("unknown gossip message kind " + kind);
     };
   }
 
@@ -112,7 +113,7 @@ final class GossipCodec {
     long incarnation = number(in);
     int code = in.u8();
     if (code >= HEALTHS.size()) {
-      throw new DecodeException("a member in the unknown health " + code);
+      throw new DecodeException("unknown member health code " + code);
     }
     Health health = HEALTHS.get(code);
     return new Rumour(run, incarnation, health, health == Health.SUSPECT ? run(in) : 0);
@@ -125,7 +126,7 @@ final class GossipCodec {
   private static Facts facts(Decoder in) throws DecodeException {
     Facts facts = new Facts(number(in), array(in.bytes()));
     if (facts.bytes().length > Gossip.MOST_FACTS_BYTES) {
-      throw new DecodeException("facts of " + facts.bytes().length + " bytes");
+      throw new DecodeException("gossip metadata is too long: " + facts.bytes().length + " bytes");
     }
     return facts;
   }
@@ -133,7 +134,7 @@ final class GossipCodec {
   private static int run(Decoder in) throws DecodeException {
     long run = number(in);
     if (run > Integer.MAX_VALUE) {
-      throw new DecodeException("a run id of more than 31 bits");
+      throw new DecodeException("incarnation ID exceeds 31 bits");
     }
     return (int) run;
   }
@@ -141,7 +142,7 @@ final class GossipCodec {
   private static long number(Decoder in) throws DecodeException {
     long number = in.varint();
     if (number < 0) {
-      throw new DecodeException("a number of more than 63 bits");
+      throw new DecodeException("number exceeds 63 bits");
     }
     return number;
   }

@@ -24,10 +24,10 @@ public record GossipTimes(
   public GossipTimes {
     Checks.argument(
         probeTimeoutMs >= 2 && probeTimeoutMs < probeIntervalMs,
-        "a probe's timeout is at least 2 ms, and shorter than its interval");
+        "the probe timeout must be at least 2 ms and shorter than the probe interval");
     Checks.argument(
         gossipIntervalMs > 0 && pushPullIntervalMs > 0 && suspicionProbes > 0,
-        "the intervals and the length of a suspicion are positive");
+        "the gossip intervals and the suspicion period must be positive");
   }
 
   /** A longer time between two calls means that this member did not run. */

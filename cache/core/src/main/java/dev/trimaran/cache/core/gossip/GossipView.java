@@ -47,7 +47,8 @@ final class GossipView {
   /** Takes the members from the table, and returns the new ones. */
   List<GossipPeer> setMembers(Set<Integer> runs, int self) {
     TreeSet<Integer> sorted = new TreeSet<>(runs);
-    Checks.argument(sorted.isEmpty() || sorted.first() >= 0, "a run id is not negative");
+    Checks.argument(
+        sorted.isEmpty() || sorted.first() >= 0, "incarnation IDs must not be negative");
     for (GossipPeer peer : peers) {
       if (!runs.contains(peer.run)) {
         byRun.remove(peer.run);
@@ -173,11 +174,12 @@ final class GossipView {
     for (GossipPeer peer : peers) {
       boolean isSuspect = peer.state.health() == Health.SUSPECT;
       Checks.that(isSuspect == suspicions.containsKey(peer.run), "each suspect has a timer");
-      Checks.that(peer.isDead() != living.contains(peer), "a peer is dead or living");
+      Checks.that(
+          peer.isDead() != living.contains(peer), "a peer is either dead or in the live set");
       notDead += peer.isDead() ? 0 : 1;
       suspects += isSuspect ? 1 : 0;
     }
-    Checks.that(notDead == living.size(), "only members are living");
-    Checks.that(suspects == suspicions.size(), "only members are suspect");
+    Checks.that(notDead == living.size(), "the live set contains only members");
+    Checks.that(suspects == suspicions.size(), "only members are suspected");
   }
 }

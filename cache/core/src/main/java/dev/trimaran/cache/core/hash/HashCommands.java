@@ -72,12 +72,12 @@ public final class HashCommands {
     table.add(
         spec("hlen", 2, "2.0.0", READONLY, FAST)
             .key(KeyUse.ABOUT)
-            .does("Returns how many fields there are.", "key")
+            .does("Returns the number of fields.", "key")
             .runs(reads::length));
     table.add(
         spec("hexists", 3, "2.0.0", READONLY, FAST)
             .key(KeyUse.ABOUT)
-            .does("Returns whether there is a field.", "key field")
+            .does("Returns whether a field exists.", "key field")
             .runs(reads::exists));
     table.add(
         spec("hstrlen", 3, "3.2.0", READONLY, FAST)
@@ -100,23 +100,27 @@ public final class HashCommands {
     table.add(
         spec("hsetnx", 4, "2.0.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.INSERT)
-            .does("Sets the value of a field that does not exist.", "key field value")
+            .does("Sets a field only if it does not exist.", "key field value")
             .runs(writes::setNew));
     table.add(
         spec("hdel", -3, "2.0.0", WRITE, FAST)
             .key(KeyUse.DELETE)
-            .does("Removes fields, and the hash with the last.", "key field [field ...]")
+            .does("Deletes fields. Deletes the hash if no fields remain.", "key field [field ...]")
             .runs(writes::delete));
   }
 
   private static void numbers(CommandTable table, HashNumbers numbers) {
     table.add(
         spec("hincrby", 4, "2.0.0", WRITE, DENYOOM, FAST)
-            .does("Adds to the integer that a field holds, 0 at first.", "key field increment")
+            .does(
+                "Increments the integer value of a field. A missing field counts as 0.",
+                "key field increment")
             .runs(numbers::add));
     table.add(
         spec("hincrbyfloat", 4, "2.6.0", WRITE, DENYOOM, FAST)
-            .does("Adds to the number that a field holds, 0 at first.", "key field increment")
+            .does(
+                "Increments the floating-point value of a field. A missing field counts as 0.",
+                "key field increment")
             .runs(numbers::addFloat));
   }
 
@@ -124,12 +128,12 @@ public final class HashCommands {
     table.add(
         spec("hscan", -3, "2.8.0", READONLY)
             .does(
-                "Goes through fields and values, some at a time.",
+                "Iterates incrementally over fields and values.",
                 "key cursor [MATCH pattern] [COUNT count]")
             .runs(samples::scan));
     table.add(
         spec("hrandfield", -2, "6.2.0", READONLY)
-            .does("Returns fields drawn at random.", "key [count [WITHVALUES]]")
+            .does("Returns random fields.", "key [count [WITHVALUES]]")
             .runs(samples::random));
   }
 
@@ -137,53 +141,53 @@ public final class HashCommands {
     table.add(
         spec("hexpire", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
-            .does("Gives fields so many seconds to live.", "key seconds" + CONDITION + FIELDS)
+            .does("Sets the TTL of fields in seconds.", "key seconds" + CONDITION + FIELDS)
             .runs(deadlines::expire));
     table.add(
         spec("hpexpire", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does(
-                "Gives fields so many milliseconds to live.",
-                "key milliseconds" + CONDITION + FIELDS)
+                "Sets the TTL of fields in milliseconds.", "key milliseconds" + CONDITION + FIELDS)
             .runs(deadlines::expireMs));
     table.add(
         spec("hexpireat", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does(
-                "Gives fields a deadline in seconds since the epoch.",
+                "Sets the expiry time of fields as a Unix time in seconds.",
                 "key unix-time-seconds" + CONDITION + FIELDS)
             .runs(deadlines::expireAt));
     table.add(
         spec("hpexpireat", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does(
-                "Gives fields a deadline in milliseconds since the epoch.",
+                "Sets the expiry time of fields as a Unix time in milliseconds.",
                 "key unix-time-milliseconds" + CONDITION + FIELDS)
             .runs(deadlines::expireAtMs));
     table.add(
         spec("hpersist", -5, "7.4.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Takes the deadlines of fields away.", "key " + FIELDS)
+            .does("Removes the TTL of fields.", "key " + FIELDS)
             .runs(deadlines::persist));
   }
 
   private static void times(CommandTable table, FieldDeadlineReads times) {
     table.add(
         spec("httl", -5, "7.4.0", READONLY, FAST)
-            .does("Returns how many seconds fields have to live.", "key " + FIELDS)
+            .does("Returns the TTL of fields in seconds.", "key " + FIELDS)
             .runs(times::left));
     table.add(
         spec("hpttl", -5, "7.4.0", READONLY, FAST)
-            .does("Returns how many milliseconds fields have to live.", "key " + FIELDS)
+            .does("Returns the TTL of fields in milliseconds.", "key " + FIELDS)
             .runs(times::leftMs));
     table.add(
         spec("hexpiretime", -5, "7.4.0", READONLY, FAST)
-            .does("Returns the deadlines of fields in seconds since the epoch.", "key " + FIELDS)
+            .does("Returns the expiry time of fields as a Unix time in seconds.", "key " + FIELDS)
             .runs(times::at));
     table.add(
         spec("hpexpiretime", -5, "7.4.0", READONLY, FAST)
             .does(
-                "Returns the deadlines of fields in milliseconds since the epoch.", "key " + FIELDS)
+                "Returns the expiry time of fields as a Unix time in milliseconds.",
+                "key " + FIELDS)
             .runs(times::atMs));
   }
 }

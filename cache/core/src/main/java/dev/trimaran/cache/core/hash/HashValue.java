@@ -191,8 +191,8 @@ public final class HashValue implements CollectionValue, Sampleable {
 
   private double earliest(View field) {
     RankedMembers.Cursor first =
-        Objects.requireNonNull(deadlines, "a field has a deadline").ascending(0);
-    Checks.that(first.next(field), "a field has a deadline");
+        Objects.requireNonNull(deadlines, "no field has a TTL").ascending(0);
+    Checks.that(first.next(field), "at least one field has a TTL");
     return first.score();
   }
 
@@ -255,7 +255,7 @@ public final class HashValue implements CollectionValue, Sampleable {
 
   @Override
   public void random(Randomness randomness, View field, View value) {
-    Checks.that(size() > 0, "a field is drawn from a hash that has one");
+    Checks.that(size() > 0, "a random field is requested only from a non-empty hash");
     PackedTable large = table;
     if (large != null) {
       large.random(randomness, field, value);

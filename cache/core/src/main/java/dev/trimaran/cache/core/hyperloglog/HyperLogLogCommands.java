@@ -37,17 +37,17 @@ public final class HyperLogLogCommands {
     table.add(
         spec("pfcount", -2, READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ_AND_NOTE))
-            .does("Estimates how many different elements were added.", "key [key ...]")
+            .does("Estimates the number of distinct elements that were added.", "key [key ...]")
             .runs(all::count));
     table.add(
         spec("pfmerge", -2, WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_INSERT), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does("Makes one HyperLogLog of several.", "destkey [sourcekey [sourcekey ...]]")
+            .does("Merges several HyperLogLogs into one.", "destkey [sourcekey [sourcekey ...]]")
             .runs(all::merge));
     table.add(
         spec("pfdebug", 3, WRITE, DENYOOM, ADMIN)
             .keys(KeySpec.at(2, KeyUse.READ_AND_NOTE))
-            .does("Returns the inner form of a HyperLogLog.", "subcommand key")
+            .does("Shows the internal representation of a HyperLogLog.", "subcommand key")
             .runs(new HyperLogLogDebug()::run));
   }
 }

@@ -41,7 +41,7 @@ public final class KeysCommands {
     table.add(
         spec("unlink", -2, "4.0.0", WRITE, FAST)
             .keys(KeySpec.range(1, -1, 1, KeyUse.REMOVE))
-            .does("Removes keys; their memory is given back later.", "key [key ...]")
+            .does("Removes keys. Their memory is freed later.", "key [key ...]")
             .runs(BasicKeyCommands::remove));
     table.add(
         spec("exists", -2, "1.0.0", READONLY, FAST)
@@ -51,7 +51,8 @@ public final class KeysCommands {
     table.add(
         spec("touch", -2, "3.2.1", READONLY, FAST)
             .keys(KeySpec.range(1, -1, 1, KeyUse.ABOUT))
-            .does("Counts the keys that exist, as a use of each.", "key [key ...]")
+            .does(
+                "Updates the last access time of keys and returns how many exist.", "key [key ...]")
             .runs(BasicKeyCommands::touch));
     table.add(
         spec("type", 2, "1.0.0", READONLY, FAST)
@@ -64,48 +65,47 @@ public final class KeysCommands {
     table.add(
         spec("expire", -3, "1.0.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Lets a key expire after some seconds.", "key seconds" + DEADLINE_OPTIONS)
+            .does("Sets the TTL of a key in seconds.", "key seconds" + DEADLINE_OPTIONS)
             .runs(new ExpireCommands("expire", 1000, true)));
     table.add(
         spec("pexpire", -3, "2.6.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does(
-                "Lets a key expire after some milliseconds.", "key milliseconds" + DEADLINE_OPTIONS)
+            .does("Sets the TTL of a key in milliseconds.", "key milliseconds" + DEADLINE_OPTIONS)
             .runs(new ExpireCommands("pexpire", 1, true)));
     table.add(
         spec("expireat", -3, "1.2.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
             .does(
-                "Lets a key expire at a time in seconds.",
+                "Sets the expiry time of a key as a Unix time in seconds.",
                 "key unix-time-seconds" + DEADLINE_OPTIONS)
             .runs(new ExpireCommands("expireat", 1000, false)));
     table.add(
         spec("pexpireat", -3, "2.6.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
             .does(
-                "Lets a key expire at a time in milliseconds.",
+                "Sets the expiry time of a key as a Unix time in milliseconds.",
                 "key unix-time-milliseconds" + DEADLINE_OPTIONS)
             .runs(new ExpireCommands("pexpireat", 1, false)));
     table.add(
         spec("persist", 2, "2.2.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Takes a key's deadline away.", "key")
+            .does("Removes the TTL of a key.", "key")
             .runs(ExpireCommands::persist));
     table.add(
         spec("ttl", 2, "1.0.0", READONLY, FAST)
-            .does("Returns the seconds a key has left.", "key")
+            .does("Returns the TTL of a key in seconds.", "key")
             .runs(call -> ExpireCommands.reply(call, 1000, true)));
     table.add(
         spec("pttl", 2, "2.6.0", READONLY, FAST)
-            .does("Returns the milliseconds a key has left.", "key")
+            .does("Returns the TTL of a key in milliseconds.", "key")
             .runs(call -> ExpireCommands.reply(call, 1, true)));
     table.add(
         spec("expiretime", 2, "7.0.0", READONLY, FAST)
-            .does("Returns when a key expires, in seconds.", "key")
+            .does("Returns the expiry time of a key as a Unix time in seconds.", "key")
             .runs(call -> ExpireCommands.reply(call, 1000, false)));
     table.add(
         spec("pexpiretime", 2, "7.0.0", READONLY, FAST)
-            .does("Returns when a key expires, in milliseconds.", "key")
+            .does("Returns the expiry time of a key as a Unix time in milliseconds.", "key")
             .runs(call -> ExpireCommands.reply(call, 1, false)));
   }
 
@@ -113,19 +113,19 @@ public final class KeysCommands {
     table.add(
         spec("keys", 2, "1.0.0", READONLY)
             .keys()
-            .does("Returns all keys that a pattern accepts.", "pattern")
+            .does("Returns all keys that match a pattern.", "pattern")
             .runs(iteration::keys));
     table.add(
         spec("scan", -2, "2.8.0", READONLY)
             .keys()
             .does(
-                "Returns the next keys of the database.",
+                "Iterates incrementally over the keys of the database.",
                 "cursor [MATCH pattern] [COUNT count] [TYPE type]")
             .runs(iteration::scan));
     table.add(
         spec("randomkey", 1, "1.0.0", READONLY)
             .keys()
-            .does("Returns a key drawn at random.", "")
+            .does("Returns a random key.", "")
             .runs(iteration::random));
   }
 
@@ -133,12 +133,12 @@ public final class KeysCommands {
     table.add(
         spec("rename", 3, "1.0.0", WRITE)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.OVERWRITE))
-            .does("Gives a key another name, in place of what has it.", "key newkey")
+            .does("Renames a key, overwriting the destination.", "key newkey")
             .runs(call -> RenameCommands.rename(call, false)));
     table.add(
         spec("renamenx", 3, "1.0.0", WRITE, FAST)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.CREATE))
-            .does("Gives a key another name that is free.", "key newkey")
+            .does("Renames a key only if the destination does not exist.", "key newkey")
             .runs(call -> RenameCommands.rename(call, true)));
     table.add(
         spec("move", 3, "1.0.0", WRITE, FAST)

@@ -23,23 +23,25 @@ final class MemoryCommand {
     return CommandSpec.named("memory")
         .arity(-2)
         .group(Group.SERVER, "4.0.0")
-        .does("Shows the use of memory.", "")
+        .does("Reports memory usage.", "")
         .with(
             CommandSpec.named("memory|usage")
                 .arity(-3)
                 .flags(READONLY)
                 .keys(KeySpec.at(2, KeyUse.ABOUT))
                 .group(Group.SERVER, "4.0.0")
-                .does("Returns the bytes that a key and its value take.", "key [SAMPLES count]")
+                .does(
+                    "Returns the memory used by a key and its value, in bytes.",
+                    "key [SAMPLES count]")
                 .runs(MemoryCommand::usage))
-        .with(sub("stats", "Returns what takes how many bytes.").runs(MemoryReport::stats))
+        .with(sub("stats", "Returns a breakdown of memory usage.").runs(MemoryReport::stats))
         .with(sub("doctor", "Reports problems with memory.").runs(MemoryReport::doctor))
         .with(
             sub("malloc-stats", "Describes the allocator.")
                 .runs(
                     call -> call.reply().verbatim("Stats not supported for the current allocator")))
         .with(
-            sub("purge", "Gives back what is free: nothing has to be done for that.")
+            sub("purge", "Has no effect. Unused memory is freed automatically.")
                 .runs(call -> call.reply().ok()))
         .contains();
   }

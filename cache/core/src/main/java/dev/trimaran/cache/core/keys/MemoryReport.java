@@ -73,15 +73,15 @@ final class MemoryReport {
       finding =
           String.format(
                   Locale.ROOT,
-                  "The entries take %d of %d bytes: each write that makes them more evicts others,"
-                      + " or is",
+                  "The entries use %d of %d bytes. Writes that need more memory evict other keys or"
+                      + " are",
                   used,
                   most)
-              + " refused. Raise maxmemory, or see INFO stats for evicted_keys.\n";
+              + " rejected. Raise maxmemory, or check evicted_keys in INFO stats.\n";
     } else if (used < SMALL_BYTES) {
-      finding = "The cache is nearly empty: there is nothing to look into.\n";
+      finding = "The cache is nearly empty, so there is nothing to analyze.\n";
     } else {
-      finding = "Nothing is wrong with the memory of this cache.\n";
+      finding = "No memory problems were found.\n";
     }
     call.reply().verbatim(finding);
   }

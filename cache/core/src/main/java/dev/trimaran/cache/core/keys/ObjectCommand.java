@@ -25,13 +25,26 @@ public final class ObjectCommand {
     return CommandSpec.named("object")
         .arity(-2)
         .group(Group.GENERIC, "2.2.3")
-        .does("Returns how a value is held.", "")
+        .does("Inspects how a value is stored.", "")
         .with(about("encoding", "2.2.3", "Returns a value's encoding.", ObjectCommand::encoding))
-        .with(about("freq", "4.0.0", "Returns how often a key is used.", ObjectCommand::frequency))
         .with(
-            about("idletime", "2.2.3", "Returns how long a key was not used.", ObjectCommand::idle))
+            about(
+                "freq",
+                "4.0.0",
+                "Returns a key's access frequency counter.",
+                ObjectCommand::frequency))
         .with(
-            about("refcount", "2.2.3", "Returns a value's references.", ObjectCommand::references))
+            about(
+                "idletime",
+                "2.2.3",
+                "Returns the seconds since a key was last accessed.",
+                ObjectCommand::idle))
+        .with(
+            about(
+                "refcount",
+                "2.2.3",
+                "Returns a value's reference count.",
+                ObjectCommand::references))
         .contains();
   }
 

@@ -25,31 +25,37 @@ public final class LeaseCommands {
     table.add(
         spec("getlease", -3, WRITE, FAST, BLOCKING)
             .does(
-                "Returns a value, or grants one client the right to load it.",
+                "Returns a value, or grants one client a lease to load it.",
                 "key lease-milliseconds [WAIT milliseconds] [EARLY milliseconds]")
             .runs(loads::get));
     table.add(
         spec("setlease", -4, WRITE, DENYOOM, FAST)
             .key(KeyUse.OVERWRITE)
             .does(
-                "Stores what was loaded, unless the key was changed or removed meanwhile.",
+                "Stores a loaded value, unless the key was changed or deleted since the lease was"
+                    + " granted.",
                 "key token value [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds] [SOFT milliseconds]")
             .runs(loads::set));
     table.add(
         spec("dellease", 3, WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Gives back the right to load a key; the next that waits has it.", "key token")
+            .does(
+                "Releases a lease, so that the next waiting client can load the key.", "key token")
             .runs(loads::release));
     table.add(
         spec("softexpire", 3, WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Lets a value become stale after some milliseconds.", "key milliseconds")
+            .does(
+                "Sets the soft TTL, after which a value is stale, in milliseconds.",
+                "key milliseconds")
             .runs(call -> SoftExpireCommands.set(call, true)));
     table.add(
         spec("softexpireat", 3, WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Lets a value become stale at a time.", "key unix-time-milliseconds")
+            .does(
+                "Sets the Unix time in milliseconds at which a value becomes stale.",
+                "key unix-time-milliseconds")
             .runs(call -> SoftExpireCommands.set(call, false)));
     table.add(
         spec("softttl", 2, READONLY, FAST)

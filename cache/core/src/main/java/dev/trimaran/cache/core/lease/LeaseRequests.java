@@ -23,7 +23,8 @@ final class LeaseRequests {
   static final long LONGEST_MS = 3_600_000;
 
   private static final CommandException LENGTH =
-      new CommandException("ERR a lease lasts from 1 to " + LONGEST_MS + " milliseconds");
+      new CommandException(
+          "ERR the lease duration must be between 1 and " + LONGEST_MS + " milliseconds");
 
   /** Not the shared error: a blocked request that throws that one continues to wait. */
   private static final CommandException WRONG_TYPE =

@@ -51,7 +51,7 @@ public final class ListCommands {
       table.add(
           spec(side + "pop", -2, "1.0.0", WRITE, FAST)
               .key(KeyUse.READ_AND_DELETE)
-              .does("Takes elements from the " + where + ".", "key [count]")
+              .does("Removes and returns elements from the " + where + ".", "key [count]")
               .runs(call -> ends.pop(call, left)));
     }
   }
@@ -60,11 +60,11 @@ public final class ListCommands {
     table.add(
         spec("llen", 2, "1.0.0", READONLY, FAST)
             .key(KeyUse.ABOUT)
-            .does("Returns how long a list is.", "key")
+            .does("Returns the length of a list.", "key")
             .runs(within::length));
     table.add(
         spec("lrange", 4, "1.0.0", READONLY)
-            .does("Returns the elements from one index to another.", "key start stop")
+            .does("Returns the elements in a range of indexes.", "key start stop")
             .runs(within::range));
     table.add(
         spec("lindex", 3, "1.0.0", READONLY)
@@ -78,22 +78,24 @@ public final class ListCommands {
     table.add(
         spec("lrem", 4, "1.0.0", WRITE)
             .key(KeyUse.DELETE)
-            .does("Removes elements of a value.", "key count element")
+            .does("Removes elements that equal a value.", "key count element")
             .runs(within::remove));
     table.add(
         spec("ltrim", 4, "1.0.0", WRITE)
             .key(KeyUse.DELETE)
-            .does("Keeps the elements from one index to another.", "key start stop")
+            .does("Trims a list to a range of indexes.", "key start stop")
             .runs(within::trim));
     table.add(
         spec("linsert", 5, "2.2.0", WRITE, DENYOOM)
             .key(KeyUse.INSERT)
-            .does("Inserts an element beside another.", "key BEFORE|AFTER pivot element")
+            .does(
+                "Inserts an element before or after another element.",
+                "key BEFORE|AFTER pivot element")
             .runs(within::insert));
     table.add(
         spec("lpos", -3, "6.0.6", READONLY)
             .does(
-                "Returns where an element is.",
+                "Returns the indexes of matching elements.",
                 "key element [RANK rank] [COUNT num-matches] [MAXLEN len]")
             .runs(within::positions));
   }
@@ -103,25 +105,29 @@ public final class ListCommands {
         spec("lmove", 5, "6.2.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
             .does(
-                "Takes an element from one list and adds it to another.",
+                "Pops an element from one list and pushes it onto another.",
                 "source destination LEFT|RIGHT LEFT|RIGHT")
             .runs(call -> ends.move(call, Lists.left(call, 3), Lists.left(call, 4))));
     table.add(
         spec("rpoplpush", 3, "1.2.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does("Takes from the right, adds on the left.", "source destination")
+            .does(
+                "Pops the last element of one list and prepends it to another.",
+                "source destination")
             .runs(call -> ends.move(call, false, true)));
     table.add(
         spec("blmove", 6, "6.2.0", WRITE, DENYOOM, NOSCRIPT, BLOCKING)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
             .does(
-                "As LMOVE; waits for an element.",
+                "Like LMOVE, but blocks until an element is available.",
                 "source destination LEFT|RIGHT LEFT|RIGHT timeout")
             .runs(call -> waits.move(call, Lists.left(call, 3), Lists.left(call, 4))));
     table.add(
         spec("brpoplpush", 4, "2.2.0", WRITE, DENYOOM, NOSCRIPT, BLOCKING)
             .keys(KeySpec.at(1, KeyUse.READ_AND_DELETE), KeySpec.at(2, KeyUse.INSERT))
-            .does("As RPOPLPUSH; waits for an element.", "source destination timeout")
+            .does(
+                "Like RPOPLPUSH, but blocks until an element is available.",
+                "source destination timeout")
             .runs(call -> waits.move(call, false, true)));
   }
 
@@ -130,28 +136,28 @@ public final class ListCommands {
         spec("blpop", -3, "2.0.0", WRITE, NOSCRIPT, BLOCKING)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes from the left of the first list that has something.",
+                "Pops from the left of the first non-empty list, blocking if all are empty.",
                 "key [key ...] timeout")
             .runs(call -> waits.pop(call, true)));
     table.add(
         spec("brpop", -3, "2.0.0", WRITE, NOSCRIPT, BLOCKING)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes from the right of the first list that has something.",
+                "Pops from the right of the first non-empty list, blocking if all are empty.",
                 "key [key ...] timeout")
             .runs(call -> waits.pop(call, false)));
     table.add(
         spec("lmpop", -4, "7.0.0", WRITE, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes elements from the first list that has some.",
+                "Pops elements from the first non-empty list.",
                 "numkeys key [key ...] LEFT|RIGHT [COUNT count]")
             .runs(call -> waits.popMany(call, 1, false)));
     table.add(
         spec("blmpop", -5, "7.0.0", WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.counted(2, KeyUse.READ_AND_DELETE))
             .does(
-                "As LMPOP; waits for an element.",
+                "Like LMPOP, but blocks until an element is available.",
                 "timeout numkeys key [key ...] LEFT|RIGHT [COUNT count]")
             .runs(call -> waits.popMany(call, 2, true)));
   }

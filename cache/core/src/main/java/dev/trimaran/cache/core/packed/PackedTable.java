@@ -145,7 +145,7 @@ public final class PackedTable {
 
   /** Shows a record, each with the same chance. The table is not empty. */
   public void random(Randomness randomness, View key, View value) {
-    Checks.that(size > 0, "a record is drawn where there is one");
+    Checks.that(size > 0, "a random record is requested only from a non-empty table");
     int most = segments == 1 ? all[0].slots() : Segment.MOST_SLOTS;
     while (true) {
       Segment segment = all[randomness.nextInt(segments)];
