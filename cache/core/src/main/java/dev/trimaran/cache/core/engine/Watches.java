@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** The keys under {@code WATCH}: a transaction fails if one of its client's keys has changed. */
+/**
+ * The keys under {@code WATCH}. A transaction fails if any key that its client watches has changed.
+ */
 final class Watches {
 
   private final Map<DatabaseKey, List<Client>> watchers = new HashMap<>();
@@ -44,7 +46,7 @@ final class Watches {
     }
   }
 
-  /** A database is about to be emptied, or to get the contents of another. */
+  /** Called before a database is flushed or swapped with another database. */
   void emptied(Keyspace keys, Keyspace by) {
     watchers.forEach((key, clients) -> {
       if (key.database() == keys.number() && (exists(keys, key) || exists(by, key))) {
@@ -58,7 +60,7 @@ final class Watches {
     return keys.find(bytes, 0, bytes.length, Access.PEEK) != Keyspace.ABSENT;
   }
 
-  /** Whether a watched key has expired; the store may not have removed it yet. */
+  /** Returns whether a watched key has expired, even if the store has not removed it yet. */
   static boolean anyExpired(Client client, IntFunction<Keyspace> databases) {
     for (WatchedKey watched : client.watched) {
       Keyspace keys = databases.apply(watched.key().database());

@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.eviction;
 
 /**
- * The best candidates that sampling has come across, best last, as in Redis 3.0 and later:
- * candidates of one eviction are kept for the next, so that few samples come close to the true
- * order. A candidate is a hash and the number of a database; the caller checks whether the entry
- * still exists and is still as idle.
+ * The pool of the best eviction candidates found by sampling, sorted with the best last. As in
+ * Redis 3.0 and later, the pool is kept between evictions, so that a few samples approximate the
+ * true order. A candidate is a key hash and a database number. The caller must check that the entry
+ * still exists and has not been used since.
  */
 public final class Candidates {
 
@@ -15,7 +15,7 @@ public final class Candidates {
   private final long[] ranks = new long[SIZE];
   private int count;
 
-  /** Keeps an entry if it ranks higher than the lowest that is kept, or if there is room. */
+  /** Adds a candidate if the pool has room or the candidate outranks the lowest one in the pool. */
   public void offer(long hash, int database, long rank) {
     for (int i = 0; i < count; i++) {
       if (hashes[i] == hash && databases[i] == database) {
@@ -41,7 +41,7 @@ public final class Candidates {
     ranks[at] = rank;
   }
 
-  /** Takes the best from among them; returns whether there was any. */
+  /** Removes the best candidate from the pool. Returns false if the pool is empty. */
   public boolean take() {
     if (count == 0) {
       return false;
@@ -50,17 +50,17 @@ public final class Candidates {
     return true;
   }
 
-  /** The hash of the one that was taken. */
+  /** Returns the hash of the candidate last removed by {@link #take}. */
   public long hash() {
     return hashes[count];
   }
 
-  /** The database of the one that was taken. */
+  /** Returns the database of the candidate last removed by {@link #take}. */
   public int database() {
     return databases[count];
   }
 
-  /** The rank it had when it was offered. */
+  /** Returns the rank that the removed candidate had when it was offered. */
   public long rank() {
     return ranks[count];
   }

@@ -3,11 +3,12 @@ package dev.trimaran.cache.core.eviction;
 import java.util.Arrays;
 
 /**
- * The ghost queue of S3-FIFO: remembers which keys were evicted from the small queue a short time
- * ago, by fingerprints (Yang and others, "FIFO queues are all you need for cache eviction", SOSP
- * 2023, section 4). A table of four-way buckets; a slot is 16 bits of the hash and 16 of the time,
- * which is counted in evictions. A fingerprint is valid for as many evictions as the table has
- * slots; a full bucket drops its oldest.
+ * The ghost queue of S3-FIFO, which stores fingerprints of the keys recently evicted from the small
+ * queue (Yang et al., "FIFO queues are all you need for cache eviction", SOSP 2023, section 4).
+ *
+ * <p>It is a hash table with four slots per bucket. A slot holds 16 bits of the hash and a 16-bit
+ * timestamp, measured in evictions. A fingerprint stays valid for as many evictions as the table
+ * has slots. A full bucket drops its oldest fingerprint.
  */
 public final class Ghosts {
 
@@ -23,19 +24,19 @@ public final class Ghosts {
   private long evictions;
   private long bytes;
 
-  /** How many evictions are remembered. */
+  /** Returns the number of evictions that the table can remember. */
   public long capacity() {
     return slots;
   }
 
-  /** Bytes held. */
+  /** Returns the memory used, in bytes. */
   public long bytes() {
     return bytes;
   }
 
   /**
-   * Fits the table to the number of entries in the cache; forgets all ghosts if that has changed
-   * much.
+   * Resizes the table if the number of entries in the cache has changed substantially. Resizing
+   * discards all fingerprints.
    */
   public void fit(long entries) {
     if (slots == 0 || entries > 2 * slots || entries < slots / 4 && slots > SMALLEST) {
@@ -47,14 +48,14 @@ public final class Ghosts {
     }
   }
 
-  /** Forgets all and holds nothing. */
+  /** Discards all fingerprints and frees the table. */
   public void clear() {
     chunks = new int[0][];
     slots = 0;
     bytes = 0;
   }
 
-  /** Remembers that the key of this hash was evicted. */
+  /** Records that the key with this hash was evicted. */
   public void add(long hash) {
     if (slots == 0) {
       return;
@@ -76,7 +77,7 @@ public final class Ghosts {
     chunk[oldest] = fingerprint(hash) << 16 | now();
   }
 
-  /** Whether the key of this hash was evicted a short time ago. */
+  /** Returns whether the key with this hash was evicted recently. */
   public boolean remembers(long hash) {
     if (slots == 0) {
       return false;
@@ -95,12 +96,12 @@ public final class Ghosts {
     return false;
   }
 
-  /** The first slot of the bucket; the first bits of the hash choose it. */
+  /** Returns the first slot of the bucket, which is selected by the high bits of the hash. */
   private long bucket(long hash) {
     return (hash >>> 32) * (slots / WAYS) >>> 32 << 2;
   }
 
-  /** Of bits that do not choose the bucket; never 0, which marks an empty slot. */
+  /** Uses hash bits that do not select the bucket. Never returns 0, which marks an empty slot. */
   private static int fingerprint(long hash) {
     return (int) hash & 0xFFFF | 1;
   }

@@ -4,7 +4,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries are evicted when memory is short: Redis's policies under its names, and S3-FIFO.
+ * The eviction policy, which selects the entries to evict when memory is full. Supports Redis's
+ * policies under their Redis names, plus S3-FIFO.
  */
 public enum Policy {
   NOEVICTION(Ranking.NONE, false),
@@ -17,19 +18,21 @@ public enum Policy {
   VOLATILE_RANDOM(Ranking.CHANCE, true),
   VOLATILE_TTL(Ranking.DEADLINE, true);
 
-  /** How a policy chooses. */
+  /** How a policy selects the entry to evict. */
   public enum Ranking {
     /** Evicts nothing. */
     NONE,
-    /** S3-FIFO: a small queue, a main queue, and the ghosts of those that left the small one. */
+    /**
+     * S3-FIFO: a small queue, a main queue, and a ghost queue of keys evicted from the small queue.
+     */
     QUEUES,
-    /** The longest unused of a sample. */
+    /** The least recently used entry of a sample. */
     RECENCY,
-    /** The least used of a sample. */
+    /** The least frequently used entry of a sample. */
     FREQUENCY,
-    /** Any. */
+    /** A random entry. */
     CHANCE,
-    /** The one that expires first. */
+    /** The entry that expires first. */
     DEADLINE
   }
 
@@ -45,17 +48,17 @@ public enum Policy {
     return ranking;
   }
 
-  /** Whether it takes only keys that have a deadline. */
+  /** Returns whether the policy evicts only keys that have a TTL. */
   public boolean volatileOnly() {
     return volatileOnly;
   }
 
-  /** As {@code maxmemory-policy} has it: {@code allkeys-lru}. */
+  /** Returns the value for {@code maxmemory-policy}, such as {@code allkeys-lru}. */
   public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The policy of that name, in any case, or null. */
+  /** Returns the policy with the given name, ignoring case, or null. */
   public static @Nullable Policy of(String text) {
     for (Policy policy : values()) {
       if (policy.text().equalsIgnoreCase(text)) {

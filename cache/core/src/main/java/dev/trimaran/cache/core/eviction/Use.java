@@ -1,13 +1,14 @@
 package dev.trimaran.cache.core.eviction;
 
 /**
- * The use of an entry in 32 bits: the second of its last use in 24, which come round after 194
- * days, and a counter in 8. The counter is S3-FIFO's, up to {@value #QUEUE_MOST}, or that of
- * Redis's LFU: it grows with the logarithm of the uses and loses one for each idle minute.
+ * Packs the access statistics of an entry into 32 bits. The low 24 bits are the time of the last
+ * access in seconds, which wraps around after 194 days. The high 8 bits are a counter. Under
+ * S3-FIFO, it counts accesses up to {@value #QUEUE_MOST}. Under LFU, it works as in Redis: it grows
+ * with the logarithm of the number of accesses and decreases by one for each idle minute.
  */
 public final class Use {
 
-  /** S3-FIFO counts so far. */
+  /** The maximum value of the S3-FIFO counter. */
   public static final int QUEUE_MOST = 3;
 
   /** The counter of a new entry under LFU, so that it is not the first to be evicted. */
@@ -20,12 +21,12 @@ public final class Use {
 
   private Use() {}
 
-  /** The clock of a time in milliseconds. */
+  /** Converts a time in milliseconds to the 24-bit clock. */
   public static int clock(long nowMs) {
     return (int) (nowMs / 1000) & CLOCK_MASK;
   }
 
-  /** That of an entry just made. */
+  /** Returns the statistics of a newly created entry. */
   public static int fresh(Policy.Ranking ranking, int clock) {
     return of(ranking == Policy.Ranking.FREQUENCY ? NEW_FREQUENCY : 0, clock);
   }
@@ -34,7 +35,7 @@ public final class Use {
     return counter << 24 | clock;
   }
 
-  /** The second of the last use. */
+  /** Returns the clock value of the last access. */
   public static int clockOf(int use) {
     return use & CLOCK_MASK;
   }
@@ -44,9 +45,9 @@ public final class Use {
   }
 
   /**
-   * That of an entry which is used once more.
+   * Returns the statistics after one more access.
    *
-   * @param dice a random number, of which LFU takes 31 bits
+   * @param dice a random number; LFU uses 31 bits of it
    */
   public static int used(int use, Policy.Ranking ranking, int clock, int dice) {
     return switch (ranking) {
@@ -57,9 +58,9 @@ public final class Use {
   }
 
   /**
-   * The use of a new entry with the idle time or the LFU frequency that it had elsewhere; a
-   * negative value means unknown. As in Redis, LFU ignores the idle time, which would decay its
-   * counter.
+   * Returns the statistics of a new entry that is restored with the idle time or LFU frequency it
+   * had on another server. A negative value means unknown. As in Redis, LFU ignores the idle time,
+   * which would otherwise decay the counter.
    */
   public static int restored(int fresh, Policy.Ranking ranking, long idleSeconds, int frequency) {
     int counter = counter(fresh);
@@ -71,17 +72,17 @@ public final class Use {
     return of(counter, (clockOf(fresh) - idle) & CLOCK_MASK);
   }
 
-  /** Seconds since the last use. */
+  /** Returns the number of seconds since the last access. */
   public static int idleSeconds(int use, int clock) {
     return (clock - use) & CLOCK_MASK;
   }
 
-  /** LFU's counter as of now. */
+  /** Returns the LFU counter after decay. */
   public static int frequency(int use, int clock) {
     return Math.max(0, counter(use) - idleSeconds(use, clock) / DECAY_SECONDS);
   }
 
-  /** One more with a chance that falls as the counter grows. */
+  /** Increments the counter with a probability that decreases as the counter grows. */
   private static int counted(int counter, int dice) {
     if (counter >= MOST) {
       return MOST;

@@ -1,4 +1,4 @@
-/** The eviction policies, and how the use of an entry is counted. */
+/** The eviction policies, and the access statistics that they keep for each entry. */
 @NullMarked
 package dev.trimaran.cache.core.eviction;
 

@@ -6,26 +6,27 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hierarchical timer wheel in milliseconds (Varghese and Lauck 1987, scheme 7): {@value #LEVELS}
- * levels of 64 slots, a slot of a level as long as the whole level below. A timer is a number; its
- * links lie in arrays by number, so that arming, disarming and moving one cost no allocation.
+ * A hierarchical timer wheel with millisecond resolution (Varghese and Lauck 1987, scheme 7). It
+ * has {@value #LEVELS} levels of 64 slots, and each slot spans as much time as the whole level
+ * below. Timers are identified by number, and their list links are stored in arrays indexed by that
+ * number, so arming, disarming and rescheduling a timer do not allocate.
  *
- * <p>A timer lies on the level of the highest group of six bits in which its due time differs from
- * the wheel's time. So all timers of a level are due before all those of the level above, and the
- * first occupied slot of the lowest occupied level holds the next.
+ * <p>A timer's level is determined by the highest group of six bits in which its due time differs
+ * from the wheel's time. All timers on one level are therefore due before those on the level above,
+ * and the next timer is in the first occupied slot of the lowest occupied level.
  *
- * <p>Timers come in chunks of {@value #CHUNK} numbers; a chunk takes memory once one of its timers
- * has been armed, until it is dropped.
+ * <p>Timer numbers are grouped into chunks of {@value #CHUNK}. A chunk is allocated when one of its
+ * timers is first armed, and is kept until it is dropped.
  */
 public final class TimerWheel {
 
-  /** How many timers share the memory of a chunk. */
+  /** The number of timers in a chunk. */
   public static final int CHUNK = 128;
 
-  /** The due time of a timer that is not armed, and the result of {@link #next} without any. */
+  /** The due time of an unarmed timer, and the result of {@link #next} if no timer is armed. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** Bytes of one chunk. */
+  /** The size of one chunk in bytes. */
   public static final long CHUNK_BYTES =
       24 + 16 + CHUNK * 8L + 2 * (16 + CHUNK * 4L) + 16 + CHUNK * 2L;
 
@@ -41,7 +42,10 @@ public final class TimerWheel {
   private int armed;
   private long time;
 
-  /** The links of some timers; {@code slots} has the list of the wheel in which each one is. */
+  /**
+   * The due times and list links of a chunk of timers. {@code slots} holds the wheel slot of each
+   * timer.
+   */
   private static final class Chunk {
     final long[] dues = new long[CHUNK];
     final int[] nexts = new int[CHUNK];
@@ -53,28 +57,28 @@ public final class TimerWheel {
     }
   }
 
-  /** A wheel without timers at that time. */
+  /** Creates an empty wheel set to the given time. */
   public TimerWheel(long time) {
     this.time = time;
     Arrays.fill(heads, NONE);
   }
 
-  /** The time of the wheel. */
+  /** Returns the wheel's current time. */
   public long time() {
     return time;
   }
 
-  /** How many timers are armed. */
+  /** Returns the number of armed timers. */
   public int armed() {
     return armed;
   }
 
-  /** Bytes held by the chunks in use. */
+  /** Returns the memory used by the allocated chunks, in bytes. */
   public long bytes() {
     return chunkCount * CHUNK_BYTES;
   }
 
-  /** When a timer is due, or {@link #NEVER}. */
+  /** Returns the due time of a timer, or {@link #NEVER}. */
   public long due(int timer) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null || chunk.slots[timer % CHUNK] == NONE) {
@@ -83,7 +87,7 @@ public final class TimerWheel {
     return chunk.dues[timer % CHUNK];
   }
 
-  /** Arms a timer, or moves it to another time; one in the past is due immediately. */
+  /** Arms or reschedules a timer. A timer with a due time in the past is due immediately. */
   public void arm(int timer, long due) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null) {
@@ -95,7 +99,7 @@ public final class TimerWheel {
     link(chunk, timer);
   }
 
-  /** Disarms a timer, armed or not. */
+  /** Disarms a timer. Does nothing if it is not armed. */
   public void disarm(int timer) {
     Chunk chunk = chunkOf(timer);
     if (chunk != null && chunk.slots[timer % CHUNK] != NONE) {
@@ -103,7 +107,7 @@ public final class TimerWheel {
     }
   }
 
-  /** Disarms all timers of a chunk and gives back its memory. */
+  /** Disarms all timers of a chunk and frees its memory. */
   public void drop(int number) {
     Chunk chunk = number < chunks.length ? chunks[number] : null;
     if (chunk == null) {
@@ -119,8 +123,9 @@ public final class TimerWheel {
   }
 
   /**
-   * Moves the time on, at most to {@code now}, up to the next timer that is due then; disarms and
-   * returns it, -1 where there is none. Timers come in the order of their due times.
+   * Advances the wheel to the next timer that is due at or before {@code now}, and disarms and
+   * returns that timer. Returns -1 if no timer is due. Timers are returned in order of their due
+   * times.
    */
   public int poll(long now) {
     if (now < time) {
@@ -150,8 +155,8 @@ public final class TimerWheel {
   }
 
   /**
-   * The earliest time at which {@link #poll} may have something: never later than the due time of
-   * any timer; {@link #NEVER} where none is armed.
+   * Returns the earliest time at which {@link #poll} may return a timer, or {@link #NEVER} if no
+   * timer is armed. The result is never later than the due time of any timer.
    */
   public long next() {
     int level = lowest();
@@ -161,7 +166,10 @@ public final class TimerWheel {
     return begin(level, Long.numberOfTrailingZeros(occupied[level]));
   }
 
-  /** The first timer of the slot that is due next, -1 where none is armed; it stays armed. */
+  /**
+   * Returns the first timer of the slot that is due next without disarming it, or -1 if no timer is
+   * armed.
+   */
   public int peek() {
     int level = lowest();
     return level == LEVELS
@@ -170,9 +178,9 @@ public final class TimerWheel {
   }
 
   /**
-   * Some armed timer: the first of an occupied slot; -1 where none is armed.
+   * Returns the first timer of an arbitrary occupied slot, or -1 if no timer is armed.
    *
-   * @param dice a random number, 0 or more, from which the slot follows
+   * @param dice a non-negative random number that selects the slot
    */
   public int any(int dice) {
     for (int i = 0; i < heads.length; i++) {
@@ -184,12 +192,12 @@ public final class TimerWheel {
     return NONE;
   }
 
-  /** The timer after that one in its slot, -1 at the end. */
+  /** Returns the next timer in the same slot, or -1 if there is none. */
   public int after(int timer) {
     return linked(timer).nexts[timer % CHUNK];
   }
 
-  /** Sets the time back: what had been sorted by the later time is sorted anew. */
+  /** Moves the wheel's time backward and redistributes all timers relative to the new time. */
   public void rewind(long now) {
     time = now;
     int all = NONE;
@@ -234,7 +242,10 @@ public final class TimerWheel {
     return level;
   }
 
-  /** When the slot begins, given that all its timers share the wheel's time above the level. */
+  /**
+   * Returns the start time of a slot. Its timers share the wheel's time in all bits above the
+   * level.
+   */
   private long begin(int level, int slot) {
     int shift = level * BITS;
     long above = shift + BITS < Long.SIZE ? (time >>> (shift + BITS)) << (shift + BITS) : 0;

@@ -1,4 +1,4 @@
-/** When things are due: a hierarchical timer wheel of numbered timers. */
+/** Scheduling of key expiry with a hierarchical timer wheel. */
 @NullMarked
 package dev.trimaran.cache.core.expiry;
 

@@ -5,7 +5,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.packed.View;
 import java.util.function.LongUnaryOperator;
 
-/** The commands that return the deadlines of fields. */
+/** The commands that return the TTL or expiry time of hash fields. */
 final class FieldDeadlineReads {
 
   private static final int NO_FIELD = -2;

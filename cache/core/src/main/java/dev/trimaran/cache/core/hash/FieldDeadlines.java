@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands that give fields a deadline, as Redis 7.4 has them. */
+/** The commands that set or remove the TTL of hash fields, as in Redis 7.4. */
 final class FieldDeadlines {
 
-  /** Whether a deadline is set, given the one there is. */
+  /** The condition on a field's current expiry time under which a new one is set. */
   private enum Condition {
     ALWAYS,
     NX,
@@ -25,7 +25,7 @@ final class FieldDeadlines {
     LT
   }
 
-  /** A quarter of 48 bits of milliseconds, which is Redis's limit. */
+  /** The latest allowed expiry time. This is Redis's limit: a quarter of the 48-bit range. */
   private static final long LATEST_MS = (1L << 46) - 1;
 
   private static final long SECOND_MS = 1000;
@@ -149,7 +149,10 @@ final class FieldDeadlines {
     return arguments.is(3, LT) ? Condition.LT : Condition.ALWAYS;
   }
 
-  /** Events and journal: deadlines as absolute ones, those that have passed as removals. */
+  /**
+   * Publishes events and journals the changes. Expiry times are journaled as absolute times, and
+   * times in the past as field deletions.
+   */
   private static void reply(Call call, List<byte[]> changed, List<byte[]> deleted, long deadline) {
     byte[] key = call.arguments().copy(1);
     if (!changed.isEmpty()) {

@@ -17,34 +17,39 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Removes fields whose deadline has passed: when a command uses their hash, and at the engine's
- * ticks. For each database it notes the keys of hashes with such fields and their earliest
- * deadlines. A note may be too early, because the deadline of a field can be removed without a
- * report.
+ * Removes expired hash fields, both when a command accesses their hash and on the engine's ticks.
+ * For each database, it keeps an index of the hashes that have expiring fields, ordered by their
+ * earliest expiry time. A time in the index may be too early, because a field's TTL can be removed
+ * without updating the index.
  */
 final class FieldExpiry implements PeriodicTask {
 
   private static final byte[] HDEL = "HDEL".getBytes(StandardCharsets.US_ASCII);
   private static final int MOST_AT_ONCE = 1024;
 
-  /** A copy waits for its primary to remove a field, and looks again in case it takes over. */
+  /**
+   * A replica leaves expiry to its primary, but checks again after this interval in case of a
+   * failover.
+   */
   private static final double COPY_WAIT_MS = 1000;
 
   private final long seed;
 
-  /** By the number of the database; none is empty. */
+  /** The index for each database, by database number. Empty indexes are removed. */
   private final Map<Integer, RankedMembers> notes = new HashMap<>();
 
   private final View view = new View();
 
   /**
-   * @param seed of the notes' hashes, unknown to those who choose the keys
+   * Creates the task.
+   *
+   * @param seed the hash seed of the indexes, which must be unknown to clients
    */
   FieldExpiry(long seed) {
     this.seed = seed;
   }
 
-  /** The hash of a key has a field that expires then, and none before. */
+  /** Records {@code atMs} as the earliest expiry time of any field in the key's hash. */
   void note(Keyspace keys, View key, long atMs) {
     RankedMembers noted = notes.computeIfAbsent(keys.number(), _ -> new RankedMembers(seed));
     if (noted.score(key) != atMs) {
@@ -62,7 +67,7 @@ final class FieldExpiry implements PeriodicTask {
   @Override
   public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
     switch (kind) {
-      case HASH, NEW, MISS -> {} // The commands on hashes note their own changes.
+      case HASH, NEW, MISS -> {} // Hash commands update the index themselves.
       case GENERIC -> {
         switch (event) {
           case "rename_to", "move_to", "copy_to", "restore" -> arrived(keys, key);
@@ -74,7 +79,10 @@ final class FieldExpiry implements PeriodicTask {
     }
   }
 
-  /** A whole value was stored: if it is a hash, it may have fields with deadlines. */
+  /**
+   * Updates the index after a whole value was stored, because it may be a hash with expiring
+   * fields.
+   */
   private void arrived(Keyspace keys, View key) {
     long place = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
     if (place != Keyspace.ABSENT
@@ -93,7 +101,7 @@ final class FieldExpiry implements PeriodicTask {
     int other = by.number();
     if (one == other) {
       notes.remove(one);
-    } else if (one < other) { // SWAPDB: each of the two databases gets a call.
+    } else if (one < other) { // SWAPDB calls this for both databases, so swap only once.
       RankedMembers mine = notes.remove(one);
       RankedMembers others = notes.remove(other);
       if (mine != null) {
@@ -114,7 +122,7 @@ final class FieldExpiry implements PeriodicTask {
     return next;
   }
 
-  /** The deadline of the first note; shows its key. */
+  /** Returns the earliest time in the index, and points {@code view} at its key. */
   private long first(RankedMembers noted) {
     RankedMembers.Cursor cursor = noted.ascending(0);
     cursor.next(view);
@@ -151,7 +159,9 @@ final class FieldExpiry implements PeriodicTask {
     }
   }
 
-  /** The same for the hash of a key, if there is one; notes what expires next. */
+  /**
+   * Removes the expired fields of the key's hash, if it exists, and records its next expiry time.
+   */
   private int removeExpired(Databases databases, Effects effects, Keyspace keys, byte[] key) {
     long place = keys.find(key, 0, key.length, Access.PEEK);
     if (place == Keyspace.ABSENT || keys.type(place) != ValueType.HASH) {
@@ -165,7 +175,7 @@ final class FieldExpiry implements PeriodicTask {
     return removed;
   }
 
-  /** Removes those fields of a hash whose deadline has passed, and the hash with its last field. */
+  /** Removes the expired fields of a hash, and deletes the key if no fields remain. */
   int removeExpired(Databases databases, Effects effects, Keyspace keys, long place) {
     HashValue hash = (HashValue) keys.collection(place);
     int from = keys.keyOffset(place);

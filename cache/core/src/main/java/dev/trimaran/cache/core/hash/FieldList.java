@@ -4,7 +4,7 @@ import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 
-/** The arguments {@code FIELDS numfields field ...} at a command's end. */
+/** Parses the trailing {@code FIELDS numfields field ...} arguments of a command. */
 final class FieldList {
 
   static final CommandException NOT_POSITIVE =
@@ -18,7 +18,10 @@ final class FieldList {
 
   private FieldList() {}
 
-  /** The index of the first field; the list begins at {@code at}. */
+  /**
+   * Validates the list that starts at argument {@code at}, and returns the index of the first
+   * field.
+   */
   static int first(Call call, int at, CommandException noNumber) {
     if (at + 1 >= call.count() || !call.arguments().is(at, FIELDS)) {
       throw MISSING;
@@ -33,7 +36,7 @@ final class FieldList {
     return at + 2;
   }
 
-  /** The reply where there is no hash. */
+  /** Writes the reply for a hash that does not exist. */
   static void answerNone(Call call, int first) {
     call.reply().array(call.count() - first);
     for (int i = first; i < call.count(); i++) {

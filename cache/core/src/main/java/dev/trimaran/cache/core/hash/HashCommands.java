@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeyUse;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** The commands on hashes. */
+/** Registers the hash commands. */
 public final class HashCommands {
 
   private static final String FIELDS = "FIELDS numfields field [field ...]";
@@ -21,20 +21,20 @@ public final class HashCommands {
 
   private HashCommands() {}
 
-  /** Adds them, with Redis's default limits for compact encodings. */
+  /** Registers the commands with Redis's default limits for compact encodings. */
   public static void register(CommandTable table) {
     register(table, new ValueLimits());
   }
 
-  /** Adds them; what they write follows {@code limits} from then on. */
+  /** Registers the commands with the given limits for compact encodings. */
   public static void register(CommandTable table, ValueLimits limits) {
     register(table, limits, FIXED_SEED);
   }
 
   /**
-   * The same.
+   * Registers the commands with the given limits and hash seed.
    *
-   * @param seed of the notes on fields that expire, unknown to those who choose the keys
+   * @param seed the hash seed of the index of expiring fields, which must be unknown to clients
    */
   public static void register(CommandTable table, ValueLimits limits, long seed) {
     FieldExpiry expiry = new FieldExpiry(seed);

@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 
-/** The commands that count in fields. */
+/** {@code HINCRBY} and {@code HINCRBYFLOAT}. */
 final class HashNumbers {
 
   private static final CommandException NOT_AN_INTEGER =
@@ -80,7 +80,10 @@ final class HashNumbers {
     call.reply().bulk(after);
   }
 
-  /** As its effect: a value set takes the field's deadline away, so that is set again. */
+  /**
+   * Journals the result as {@code HSET}. Because {@code HSET} clears a field's TTL, the expiry time
+   * is journaled too.
+   */
   private void journal(Call call, HashValue hash, byte[] after) {
     byte[] key = call.arguments().copy(1);
     byte[] name = call.arguments().copy(2);

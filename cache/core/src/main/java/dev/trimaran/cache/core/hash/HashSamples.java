@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Sample;
 import dev.trimaran.cache.core.scan.ScanRequest;
 
-/** The commands that show a part of a hash: the next fields, or fields drawn at random. */
+/** {@code HSCAN} and {@code HRANDFIELD}. */
 final class HashSamples {
 
   private static final Word WITHVALUES = Word.of("WITHVALUES");

@@ -16,12 +16,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fields with values. A small hash is one list of fields and values in turn, in the order in which
- * they came; a large one is a table. The encoding that {@code OBJECT ENCODING} returns follows
- * Redis's limits, which allow lists longer and tables smaller than this one would choose; where the
- * limits call it a table it still is a list while that is smaller.
+ * The value of a hash. A small hash is a packed list of alternating fields and values in insertion
+ * order, and a large hash is a hash table.
  *
- * <p>Views that a call fills are valid until the next change.
+ * <p>The encoding reported by {@code OBJECT ENCODING} follows Redis's limits and may differ from
+ * the actual representation. A hash that is reported as a table remains a list for as long as it is
+ * small.
+ *
+ * <p>Views filled by a method are valid until the next modification.
  */
 public final class HashValue implements CollectionValue, Sampleable {
 
@@ -38,9 +40,9 @@ public final class HashValue implements CollectionValue, Sampleable {
   private @Nullable RankedMembers deadlines;
 
   /**
-   * Empty, to be filled before it is stored.
+   * Creates an empty hash, which must be filled before it is stored.
    *
-   * @param seed unknown to those who choose the fields
+   * @param seed the hash seed, which must be unknown to clients
    */
   public HashValue(long seed) {
     this.seed = seed;
@@ -93,7 +95,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     return made;
   }
 
-  /** Shows the value of a field; returns whether there is one. */
+  /** Points {@code value} at the value of a field. Returns whether the field exists. */
   public boolean find(View field, View value) {
     PackedTable large = table;
     if (large != null) {
@@ -107,7 +109,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     return true;
   }
 
-  /** Puts a value; returns whether the field is new. */
+  /** Sets the value of a field. Returns whether the field is new. */
   public boolean put(View field, View value, ValueLimits limits) {
     if (listed && (field.length() > limits.hashValue() || value.length() > limits.hashValue())) {
       listed = false;
@@ -130,7 +132,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     return true;
   }
 
-  /** Removes a field and its deadline; returns whether it was there. */
+  /** Removes a field and its TTL. Returns whether the field existed. */
   public boolean remove(View field) {
     persist(field);
     PackedTable large = table;
@@ -145,7 +147,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     return true;
   }
 
-  /** Makes a table of the list where it should not be one, with {@code more} bytes to come. */
+  /** Converts the list to a table if it would be too large after adding {@code more} bytes. */
   private void widen(int more) {
     boolean small = list.count() / PAIR <= LIST_FIELDS && (long) list.end() + more <= LIST_BYTES;
     if (listed || small || table != null) {
@@ -157,20 +159,21 @@ public final class HashValue implements CollectionValue, Sampleable {
     list = new PackedList();
   }
 
-  // Deadlines of fields.
+  // Field expiry.
 
   public boolean hasDeadlines() {
     return deadlines != null && deadlines.size() > 0;
   }
 
-  /** The deadline of a field, in milliseconds since the epoch; -1 where it has none. */
+  /** Returns the expiry time of a field in milliseconds since the epoch, or -1 if it has no TTL. */
   public long deadline(View field) {
     double found = deadlines == null ? Double.NaN : deadlines.score(field);
     return Double.isNaN(found) ? NO_DEADLINE : (long) found;
   }
 
   /**
-   * Gives a field that is there a deadline, below 2^53; it goes when {@link #removeNext} is called.
+   * Sets the expiry time of an existing field. The time must be less than 2^53. The field stays in
+   * the hash until {@link #removeNext} removes it.
    */
   public void deadline(View field, long atMs) {
     if (deadlines == null) {
@@ -179,12 +182,12 @@ public final class HashValue implements CollectionValue, Sampleable {
     deadlines.put(field, atMs);
   }
 
-  /** Takes a field's deadline away; returns whether it had one. */
+  /** Removes a field's TTL. Returns whether it had one. */
   public boolean persist(View field) {
     return deadlines != null && deadlines.remove(field);
   }
 
-  /** The earliest deadline. There is one. */
+  /** Returns the earliest expiry time. At least one field must have a TTL. */
   public long nextDeadline() {
     return (long) earliest(new View());
   }
@@ -196,7 +199,7 @@ public final class HashValue implements CollectionValue, Sampleable {
     return first.score();
   }
 
-  /** Removes the field with the earliest deadline and returns it. There is one. */
+  /** Removes and returns the field that expires first. At least one field must have a TTL. */
   byte[] removeNext() {
     View field = new View();
     earliest(field);
@@ -205,9 +208,12 @@ public final class HashValue implements CollectionValue, Sampleable {
     return name;
   }
 
-  // Going through.
+  // Iteration.
 
-  /** From the first field; the hash is not changed meanwhile. */
+  /**
+   * Returns a cursor before the first field. The hash must not be modified while the cursor is in
+   * use.
+   */
   public Cursor cursor() {
     return new Cursor();
   }
@@ -222,12 +228,15 @@ public final class HashValue implements CollectionValue, Sampleable {
     }
   }
 
-  /** Goes through all fields: a list in its order, a table in none. */
+  /**
+   * Iterates over all fields: in insertion order for a list, and in no particular order for a
+   * table.
+   */
   public final class Cursor {
     private final PackedTable.@Nullable Cursor inner = table == null ? null : table.cursor();
     private int at;
 
-    /** Shows the next field and its value; returns whether there is one. */
+    /** Points the views at the next field and its value. Returns false at the end. */
     public boolean next(View field, View value) {
       if (inner != null) {
         return inner.next(field, value);
@@ -243,7 +252,9 @@ public final class HashValue implements CollectionValue, Sampleable {
     }
   }
 
-  /** As {@link PackedTable#scan}; a list is met whole. */
+  /**
+   * Scans like {@link PackedTable#scan}. A hash stored as a list is visited completely in one call.
+   */
   public long scan(long cursor, long count, PackedTable.Visitor visitor) {
     PackedTable large = table;
     if (large != null) {

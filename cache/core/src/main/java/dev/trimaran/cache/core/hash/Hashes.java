@@ -9,8 +9,8 @@ import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finding and storing hashes. Fields whose deadline has passed are removed before anything else is
- * done with a hash, so that no command sees them.
+ * Looks up and stores hashes. Expired fields are removed on each lookup, so that no command sees
+ * them.
  */
 final class Hashes {
 
@@ -26,7 +26,7 @@ final class Hashes {
     this.expiry = expiry;
   }
 
-  /** The hash of argument 1 for a command that only reads it; null if there is none. */
+  /** Returns the hash at argument 1 for a read-only command, or null if the key does not exist. */
   @Nullable HashValue read(Call call) {
     if (!call.keys().frozen()) {
       long place = find(call, Access.READ);
@@ -50,7 +50,7 @@ final class Hashes {
     return copy.size() == 0 ? null : copy;
   }
 
-  /** The place of the hash of argument 1, or {@link Keyspace#ABSENT}. */
+  /** Returns the handle of the hash at argument 1, or {@link Keyspace#ABSENT}. */
   long find(Call call, Access access) {
     original = null; // The caller may change it.
     filtered = null;
@@ -72,7 +72,7 @@ final class Hashes {
     return place;
   }
 
-  /** Notes the next deadline of a hash for {@link FieldExpiry}. */
+  /** Registers the next expiry time of a hash with {@link FieldExpiry}. */
   void note(Call call, HashValue hash) {
     expiry.note(call.keys(), key.of(call.arguments(), 1), hash.nextDeadline());
   }
@@ -81,7 +81,9 @@ final class Hashes {
     return (HashValue) call.keys().collection(place);
   }
 
-  /** The hash at a place, or a new one that {@link #store} is to put there. */
+  /**
+   * Returns the hash for a handle. For an absent key, returns a new hash to pass to {@link #store}.
+   */
   static HashValue atOrNew(Call call, long place) {
     return place == Keyspace.ABSENT ? new HashValue(call.randomness().nextLong()) : at(call, place);
   }

@@ -1,4 +1,4 @@
-/** Hashes: fields with values, and the commands on them. */
+/** The hash type, which maps fields to values, and its commands. */
 @NullMarked
 package dev.trimaran.cache.core.hash;
 

@@ -1,12 +1,12 @@
 package dev.trimaran.cache.core.hyperloglog;
 
 /**
- * Estimates the number of different elements from the number of registers with each value (Ertl,
- * arXiv 1702.01284, algorithm 6).
+ * Estimates the number of distinct elements from a histogram of the register values (Ertl, arXiv
+ * 1702.01284, algorithm 6).
  */
 final class Estimate {
 
-  /** Values that a register can have, those that no element leads to included. */
+  /** The number of values that fit in a register, including values that no element can produce. */
   static final int VALUES = 64;
 
   private static final int HIGHEST = 50;

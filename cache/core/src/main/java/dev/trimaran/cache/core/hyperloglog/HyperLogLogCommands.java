@@ -14,7 +14,7 @@ import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** The commands on HyperLogLogs. */
+/** Registers the HyperLogLog commands. */
 public final class HyperLogLogCommands {
 
   private HyperLogLogCommands() {}

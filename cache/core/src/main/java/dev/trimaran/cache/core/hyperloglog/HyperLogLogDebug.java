@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.ValueType;
 import java.util.Locale;
 
-/** What a HyperLogLog looks like inside. */
+/** {@code PFDEBUG}, which shows the internal representation of a HyperLogLog. */
 final class HyperLogLogDebug {
 
   private static final CommandException MISSING =

@@ -10,7 +10,7 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.ValueLimits;
 import java.util.Arrays;
 
-/** Adding to, counting and merging HyperLogLogs. */
+/** {@code PFADD}, {@code PFCOUNT} and {@code PFMERGE}. */
 final class HyperLogLogs {
 
   private final ValueLimits limits;
@@ -114,7 +114,10 @@ final class HyperLogLogs {
     call.reply().ok();
   }
 
-  /** Opens the one of a key, if it exists; refused where its value is none. Returns its place. */
+  /**
+   * Loads the key's HyperLogLog into {@code sketch} if the key exists, and returns its handle.
+   * Throws the error reply if the value is not a HyperLogLog.
+   */
   private long open(Call call, int key, Access access) {
     long place = call.find(key, access, ValueType.STRING);
     if (place != Keyspace.ABSENT) {

@@ -1,9 +1,11 @@
 package dev.trimaran.cache.core.hyperloglog;
 
-/** Registers of 6 bits one after another, the lowest bit first. */
+/**
+ * Accesses the packed 6-bit registers of a dense HyperLogLog, stored least significant bit first.
+ */
 final class Registers {
 
-  /** How many a HyperLogLog has. */
+  /** The number of registers in a HyperLogLog. */
   static final int COUNT = 1 << 14;
 
   static final int BITS = 6;
@@ -12,12 +14,15 @@ final class Registers {
 
   private Registers() {}
 
-  /** The register that an element belongs to, by its hash. */
+  /** Returns the index of the register for an element's hash. */
   static int index(long hash) {
     return (int) hash & COUNT - 1;
   }
 
-  /** What an element makes of its register at least: the place of the first 1 in the other bits. */
+  /**
+   * Returns the register value for a hash: the position of the first 1 among the bits not used for
+   * the index.
+   */
   static int rank(long hash) {
     return Long.numberOfTrailingZeros(hash >>> 14 | 1L << 50) + 1;
   }

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.hyperloglog;
 
 /**
- * The runs of equal registers in a sparse HyperLogLog. One run is read at a time; what follows of a
- * run whose second byte is missing counts as 0.
+ * Encodes and decodes the runs of equal registers in a sparse HyperLogLog. If the second byte of a
+ * two-byte run is missing, it is read as 0.
  */
 final class Runs {
 
@@ -20,12 +20,15 @@ final class Runs {
     return (first & 0xC0) == 0x40;
   }
 
-  /** Bytes of the run that begins so. */
+  /** Returns the encoded size in bytes of the run with this first byte. */
   static int bytes(byte first) {
     return isLong(first) ? 2 : 1;
   }
 
-  /** The registers of the run at {@code at}, of which nothing lies at {@code end} or behind. */
+  /**
+   * Returns the number of registers in the run at {@code at}, without reading at or past {@code
+   * end}.
+   */
   static int length(byte[] array, int at, int end) {
     int first = array[at];
     if (isValue(array[at])) {
@@ -37,18 +40,18 @@ final class Runs {
     return ((first & 0x3F) << 8 | (at + 1 < end ? array[at + 1] & 0xFF : 0)) + 1;
   }
 
-  /** The value of the registers of a run. */
+  /** Returns the value of the registers in a run. */
   static int value(byte first) {
     return isValue(first) ? (first >>> 2 & 0x1F) + 1 : 0;
   }
 
-  /** Writes a run of values; returns where it ends. */
+  /** Writes a run of equal values, and returns the offset after it. */
   static int putValue(byte[] array, int at, int value, int length) {
     array[at] = (byte) (0x80 | value - 1 << 2 | length - 1);
     return at + 1;
   }
 
-  /** Writes a run of zeros; returns where it ends. */
+  /** Writes a run of zeros, and returns the offset after it. */
   static int putZeros(byte[] array, int at, int length) {
     if (length <= LONGEST_ZERO) {
       array[at] = (byte) (length - 1);

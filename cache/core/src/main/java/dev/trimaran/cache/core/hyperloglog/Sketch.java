@@ -6,8 +6,8 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
 /**
- * One HyperLogLog being worked on. A dense one is changed where it lies; a sparse one in an array
- * of this object, as it may grow, and is to be {@link #store stored} again. Reused.
+ * A reusable editor for one HyperLogLog. A dense HyperLogLog is modified in place. A sparse one may
+ * grow, so it is copied to this object's buffer and must be {@link #store stored} back.
  */
 final class Sketch {
 
@@ -24,7 +24,7 @@ final class Sketch {
   private static final long OUT_OF_DATE = Long.MIN_VALUE;
   private static final int LOOK_AHEAD = 5;
 
-  /** A run is of one register at least, and of two bytes at most. */
+  /** A run covers at least one register and takes at most two bytes. */
   private static final int LONGEST_SPARSE = HEADER_BYTES + 2 * Registers.COUNT;
 
   private byte[] own = new byte[256];
@@ -32,7 +32,7 @@ final class Sketch {
   private int offset;
   private int length;
 
-  /** An empty one. */
+  /** Resets this sketch to an empty HyperLogLog. */
   void clear() {
     Arrays.fill(own, 0, HEADER_BYTES, (byte) 0);
     System.arraycopy(MAGIC, 0, own, 0, MAGIC.length);
@@ -42,7 +42,9 @@ final class Sketch {
     length = Runs.putZeros(own, HEADER_BYTES, Registers.COUNT);
   }
 
-  /** The one that a string is; refused where it is none. */
+  /**
+   * Opens the HyperLogLog stored in a string, or throws the error reply if the string is not one.
+   */
   void open(byte[] from, int start, int bytes) {
     boolean known =
         bytes >= HEADER_BYTES
@@ -111,7 +113,7 @@ final class Sketch {
     cardinality(cardinality() | OUT_OF_DATE);
   }
 
-  /** The cardinality by the registers. */
+  /** Estimates the cardinality from the registers. */
   long estimate() {
     int[] histogram = new int[Estimate.VALUES];
     if (isDense()) {
@@ -132,7 +134,10 @@ final class Sketch {
     return Estimate.of(histogram);
   }
 
-  /** Raises registers, one a byte, to those of this one. */
+  /**
+   * Merges this sketch into an array with one byte per register, keeping the maximum of each
+   * register.
+   */
   void mergeInto(byte[] highest) {
     if (isDense()) {
       for (int i = 0; i < Registers.COUNT; i++) {
@@ -157,7 +162,10 @@ final class Sketch {
     }
   }
 
-  /** The runs of a sparse one: {@code z:} and {@code Z:length}, {@code v:value,length}. */
+  /**
+   * Formats the runs of a sparse sketch as {@code z:length}, {@code Z:length} and {@code
+   * v:value,length}.
+   */
   String runs() {
     StringBuilder text = new StringBuilder();
     for (int at = HEADER_BYTES; at < length; at += Runs.bytes(array[at])) {
@@ -172,7 +180,7 @@ final class Sketch {
     return text.toString();
   }
 
-  // Changing.
+  // Modification.
 
   /** Adds an element; returns whether a register was raised. */
   boolean add(byte[] from, int start, int bytes, long sparseBytes) {
@@ -200,7 +208,7 @@ final class Sketch {
     return true;
   }
 
-  /** As it is, in the encoding that has room for all. */
+  /** Converts this sketch to the dense encoding. */
   void makeDense() {
     byte[] dense = new byte[DENSE_BYTES];
     int register = 0;
@@ -259,7 +267,10 @@ final class Sketch {
     return true;
   }
 
-  /** A run with one register of it raised: what lies before it, itself, what lies behind it. */
+  /**
+   * Encodes a run in which one register was raised as up to three runs: the registers before it,
+   * the register itself, and the registers after it.
+   */
   private static int split(byte[] into, int old, int left, int right, int value) {
     int at = 0;
     if (left > 0) {
@@ -280,7 +291,9 @@ final class Sketch {
     length += more;
   }
 
-  /** Makes one run of neighbours of the same value, among the few from {@code from} on. */
+  /**
+   * Merges adjacent runs with the same value, examining only a few runs starting at {@code from}.
+   */
   private void unite(int from) {
     int at = from;
     for (int looked = 0; at < length && looked < LOOK_AHEAD; looked++) {

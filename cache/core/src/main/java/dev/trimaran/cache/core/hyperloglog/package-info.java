@@ -1,11 +1,12 @@
 /**
- * Counting different elements in 12 KiB at most, with an error of 0.81 % (Flajolet and others 2007;
- * Heule and others 2013; the estimator of Ertl, arXiv 1702.01284). The strings are Redis's own,
- * byte by byte, so that they can be exchanged with it:
+ * HyperLogLog, which estimates the number of distinct elements in at most 12 KiB with a standard
+ * error of 0.81% (Flajolet et al. 2007; Heule et al. 2013; the estimator is from Ertl, arXiv
+ * 1702.01284). The string format is byte-for-byte that of Redis, so values can be exchanged with
+ * it:
  *
  * <pre>
- * "HYLL" | encoding (0 dense, 1 sparse) | 3 zeros | cardinality, 8 bytes little endian, highest bit:
- *        | registers                                                               it is out of date
+ * header: "HYLL" | encoding (0 dense, 1 sparse) | 3 zero bytes | cached cardinality
+ *         The cardinality is 8 bytes, little-endian. Its highest bit marks it as stale.
  * dense:  16,384 registers of 6 bits
  * sparse: 00llllll            l + 1 registers are 0
  *         01llllll llllllll   l + 1 registers are 0

@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.model.Word;
 import java.util.Arrays;
 
-/** {@code COPY}: a value and its deadline under another key, or in another database. */
+/** {@code COPY}, which copies a value and its TTL to another key or database. */
 final class CopyCommand implements Handler {
 
   private static final Word REPLACE = Word.of("REPLACE");
@@ -55,7 +55,7 @@ final class CopyCommand implements Handler {
     return true;
   }
 
-  /** Stores a copy of an entry, its deadline too, under the key that an argument names. */
+  /** Stores a copy of an entry, including its TTL, under the key at argument {@code key}. */
   static void copy(Keyspace source, long place, Keyspace target, Arguments all, int key) {
     long deadline = source.deadline(place);
     if (source.type(place) != ValueType.STRING) {
@@ -63,7 +63,7 @@ final class CopyCommand implements Handler {
           all.array(), all.offset(key), all.length(key), source.collection(place).copy(), deadline);
       return;
     }
-    // Out of the store first: storing may move what is stored.
+    // Copy the bytes first, because storing a new entry may move existing entries.
     int offset = source.offset(place);
     int length = source.length(place);
     byte[] bytes = Arrays.copyOfRange(source.array(place), offset, offset + length);

@@ -12,7 +12,10 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.Word;
 
-/** Sets a key's deadline: the four commands differ in their unit and in where time begins. */
+/**
+ * Sets a key's expiry time. The four {@code EXPIRE} variants differ in their unit and in whether
+ * the time is relative or absolute.
+ */
 final class ExpireCommands implements Handler {
 
   private static final Word NX = Word.of("NX");
@@ -81,7 +84,10 @@ final class ExpireCommands implements Handler {
     call.reply().integer(1);
   }
 
-  /** Returns a deadline, or the time left until it; -1 where there is none, -2 without the key. */
+  /**
+   * Replies with the key's expiry time or remaining TTL: -1 if the key has no TTL, and -2 if it
+   * does not exist.
+   */
   static void reply(Call call, long unitMs, boolean left) {
     long place = call.find(1, Access.GLANCE);
     if (place == Keyspace.ABSENT) {
@@ -97,7 +103,7 @@ final class ExpireCommands implements Handler {
     call.reply().integer(unitMs == 1 ? ms : (ms + unitMs / 2) / unitMs);
   }
 
-  /** When a deadline may take the place of the one there is. */
+  /** The condition under which a new expiry time replaces the current one. */
   private record Condition(boolean nx, boolean xx, boolean gt, boolean lt) {
 
     static Condition read(Call call) {

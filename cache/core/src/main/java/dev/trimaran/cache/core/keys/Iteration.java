@@ -7,10 +7,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Pattern;
 import dev.trimaran.cache.core.scan.ScanRequest;
 
-/** Goes through the keys of a database. */
+/** {@code KEYS}, {@code SCAN} and {@code RANDOMKEY}. */
 final class Iteration {
 
-  /** How many entries one step of {@code KEYS} visits. */
+  /** The number of entries that one step of {@code KEYS} visits. */
   private static final int STEP = 1024;
 
   private final ScanRequest request = new ScanRequest();

@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 
-/** The commands on keys of any type. */
+/** Registers the commands that apply to keys of any type. */
 public final class KeysCommands {
 
   private static final String DEADLINE_OPTIONS = " [NX|XX|GT|LT]";

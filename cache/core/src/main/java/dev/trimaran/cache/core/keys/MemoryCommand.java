@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 
-/** {@code MEMORY}: how much of it a key takes. */
+/** The {@code MEMORY} command and its subcommands. */
 final class MemoryCommand {
 
   private static final Word SAMPLES = Word.of("SAMPLES");

@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.reply.Reply;
 import java.util.Locale;
 
-/** {@code MEMORY STATS} and {@code MEMORY DOCTOR}: the memory of all entries, in Redis's words. */
+/**
+ * {@code MEMORY STATS} and {@code MEMORY DOCTOR}, which report the total memory usage with Redis's
+ * field names.
+ */
 final class MemoryReport {
 
   private static final long SMALL_BYTES = 5L << 20;

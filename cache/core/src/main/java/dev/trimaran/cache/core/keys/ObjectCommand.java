@@ -13,10 +13,13 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** {@code OBJECT}: how a value is held. */
+/** {@code OBJECT}, which reports how a value is stored and accessed. */
 public final class ObjectCommand {
 
-  /** The longest string that Redis holds in one piece with its header. */
+  /**
+   * The length of the longest string that Redis allocates together with its header ({@code
+   * embstr}).
+   */
   private static final int LONGEST_EMBEDDED = 44;
 
   private ObjectCommand() {}
@@ -68,7 +71,7 @@ public final class ObjectCommand {
     call.reply().bulk(encoding(call.keys(), call.find(2, Access.PEEK)));
   }
 
-  /** The encoding of a value in Redis's words. */
+  /** Returns the name that Redis uses for the value's encoding. */
   public static String encoding(Keyspace keys, long place) {
     if (keys.type(place) != ValueType.STRING) {
       return keys.collection(place).encoding();

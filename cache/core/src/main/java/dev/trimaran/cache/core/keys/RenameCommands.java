@@ -19,7 +19,7 @@ final class RenameCommands {
 
   private RenameCommands() {}
 
-  /** Gives a key another name; {@code free}: only one that no key has. */
+  /** Renames a key. If {@code free} is true, does so only if the new key does not exist. */
   static void rename(Call call, boolean free) {
     long source = call.find(1, Access.WRITE);
     if (source == Keyspace.ABSENT) {
@@ -70,7 +70,7 @@ final class RenameCommands {
     if (source.type(place) == ValueType.STRING) {
       CopyCommand.copy(source, place, target, all, 1);
       source.remove(call.find(1, Access.PEEK));
-    } else { // as it is, however large
+    } else { // Move the collection without copying it, because it may be large.
       CollectionValue collection = source.collection(place);
       long deadline = source.deadline(place);
       source.remove(place);
@@ -81,7 +81,7 @@ final class RenameCommands {
     call.reply().integer(1);
   }
 
-  /** The database that an argument names. */
+  /** Returns the database whose number is the given argument. */
   static Keyspace database(Call call, int argument) {
     return call.database(call.smallInteger(argument));
   }

@@ -1,6 +1,6 @@
 /**
- * The commands on keys of any type: existence, deadlines, names, iteration, copies, serialized
- * form, sorting.
+ * Commands that apply to keys of any type: existence, expiry, renaming, iteration, copying and
+ * introspection.
  */
 @NullMarked
 package dev.trimaran.cache.core.keys;

@@ -1,13 +1,13 @@
 package dev.trimaran.cache.core.keyspace;
 
-/** How a lookup counts for the statistics and for eviction. */
+/** Determines whether a lookup affects the hit statistics and the eviction order. */
 public enum Access {
-  /** Counted as a hit or a miss, and as a use. */
+  /** Counts as a hit or miss, and as an access for eviction. */
   READ,
-  /** Counted as a use only. */
+  /** Counts only as an access for eviction. */
   WRITE,
-  /** Counted as a hit or a miss only: {@code EXISTS}, {@code TYPE}, {@code TTL}. */
+  /** Counts only as a hit or miss. Used by {@code EXISTS}, {@code TYPE} and {@code TTL}. */
   GLANCE,
-  /** Not counted: {@code OBJECT}, {@code SCAN}. */
+  /** Is not counted. Used by {@code OBJECT} and {@code SCAN}. */
   PEEK
 }

@@ -4,37 +4,37 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ValueType;
 
 /**
- * The value of a key that is not a string: a list, set, hash, sorted set or stream in an encoding
- * of its own. After a change the command calls {@link Keyspace#touch}, so that the store counts its
- * memory and gives it the next version. A command that empties a collection removes its key, unless
- * that is a stream.
+ * A value other than a string: a list, set, hash, sorted set or stream. After modifying a
+ * collection, a command must call {@link Keyspace#touch} so that the store updates the memory
+ * accounting and the entry's version. A command that empties a collection must delete its key,
+ * unless the collection is a stream.
  */
 public interface CollectionValue {
 
   ValueType type();
 
-  /** Estimated bytes of heap, its own objects included; O(1). */
+  /** Returns the estimated heap usage in bytes, including object overhead. Runs in O(1). */
   long bytes();
 
-  /** The reply of {@code OBJECT ENCODING}, in Redis's words. */
+  /** Returns the Redis encoding name that {@code OBJECT ENCODING} reports. */
   String encoding();
 
-  /** How many elements; 0 is empty. */
+  /** Returns the number of elements. */
   int size();
 
-  /** Whether a key may hold it as it is: only a stream may be empty. */
+  /** Returns whether the key should continue to exist. Only a stream may be stored when empty. */
   default boolean keepsItsKey() {
     return size() > 0;
   }
 
   /**
-   * Brings the memory for lookups of these members into the processor's caches; the result means
-   * nothing.
+   * Prefetches the memory needed to look up these members into the CPU cache. The return value has
+   * no meaning.
    */
   default int warm(Arguments members) {
     return 0;
   }
 
-  /** A deep copy, for {@code COPY}. */
+  /** Returns a deep copy, for {@code COPY}. */
   CollectionValue copy();
 }

@@ -2,10 +2,10 @@ package dev.trimaran.cache.core.keyspace;
 
 import java.util.Arrays;
 
-/** A database's number and a key in it, compared by content: a key for Java's maps. */
+/** A database number and a key, compared by content so that it can be used as a map key. */
 public record DatabaseKey(int database, byte[] bytes) {
 
-  /** Copies the bytes of the key. */
+  /** Creates an instance with a copy of the key bytes. */
   public static DatabaseKey of(int database, byte[] array, int offset, int length) {
     return new DatabaseKey(database, Arrays.copyOfRange(array, offset, offset + length));
   }

@@ -2,18 +2,18 @@ package dev.trimaran.cache.core.keyspace;
 
 import dev.trimaran.cache.core.eviction.Policy;
 
-/** All databases of a node, which share memory, time and one limit. */
+/** All databases of a node. They share one clock and one memory limit. */
 public interface Databases {
 
-  /** How many there are; Redis's default is 16. */
+  /** Returns the number of databases. Redis's default is 16. */
   int count();
 
-  /** The database of that number, 0 to {@link #count} - 1. */
+  /** Returns the database with the given number, from 0 to {@link #count} - 1. */
   Keyspace database(int number);
 
   /**
-   * Exchanges the contents of two databases ({@code SWAPDB}). The keyspaces change their numbers,
-   * so callers must get theirs by {@link #database} again.
+   * Swaps the contents of two databases ({@code SWAPDB}). The keyspace objects change their
+   * numbers, so callers must fetch them again with {@link #database}.
    */
   void swap(int one, int other);
 
@@ -22,108 +22,122 @@ public interface Databases {
 
   long now();
 
-  /** Bytes held by all entries and their indexes. */
+  /** Returns the memory used by all entries and their indexes, in bytes. */
   long usedBytes();
 
-  /** The most bytes that were ever used. */
+  /** Returns the highest memory usage so far, in bytes. */
   default long peakBytes() {
     return usedBytes();
   }
 
-  /** The part of the used bytes that is not entries, such as indexes; O(size of the indexes). */
+  /**
+   * Returns the part of the used memory that is not entries, such as indexes. Takes time
+   * proportional to the size of the indexes.
+   */
   default long overheadBytes() {
     return 0;
   }
 
-  /** The limit in bytes; 0 is none. */
+  /** Returns the memory limit in bytes, or 0 if there is no limit. */
   long maxBytes();
 
   /**
-   * Evicts entries by the policy until the store is within its limits, and reports each to the
-   * listener first. Returns whether it is within them now: {@code noeviction} never evicts.
+   * Evicts entries according to the policy until the store is within its limits. Each entry is
+   * reported to the listener before it is removed. Returns whether the store is now within its
+   * limits, which may be false under {@code noeviction}, for example.
    */
   default boolean makeRoom() {
     return makeRoom(0);
   }
 
   /**
-   * The same, with room for {@code more} bytes in the memory of the process ({@link #memory}).
+   * Evicts like {@link #makeRoom()}, and also leaves room for {@code more} bytes within the heap
+   * budget ({@link #memory}).
    *
-   * @param more bytes that one large request needs; 0 for others
+   * @param more the number of bytes that a large request needs, or 0 for other requests
    */
   boolean makeRoom(long more);
 
   /**
-   * Sets how many bytes of heap the process has for all databases; the store keeps to them even if
-   * {@link #maxBytes} is higher.
+   * Sets the heap budget for all databases, in bytes. The store stays within it even if {@link
+   * #maxBytes} is higher.
    *
-   * @param unit the unit in which the heap allocates large arrays; 0 where it has none
+   * @param unit the granularity in which the heap allocates large arrays, or 0 if there is none
    */
   default void memory(long bytes, long unit) {}
 
-  /** How many bytes the process has for all databases; {@link Long#MAX_VALUE} if unknown. */
+  /**
+   * Returns the heap budget for all databases in bytes, or {@link Long#MAX_VALUE} if it is unknown.
+   */
   default long memory() {
     return Long.MAX_VALUE;
   }
 
-  /** The limit in force: the lower of {@link #maxBytes} and {@link #memory}; 0 is none. */
+  /** Returns the lower of {@link #maxBytes} and {@link #memory}, or 0 if there is no limit. */
   default long effectiveMaxBytes() {
     long limit = Math.min(maxBytes() == 0 ? Long.MAX_VALUE : maxBytes(), memory());
     return limit == Long.MAX_VALUE ? 0 : limit;
   }
 
-  /** Removes expired entries, up to {@code limit}; returns how many. */
+  /** Removes up to {@code limit} expired entries, and returns the number removed. */
   int expire(int limit);
 
-  /** When {@link #expire} has something to do next, or {@link Keyspace#NO_DEADLINE}. */
+  /**
+   * Returns the time at which {@link #expire} next has work to do, or {@link Keyspace#NO_DEADLINE}.
+   */
   long nextDeadline();
 
-  /** Sets whether {@link #expire} removes anything; lookups never find an expired entry. */
+  /**
+   * Enables or disables active expiry by {@link #expire}. Lookups never return an expired entry in
+   * either case.
+   */
   default void expiresByItself(boolean is) {}
 
-  /** Sets whether lookups and writes count as uses of their entries; they do at first. */
+  /** Sets whether lookups and writes update the access statistics of entries. Enabled initially. */
   default void countsUses(boolean is) {}
 
-  /** Sets the limit in bytes; 0 is none. */
+  /** Sets the memory limit in bytes. 0 means no limit. */
   default void maxBytes(long bytes) {}
 
-  /** Which entries are evicted at the limit. */
+  /** Returns the eviction policy. */
   default Policy policy() {
     return Policy.NOEVICTION;
   }
 
   default void policy(Policy policy) {}
 
-  /** How many entries a sampling policy compares for each eviction, 1 to 64. */
+  /**
+   * Returns the number of entries that a sampling policy compares for each eviction, from 1 to 64.
+   */
   default int samples() {
     return 5;
   }
 
   default void samples(int samples) {}
 
-  /** Sets the size from which {@link StoreListener#grew} is called for an entry. */
+  /** Sets the minimum entry size for which {@link StoreListener#grew} is called. */
   default void reportFrom(long bytes) {}
 
-  /** Lookups to read that found their key. */
+  /** Returns the number of read lookups that found their key. */
   default long hits() {
     return 0;
   }
 
-  /** Lookups to read that did not. */
+  /** Returns the number of read lookups that did not find their key. */
   default long misses() {
     return 0;
   }
 
-  /** Keys removed because their deadline had passed. */
+  /** Returns the number of keys removed because they had expired. */
   default long expired() {
     return 0;
   }
 
-  /** Keys evicted to make room. */
+  /** Returns the number of keys evicted to free memory. */
   default long evicted() {
     return 0;
   }
 
-  /** Sets the four counters above to 0 ({@code CONFIG RESETSTAT}). */
+  /** Resets the hit, miss, expiry and eviction counters ({@code CONFIG RESETSTAT}). */
   default void resetCounters() {}
 }

@@ -5,59 +5,67 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * One numbered database, for one writer. An entry has a place, a {@code long} that costs no
- * allocation. A place is valid until the next call that creates, replaces, resizes or removes any
- * entry ({@link #set}, {@link #resize}, {@link #put}, {@link #remove}, {@link #rename}, {@link
- * #clear}) or {@link Databases#now(long)}, {@link Databases#makeRoom} or {@link Databases#expire},
- * because the store moves entries. A {@link CollectionValue} stays valid as long as its key holds
- * it.
+ * One numbered database. It must be used by a single thread.
  *
- * <p>A key whose deadline has passed does not exist: a lookup that meets it reports it to the
- * {@link StoreListener}, and removes it. Every change stamps the entry with the next version.
+ * <p>An entry is identified by a <i>handle</i>, a {@code long} that needs no allocation. Because
+ * the store moves entries, all handles become invalid at the next call that creates, replaces,
+ * resizes or removes any entry ({@link #set}, {@link #resize}, {@link #put}, {@link #remove},
+ * {@link #rename}, {@link #clear}), and at the next call of {@link Databases#now(long)}, {@link
+ * Databases#makeRoom} or {@link Databases#expire}. A {@link CollectionValue} stays valid for as
+ * long as it is the value of its key.
+ *
+ * <p>An expired key is treated as nonexistent. A lookup that finds an expired key reports it to the
+ * {@link StoreListener} and removes it. Every change gives the entry a new, higher version.
  */
 public interface Keyspace {
 
-  /** The place of a key that does not exist. */
+  /** The handle returned for a key that does not exist. */
   long ABSENT = -1;
 
-  /** The deadline of a key that has none. */
+  /** The expiry time of a key without a TTL. */
   long NO_DEADLINE = -1;
 
-  /** Its number for {@code SELECT}. */
+  /** Returns the database number, as used by {@code SELECT}. */
   int number();
 
-  /** The place of the live entry of a key, or {@link #ABSENT}. */
+  /**
+   * Returns the handle of a key's entry, or {@link #ABSENT} if the key does not exist or has
+   * expired.
+   */
   long find(byte[] key, int offset, int length, Access access);
 
   /**
-   * Brings the memory for lookups of these keys into the processor's caches, for all keys together.
-   * It changes nothing, but the lookups are faster.
+   * Prefetches the memory needed to look up these keys into the CPU cache. This changes no data,
+   * but speeds up the lookups that follow.
    *
-   * @param first the argument that is the first key
-   * @param step from one key to the next
+   * @param first the index of the first key argument
+   * @param step the distance between consecutive keys
    */
   default void prefetch(Arguments keys, int first, int step) {}
 
-  /** The same for members of the value that the first of {@code key} has. */
+  /** Prefetches the given members of the collection stored at the first argument of {@code key}. */
   default void prefetchMembers(Arguments key, Arguments members) {}
 
   ValueType type(long place);
 
-  /** Milliseconds since the epoch, or {@link #NO_DEADLINE}. */
+  /** Returns the expiry time in milliseconds since the epoch, or {@link #NO_DEADLINE}. */
   long deadline(long place);
 
-  /** Sets or, with {@link #NO_DEADLINE}, clears the deadline; one that has passed is allowed. */
+  /** Sets the expiry time, which may be in the past. {@link #NO_DEADLINE} removes the TTL. */
   void deadline(long place, long atMs);
 
-  /** When strings become stale; GET still returns a stale string. */
+  /**
+   * Returns the soft TTLs, after which strings are stale. {@code GET} still returns a stale string.
+   */
   default SoftDeadlines soft() {
     return SoftDeadlines.NONE;
   }
 
-  /** The stamp of the last change. */
+  /** Returns the version of the entry's last change. */
   long version(long place);
 
-  // The key of an entry lies in an array of the store: read only, valid as the place is.
+  // An entry's key is in one of the store's arrays. It is read-only, and valid as long as the
+  // handle.
 
   byte[] keyArray(long place);
 
@@ -67,92 +75,102 @@ public interface Keyspace {
 
   // Strings.
 
-  /** Stores a string and replaces any value that the key had, of any type. Returns the place. */
+  /** Stores a string, replacing any previous value of any type. Returns the entry's handle. */
   long set(byte[] key, int offset, int length, StringValue value, long deadlineMs);
 
-  /** The array in which the string at {@code place} lies; its bytes may be changed in place. */
+  /**
+   * Returns the array that contains the entry's string. The string's bytes may be modified in
+   * place.
+   */
   byte[] array(long place);
 
   int offset(long place);
 
   int length(long place);
 
-  /** Whether the string was made by editing, which {@code OBJECT ENCODING} calls raw. */
+  /**
+   * Returns whether the string has been edited in place, which {@code OBJECT ENCODING} reports as
+   * {@code raw}.
+   */
   boolean edited(long place);
 
-  /** Marks the string as made by editing; it was changed in place, see {@link #touch}. */
+  /** Marks the string as edited in place. See also {@link #touch}. */
   void edit(long place);
 
   /**
-   * Changes a string's length and marks it as edited; new bytes are zero. Returns its place, which
-   * may be another.
+   * Changes a string's length and marks it as edited. New bytes are zero. Returns the entry's
+   * handle, which may have changed.
    */
   long resize(long place, int length);
 
   // All other types.
 
-  /** The value, of a type other than string. */
+  /** Returns the value of an entry that is not a string. */
   CollectionValue collection(long place);
 
-  /** Stores a collection, as {@link #set} does a string. Returns the place. */
+  /** Stores a collection, replacing any previous value of any type. Returns the entry's handle. */
   long put(byte[] key, int offset, int length, CollectionValue collection, long deadlineMs);
 
   /**
-   * The value at {@code place} was changed in place: counts its memory anew, and gives the entry
-   * the next version. {@link #set}, {@link #resize}, {@link #put} and {@link #deadline} do this
-   * themselves.
+   * Updates the memory accounting and the version of an entry after its value was modified in
+   * place. {@link #set}, {@link #resize}, {@link #put} and {@link #deadline} do this automatically.
    */
   void touch(long place);
 
   /** Removes an entry. */
   void remove(long place);
 
-  /** Gives an entry another key, which must not exist; deadline and value move along. */
+  /** Moves an entry, with its value and TTL, to a key that must not exist yet. */
   long rename(long place, byte[] key, int offset, int length);
 
-  // The whole.
+  // Operations on the whole database.
 
-  /** The number of entries, those included that have expired and are not removed yet. */
+  /** Returns the number of entries, including expired entries that have not been removed yet. */
   int size();
 
-  /** Entries with a deadline. */
+  /** Returns the number of entries with a TTL. */
   int volatileSize();
 
-  /** The mean of the remaining times to live in milliseconds, estimated; 0 where none has one. */
+  /** Returns the estimated mean remaining TTL in milliseconds, or 0 if no entry has a TTL. */
   long averageTtlMs();
 
   /**
-   * Visits some entries; the visitor must not change anything. An entry that is there from the
-   * first call to the last is visited at least once, whatever else changes in between; the visitor
-   * gets live entries only. Returns the next cursor, 0 at the end (Redis's guarantee for SCAN).
+   * Visits a batch of unexpired entries, and returns the next cursor, or 0 at the end. The visitor
+   * must not modify the store. As with Redis's {@code SCAN}, an entry that exists throughout the
+   * iteration is visited at least once, regardless of other changes between calls.
    *
-   * @param cursor 0 to begin; cursors are opaque, unsigned
-   * @param count about how many to visit
+   * @param cursor 0 to start, or the opaque, unsigned cursor returned by the previous call
+   * @param count the approximate number of entries to visit
    */
   long scan(long cursor, int count, Visitor visitor);
 
-  /** As {@link #scan}, but in a cluster with the copies too, and with what has expired. */
+  /** Scans like {@link #scan}, but in a cluster also visits replicated and expired entries. */
   default long scanHeld(long cursor, int count, Visitor visitor) {
     return scan(cursor, count, visitor);
   }
 
-  /** Whether this node decides on a key; of the others it has at most a copy. */
+  /**
+   * Returns whether this node is the primary for a key. For other keys, it has at most a replica.
+   */
   default boolean owns(View key) {
     return true;
   }
 
-  /** Whether nothing may be removed now, see {@link MaintainedDatabases#frozen(boolean)}. */
+  /**
+   * Returns whether removing entries is currently forbidden; see {@link
+   * MaintainedDatabases#frozen(boolean)}.
+   */
   default boolean frozen() {
     return false;
   }
 
-  /** The place of an entry drawn evenly at random among the live, or {@link #ABSENT}. */
+  /** Returns the handle of a uniformly random unexpired entry, or {@link #ABSENT}. */
   long randomPlace();
 
-  /** How often an entry is used ({@code OBJECT FREQ}), logarithmic, 0 to 255. */
+  /** Returns an entry's logarithmic access counter, from 0 to 255 ({@code OBJECT FREQ}). */
   int frequency(long place);
 
-  /** Seconds since an entry's last use ({@code OBJECT IDLETIME}). */
+  /** Returns the number of seconds since an entry was last accessed ({@code OBJECT IDLETIME}). */
   long idleSeconds(long place);
 
   /**
@@ -161,13 +179,16 @@ public interface Keyspace {
    */
   default void restoreUse(long place, long idleSeconds, int frequency) {}
 
-  /** Bytes of an entry: record, index share, value ({@code MEMORY USAGE}). */
+  /**
+   * Returns the memory used by an entry in bytes: its record, its share of the index, and its value
+   * ({@code MEMORY USAGE}).
+   */
   long bytes(long place);
 
   /** Removes all entries. */
   void clear();
 
-  /** Meets entries during {@link #scan}. */
+  /** Receives the entries visited by {@link #scan}. */
   @FunctionalInterface
   interface Visitor {
     void visit(long place);

@@ -3,13 +3,19 @@ package dev.trimaran.cache.core.keyspace;
 /** The databases, with the operations that the engine runs between commands. */
 public interface MaintainedDatabases extends Databases {
 
-  /** Whether the store is above its limit and {@link #shrink} may be able to change that. */
+  /**
+   * Returns whether the store is above its memory limit and {@link #shrink} may be able to reduce
+   * its usage.
+   */
   boolean needsShrinking();
 
-  /** Evicts for a limited number of steps, after the limit was lowered or a write has passed it. */
+  /**
+   * Evicts entries for a limited number of steps. Used after the limit was lowered or a write
+   * exceeded it.
+   */
   void shrink(int steps);
 
-  /** Whether the data is frozen. */
+  /** Returns whether the data is frozen. */
   boolean frozen();
 
   /**

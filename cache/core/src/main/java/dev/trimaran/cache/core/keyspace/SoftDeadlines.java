@@ -1,13 +1,14 @@
 package dev.trimaran.cache.core.keyspace;
 
 /**
- * When the strings of a database become stale. Clients still get a stale string until its real
- * deadline, and one of them should load it again. An entry without a soft deadline needs no memory
- * for it. Writing the value removes the soft deadline; a new deadline or a new name keeps it.
+ * The soft TTLs of the strings in a database. When its soft TTL runs out, a string becomes stale.
+ * Clients can still read it until it actually expires, and one of them should reload it. An entry
+ * without a soft TTL uses no extra memory. Writing the value removes the soft TTL; renaming the key
+ * or changing its regular TTL does not.
  */
 public interface SoftDeadlines {
 
-  /** The soft deadlines of a keyspace that has none. */
+  /** The implementation for a keyspace that does not support soft TTLs. */
   SoftDeadlines NONE =
       new SoftDeadlines() {
         @Override
@@ -21,11 +22,15 @@ public interface SoftDeadlines {
         }
       };
 
-  /** Milliseconds since the epoch, or {@link Keyspace#NO_DEADLINE}. */
+  /**
+   * Returns the time at which the string becomes stale, in milliseconds since the epoch, or {@link
+   * Keyspace#NO_DEADLINE}.
+   */
   long get(long place);
 
   /**
-   * Sets or, with {@link Keyspace#NO_DEADLINE}, clears it; returns the place, which may be another.
+   * Sets the time at which the string becomes stale; {@link Keyspace#NO_DEADLINE} removes the soft
+   * TTL. Returns the entry's handle, which may have changed.
    */
   long set(long place, long atMs);
 }

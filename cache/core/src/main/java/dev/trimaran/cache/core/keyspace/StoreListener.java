@@ -1,27 +1,27 @@
 package dev.trimaran.cache.core.keyspace;
 
 /**
- * The store calls this before it removes an expired or evicted key, and when it creates an entry,
- * misses a key or has a big one. The listener must neither change the store nor look anything up in
- * it, because the store is in the middle of a change.
+ * Receives notifications from the store: before an expired or evicted key is removed, when an entry
+ * is created or grows large, and when a read misses. The listener must not modify or query the
+ * store, because the store is in the middle of a change.
  */
 public interface StoreListener {
 
-  /** The key's deadline has passed; {@code lateMs} is how long ago. */
+  /** Called for an expired key. {@code lateMs} is the time since it expired. */
   void expired(Keyspace keys, byte[] key, int offset, int length, long lateMs);
 
-  /** The key is evicted to make room. */
+  /** Called for a key that is being evicted. */
   void evicted(Keyspace keys, byte[] key, int offset, int length);
 
-  /** A key was created. */
+  /** Called after a key has been created. */
   default void created(Keyspace keys, long place) {}
 
   /**
-   * An entry was made or has grown and has at least the bytes of {@link Databases#reportFrom}; the
-   * next call for it follows once it has grown by an eighth.
+   * Called when a new or growing entry reaches the size set by {@link Databases#reportFrom}, and
+   * again each time it has grown by another eighth.
    */
   default void grew(Keyspace keys, long place) {}
 
-  /** A command tried to read a key that does not exist. */
+  /** Called when a command tries to read a key that does not exist. */
   default void absent(Keyspace keys, byte[] key, int offset, int length) {}
 }

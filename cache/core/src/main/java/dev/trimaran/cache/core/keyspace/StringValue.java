@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.keyspace;
 
-/** A string value to be stored: a view, reused by its owner, that the store copies. */
+/** A reusable view of a string value to be stored. The store copies the bytes. */
 public final class StringValue {
 
   private byte[] array = new byte[0];
@@ -8,7 +8,7 @@ public final class StringValue {
   private int length;
   private boolean raw;
 
-  /** A string as a client wrote it. */
+  /** Points this view at a string exactly as a client sent it. */
   public StringValue of(byte[] array, int offset, int length) {
     if (this.array != array) { // Under G1 each store of a reference costs a memory fence.
       this.array = array;
@@ -20,7 +20,8 @@ public final class StringValue {
   }
 
   /**
-   * A string made by editing ({@code APPEND}, {@code SETBIT}): {@code OBJECT ENCODING} returns raw.
+   * Points this view at a string produced by editing, as by {@code APPEND} or {@code SETBIT}.
+   * {@code OBJECT ENCODING} reports such a string as {@code raw}.
    */
   public StringValue edited(byte[] array, int offset, int length) {
     of(array, offset, length);

@@ -1,17 +1,20 @@
 /**
- * The commands' view of the store: databases, keys, values, deadlines and versions.
+ * The interfaces through which commands access the store: databases, keys, values, expiry times and
+ * versions.
  *
  * <pre>
- *   Databases -> Keyspace -> place -> string:     array, offset, length
- *                                     collection: CollectionValue (list, hash, stream ...)
+ *   Databases -> Keyspace -> handle -> string:     array, offset, length
+ *                                      collection: CollectionValue (list, hash, stream ...)
  * </pre>
  *
- * <p>A command looks a key up and gets a place, a number that is valid until the next change. It
- * reads the value there without a copy. After a change in place it calls {@code touch}, which
- * counts the memory anew and gives the entry the next version. Deadlines need no check by the
- * commands: no lookup returns an expired entry.
+ * <p>A command looks up a key and receives a handle, a {@code long} that identifies the entry until
+ * the next change to the store. Through the handle, the command reads the value without copying it.
+ * After modifying a value in place, the command calls {@code touch}, which updates the memory
+ * accounting and the entry's version. Commands do not need to check for expiry, because a lookup
+ * never returns an expired entry.
  *
- * <p>{@link dev.trimaran.cache.core.store.Store} implements this. More in docs/internals/cache.md.
+ * <p>{@link dev.trimaran.cache.core.store.Store} implements these interfaces. See
+ * docs/internals/cache.md.
  */
 @NullMarked
 package dev.trimaran.cache.core.keyspace;

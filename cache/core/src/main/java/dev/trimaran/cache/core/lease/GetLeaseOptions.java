@@ -8,10 +8,11 @@ import dev.trimaran.cache.core.model.Word;
 /**
  * The options of {@code GETLEASE}.
  *
- * @param waits whether who misses waits for the one that loads
- * @param untilMs milliseconds since the epoch, 0 for as long as it takes
- * @param earlyMs how long a load takes: one client may get the lease before the value is stale, and
- *     is more likely to the nearer that time is; 0 for not at all
+ * @param waits whether a client that misses waits for the lease holder to load the value
+ * @param untilMs the end of the wait in milliseconds since the epoch, or 0 to wait indefinitely
+ * @param earlyMs the expected duration of a load, or 0 to disable early refresh. With early
+ *     refresh, a client may be granted the lease before the value is stale, with a probability that
+ *     rises as that time approaches.
  */
 record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
 
@@ -49,15 +50,16 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
   }
 
   /**
-   * Whether this one loads anew before the end: the nearer that is, and the longer a load takes,
-   * the likelier (Vattani, Chierichetti and Lowenstein, Optimal probabilistic cache stampede
-   * prevention, VLDB 2015: XFetch, with a beta of 1).
+   * Decides whether this client should refresh the value before {@code endMs}. The probability
+   * rises as that time approaches and with the duration of a load. This is XFetch with a beta of 1
+   * (Vattani, Chierichetti and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB
+   * 2015).
    */
   boolean comesEarly(Call call, long endMs) {
     if (earlyMs == 0) {
       return false;
     }
-    double even = 1 - call.randomness().nextDouble(); // above 0, at most 1
+    double even = 1 - call.randomness().nextDouble(); // Uniform in (0, 1].
     return call.now() - earlyMs * Math.log(even) >= endMs;
   }
 }

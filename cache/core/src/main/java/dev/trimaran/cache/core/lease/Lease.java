@@ -3,16 +3,16 @@ package dev.trimaran.cache.core.lease;
 import dev.trimaran.cache.core.keyspace.DatabaseKey;
 
 /**
- * The right to load one key.
+ * The exclusive right to load one key.
  *
- * @param token positive; only the client that has the lease knows it
- * @param endMs milliseconds since the epoch at which another client may get the lease
+ * @param token a positive number known only to the lease holder
+ * @param endMs the time at which the lease expires, in milliseconds since the epoch
  */
 record Lease(DatabaseKey key, long token, long endMs) {
 
   static final int TOKEN_DIGITS = 16;
 
-  /** Sixteen hexadecimal digits. */
+  /** Formats a token as sixteen hexadecimal digits. */
   static byte[] text(long token) {
     byte[] digits = new byte[TOKEN_DIGITS];
     for (int i = 0; i < TOKEN_DIGITS; i++) {
@@ -21,7 +21,7 @@ record Lease(DatabaseKey key, long token, long endMs) {
     return digits;
   }
 
-  /** Whether the bytes are the token's text; takes as long wherever they differ. */
+  /** Returns whether the bytes are this lease's token. Compares in constant time. */
   boolean hasToken(byte[] array, int offset, int length) {
     if (length != TOKEN_DIGITS) {
       return false;

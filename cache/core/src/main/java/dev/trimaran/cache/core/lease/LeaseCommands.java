@@ -13,8 +13,8 @@ import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeyUse;
 
 /**
- * {@code GETLEASE}, {@code SETLEASE}, {@code DELLEASE}, and soft deadlines. Redis has none of them,
- * but every Redis client can send them and read their replies.
+ * Registers {@code GETLEASE}, {@code SETLEASE}, {@code DELLEASE} and the soft TTL commands. These
+ * commands do not exist in Redis, but any Redis client can send them and parse their replies.
  */
 public final class LeaseCommands {
 
@@ -64,7 +64,7 @@ public final class LeaseCommands {
     table.add(leases);
   }
 
-  /** Since a version of ours: there is none of Redis's. */
+  /** The "since" version is Trimaran's, because Redis does not have these commands. */
   private static CommandSpec.Draft spec(String name, int arity, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.STRING, "0.1.0");
   }

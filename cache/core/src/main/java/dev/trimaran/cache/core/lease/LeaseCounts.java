@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.lease;
 
-/** Counts how leases have ended since the start, or since {@code CONFIG RESETSTAT}. */
+/** Lease counters since startup or the last {@code CONFIG RESETSTAT}. */
 public final class LeaseCounts {
 
   long granted;
@@ -12,32 +12,32 @@ public final class LeaseCounts {
 
   LeaseCounts() {}
 
-  /** Leases that were granted. */
+  /** Returns the number of leases granted. */
   public long granted() {
     return granted;
   }
 
-  /** Leases that were used to store a value. */
+  /** Returns the number of leases that were used to store a value. */
   public long filled() {
     return filled;
   }
 
-  /** Leases that were released. */
+  /** Returns the number of leases released without a value. */
   public long released() {
     return released;
   }
 
-  /** Leases that ended by a change or removal of their key. */
+  /** Returns the number of leases invalidated because their key was changed or deleted. */
   public long overtaken() {
     return overtaken;
   }
 
-  /** Leases whose time was over. */
+  /** Returns the number of leases that expired. */
   public long expired() {
     return expired;
   }
 
-  /** Values that were not stored, because their lease was over. */
+  /** Returns the number of values rejected because their lease was no longer valid. */
   public long refused() {
     return refused;
   }

@@ -14,9 +14,9 @@ import dev.trimaran.cache.core.model.ValueType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loading by lease. {@code GETLEASE} always answers three elements: {@code hit}, {@code stale} or
- * {@code miss}, the value or null, and a token or null; a client that gets a token has the lease,
- * and loads the value.
+ * Implements the lease commands. {@code GETLEASE} always replies with three elements: the status
+ * ({@code hit}, {@code stale} or {@code miss}), the value or null, and a token or null. A client
+ * that receives a token holds the lease and is expected to load the value.
  */
 final class LeaseRequests {
 
@@ -26,7 +26,7 @@ final class LeaseRequests {
       new CommandException(
           "ERR the lease duration must be between 1 and " + LONGEST_MS + " milliseconds");
 
-  /** Not the shared error: a blocked request that throws that one continues to wait. */
+  /** A separate instance, because a blocked request that throws the shared error stays blocked. */
   private static final CommandException WRONG_TYPE =
       new CommandException(CommandErrors.WRONG_TYPE.text());
 
@@ -61,8 +61,8 @@ final class LeaseRequests {
   }
 
   /**
-   * Replies with the value, even if it is stale or will be soon; then one client also gets a lease
-   * to load it again.
+   * Replies with the value. If the value is stale or due for an early refresh, one client is also
+   * granted a lease to reload it.
    */
   private void replyValue(Call call, long place, long lengthMs, GetLeaseOptions asking) {
     long soft = call.keys().soft().get(place);
@@ -100,7 +100,7 @@ final class LeaseRequests {
     }
   }
 
-  /** The lease whose token the call has as its second argument. */
+  /** Returns the key's lease if argument 2 is its token, or null. */
   private @Nullable Lease own(Call call) {
     Arguments all = call.arguments();
     Lease lease = lease(call);

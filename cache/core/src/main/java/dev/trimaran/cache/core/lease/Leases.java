@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of leases: at most one for a key, and at most {@code limit} in all. Each ends by being
- * used, given back, overtaken by a change of its key, or by time.
+ * The table of leases, with at most one lease per key and at most {@code limit} in total. A lease
+ * ends when it is used, released or invalidated by a change to its key, or when it expires.
  */
 public final class Leases implements PeriodicTask {
 
-  /** How many there may be by default ({@code lease-max-keys}). */
+  /** The default maximum number of leases ({@code lease-max-keys}). */
   public static final int USUAL_LIMIT = 100_000;
 
   private static final Comparator<Lease> BY_END =
@@ -31,17 +31,19 @@ public final class Leases implements PeriodicTask {
   private final LeaseCounts counts = new LeaseCounts();
   private int limit = USUAL_LIMIT;
 
-  /** How many there may be. */
+  /** Returns the maximum number of leases. */
   public int limit() {
     return limit;
   }
 
-  /** Sets the most leases; present ones above that number end by themselves. */
+  /**
+   * Sets the maximum number of leases. Existing leases above the limit stay valid until they end.
+   */
   public void limit(int most) {
     limit = most;
   }
 
-  /** How many there are. */
+  /** Returns the current number of leases. */
   public int size() {
     return byKey.size();
   }
@@ -50,12 +52,12 @@ public final class Leases implements PeriodicTask {
     return byKey.size() >= limit;
   }
 
-  /** The counters of leases. */
+  /** Returns the lease counters. */
   public LeaseCounts counts() {
     return counts;
   }
 
-  /** The lease on a key that has not ended. */
+  /** Returns the unexpired lease on a key, or null. */
   @Nullable Lease find(Keyspace keys, byte[] array, int offset, int length, long nowMs) {
     if (byKey.isEmpty()) {
       return null;
@@ -64,7 +66,7 @@ public final class Leases implements PeriodicTask {
     return lease == null || lease.endMs() <= nowMs ? null : lease;
   }
 
-  /** A new lease, in place of one that has ended; refused where there are too many. */
+  /** Grants a lease, replacing an expired one. Throws the error reply if the table is full. */
   Lease grant(DatabaseKey key, long endMs, Randomness randomness) {
     Lease ended = byKey.get(key);
     if (ended != null) {
@@ -97,7 +99,7 @@ public final class Leases implements PeriodicTask {
     counts.released++;
   }
 
-  /** Counts a token whose lease is over. */
+  /** Counts a value that was rejected because its lease was no longer valid. */
   void refuse() {
     counts.refused++;
   }
@@ -108,8 +110,8 @@ public final class Leases implements PeriodicTask {
   }
 
   /**
-   * Ends the lease on a key that was changed or removed: the value that is being loaded is out of
-   * date.
+   * Invalidates the lease on a key that was changed or deleted, because the value being loaded is
+   * now out of date.
    */
   public void overtake(Keyspace keys, byte[] array, int offset, int length) {
     if (byKey.isEmpty()) {
@@ -122,7 +124,7 @@ public final class Leases implements PeriodicTask {
     }
   }
 
-  /** Ends the leases of a database that was emptied or exchanged. */
+  /** Invalidates all leases of a database that was flushed or swapped. */
   public void overtakeAll(int database) {
     for (Lease lease : byEnd.toArray(Lease[]::new)) {
       if (lease.key().database() == database) {

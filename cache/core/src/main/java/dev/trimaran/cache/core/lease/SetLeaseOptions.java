@@ -7,11 +7,11 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 
 /**
- * How long what was loaded lives, from the options of {@code SETLEASE}; times are milliseconds
- * since the epoch, or {@link Keyspace#NO_DEADLINE}.
+ * The expiry options of {@code SETLEASE}. Times are in milliseconds since the epoch, or {@link
+ * Keyspace#NO_DEADLINE}.
  *
- * @param deadlineMs when it goes
- * @param softMs when it becomes stale
+ * @param deadlineMs the time at which the value expires
+ * @param softMs the time at which the value becomes stale
  */
 record SetLeaseOptions(long deadlineMs, long softMs) {
 

@@ -10,19 +10,22 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 
-/** The commands that set and return when strings become stale. */
+/** The commands that set and return the soft TTL of a string. */
 final class SoftExpireCommands {
 
   private static final byte[] SOFTEXPIREAT = "SOFTEXPIREAT".getBytes(US_ASCII);
 
   private SoftExpireCommands() {}
 
-  /** The request that sets it to a time. */
+  /** Returns the {@code SOFTEXPIREAT} request for the journal. */
   static Arguments repeated(byte[] key, long atMs) {
     return Arguments.of(SOFTEXPIREAT, key, Long.toString(atMs).getBytes(US_ASCII));
   }
 
-  /** From now on, or since the epoch; a time in the past makes the value stale immediately. */
+  /**
+   * Sets the soft TTL from a relative or absolute time. A time in the past makes the value stale
+   * immediately.
+   */
   static void set(Call call, boolean relative) {
     long given = call.integer(2);
     long since = relative ? call.now() : 0;
@@ -41,7 +44,10 @@ final class SoftExpireCommands {
     call.reply().integer(1);
   }
 
-  /** Milliseconds until a value is stale, 0 when it is; -1 for never, -2 without the key. */
+  /**
+   * Replies with the milliseconds until the value is stale: 0 if it is already stale, -1 if it has
+   * no soft TTL, and -2 if the key does not exist.
+   */
   static void reply(Call call) {
     long place = call.find(1, Access.PEEK, ValueType.STRING);
     if (place == Keyspace.ABSENT) {

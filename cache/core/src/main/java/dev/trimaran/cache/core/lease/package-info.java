@@ -1,13 +1,17 @@
 /**
- * Leases on keys that are being loaded. Of all clients that miss a key, one gets a lease and loads
- * the value; the others can wait for it. If the key is changed or removed meanwhile, the loaded
- * value is old, and the cache refuses it (Nishtala et al., Scaling Memcache at Facebook, NSDI 2013,
- * section 3.2.1).
+ * Loading leases, which prevent cache stampedes and stale writes. When several clients miss the
+ * same key, one of them is granted a lease and loads the value, while the others can wait for it.
+ * If the key is changed or deleted in the meantime, the loaded value is out of date and the cache
+ * rejects it (Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1).
  *
  * <pre>
- *   GETLEASE --miss--> no lease: granted (token) --SETLEASE, token valid--> value, waiters served
- *                  \-> leased:   waits, or gets a miss without a token
- *   any change or removal of the key, DELLEASE, its end --> lease over, next waiter is granted one
+ *   GETLEASE misses -+-> key is not leased: grant a lease and return its token
+ *                    +-> key is leased:     wait, or return a miss without a token
+ *
+ *   SETLEASE with a valid token           -> store the value, serve the waiting clients
+ *   key changed or deleted, DELLEASE, or
+ *   lease expired                         -> end the lease; a waiting client that still
+ *                                            misses is granted a new one
  * </pre>
  */
 @NullMarked

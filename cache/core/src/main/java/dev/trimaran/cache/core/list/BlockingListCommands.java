@@ -10,7 +10,10 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.View;
 
-/** Takes from the first of several lists that has something, and waits where none has. */
+/**
+ * The commands that pop from the first non-empty list among their keys, and can block if all of the
+ * lists are empty.
+ */
 final class BlockingListCommands {
 
   private static final Word COUNT = Word.of("COUNT");
@@ -55,7 +58,9 @@ final class BlockingListCommands {
             (toLeft ? "LEFT" : "RIGHT").getBytes(US_ASCII)));
   }
 
-  /** {@code LMPOP} and {@code BLMPOP}: {@code numkeys} is the argument that counts the keys. */
+  /**
+   * Runs {@code LMPOP} or {@code BLMPOP}. {@code numkeys} is the index of the key count argument.
+   */
   void popMany(Call call, int numkeys, boolean waits) {
     long keys = Lists.atLeast(call, numkeys, 1, CommandErrors.NO_NUMKEYS);
     if (numkeys + keys + 1 >= call.count()) {

@@ -5,13 +5,13 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 
 /**
- * Elements one after another in one array. An element is known by the offset at which it begins;
- * its length is written before it, and once more after it with the bytes the other way round. A
- * length takes 7 bits a byte, the highest bit says that another byte follows.
+ * A sequence of list elements packed into one array. An element is identified by its start offset.
+ * Its length is stored before it, and again after it with the bytes reversed. A length is a varint:
+ * 7 bits per byte, with the high bit set if another byte follows.
  */
 final class Chunk {
 
-  /** An element is not added to a chunk that would be larger then, unless it is the only one. */
+  /** The maximum size of a chunk when adding elements. A single element may be larger. */
   static final int MOST_BYTES = 8192;
 
   private static final int OWN_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
@@ -22,7 +22,7 @@ final class Chunk {
   private int tail;
   private int count;
 
-  /** An empty one that has its room where elements are to be added: on the left, or the right. */
+  /** Creates an empty chunk with its free space on the side where elements will be added. */
   Chunk(int room, boolean left) {
     data = new byte[Math.max(FIRST_BYTES, room)];
     head = left ? data.length : 0;
@@ -39,12 +39,12 @@ final class Chunk {
     return count;
   }
 
-  /** The offset of the first element. */
+  /** Returns the offset of the first element. */
   int head() {
     return head;
   }
 
-  /** The offset after the last. */
+  /** Returns the offset after the last element. */
   int tail() {
     return tail;
   }
@@ -61,7 +61,7 @@ final class Chunk {
     return new Chunk(this);
   }
 
-  /** Bytes that an element takes. */
+  /** Returns the encoded size of an element of the given length. */
   static int size(int length) {
     return length + 2 * lengthSize(length);
   }
@@ -105,7 +105,9 @@ final class Chunk {
     return place;
   }
 
-  /** Removes the element at {@code at}; the one after it begins there then, unless it was last. */
+  /**
+   * Removes the element at {@code at}. Returns the offset of the following element, or the tail.
+   */
   int remove(int at) {
     int size = size(length(at));
     if (at == head) {
@@ -119,7 +121,7 @@ final class Chunk {
     return at;
   }
 
-  /** Moves the elements from {@code at} on into a chunk of their own. */
+  /** Moves the elements starting at {@code at} into a new chunk. */
   Chunk split(int at) {
     Chunk rest = new Chunk(tail - at, false);
     rest.tail = tail - at;
@@ -138,7 +140,7 @@ final class Chunk {
     return at + size(length(at));
   }
 
-  /** The offset of the element before the one at {@code at}, or before the tail. */
+  /** Returns the offset of the element before {@code at}, which may be the tail. */
   int previous(int at) {
     int length = 0;
     int shift = 0;
@@ -160,7 +162,7 @@ final class Chunk {
     return into.of(data, at + lengthSize(length), length);
   }
 
-  /** Whether the element at {@code at} is {@code wanted}. */
+  /** Returns whether the element at {@code at} equals {@code wanted}. */
   boolean is(int at, View wanted) {
     int length = length(at);
     if (length != wanted.length()) {
@@ -207,7 +209,9 @@ final class Chunk {
     System.arraycopy(element.array(), element.offset(), data, at + bytes, length);
   }
 
-  /** Makes room for {@code more} bytes on one side, within the array or in a larger one. */
+  /**
+   * Makes room for {@code more} bytes on one side, by shifting the elements or growing the array.
+   */
   private void rebase(int more, boolean atHead) {
     int used = used();
     int wanted = used + more;

@@ -15,7 +15,7 @@ import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 
-/** The commands on lists. */
+/** Registers the list commands. */
 public final class ListCommands {
 
   private ListCommands() {}

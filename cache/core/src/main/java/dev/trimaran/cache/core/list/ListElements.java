@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.reply.Reply;
 
-/** The commands on elements between the ends of a list. */
+/** The list commands that access elements by index or by value. */
 final class ListElements {
 
   private static final Word BEFORE = Word.of("BEFORE");
@@ -189,11 +189,11 @@ final class ListElements {
     found.clear();
   }
 
-  /** Writes the indexes that are asked for; returns how many. */
+  /** Writes the indexes of the requested matches to {@code found}, and returns their number. */
   private int search(Call call, ListValue list, long rank, long count, long mostCompared) {
     wanted.of(call.arguments(), 2);
     boolean right = rank > 0;
-    // The lowest rank has no positive counterpart: Redis takes it for the last match.
+    // Long.MIN_VALUE cannot be negated. Redis treats it as the last match.
     long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1;
     long most = count < 0 ? 1 : count == 0 ? Long.MAX_VALUE : count;
     int index = right ? 0 : list.size() - 1;

@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.View;
 
-/** The commands that add and take elements at the ends of a list. */
+/** The commands that push and pop elements at the ends of a list. */
 final class ListEnds {
 
   private final View element = new View();
@@ -64,7 +64,7 @@ final class ListEnds {
     }
   }
 
-  /** Takes up to so many elements, and returns them as an array. */
+  /** Pops up to {@code count} elements and replies with them as an array. */
   void popInto(Call call, int key, ListValue list, boolean left, long count) {
     int taken = (int) Math.min(count, list.size());
     call.reply().array(taken);
@@ -77,7 +77,9 @@ final class ListEnds {
     }
   }
 
-  /** Takes from one list and adds to another, or to the same; returns the element. */
+  /**
+   * Pops an element from one list, pushes it onto another or the same list, and replies with it.
+   */
   void move(Call call, boolean fromLeft, boolean toLeft) {
     ListValue source = Lists.find(call, 1, Access.WRITE);
     if (source == null) {

@@ -7,9 +7,9 @@ import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list: a ring of chunks. Both ends cost the same whatever the length; what lies within is
- * reached chunk by chunk from the nearer end. Views that a call fills are valid until the next
- * change.
+ * The value of a list, stored as a ring buffer of chunks. Operations at either end take constant
+ * time. Inner elements are reached by walking the chunks from the nearer end. Views filled by a
+ * method are valid until the next modification.
  */
 public final class ListValue implements CollectionValue {
 
@@ -52,7 +52,7 @@ public final class ListValue implements CollectionValue {
     return made;
   }
 
-  /** Adds an element at an end. */
+  /** Adds an element at the left or right end. */
   public void push(boolean left, View element) {
     if (chunks == 0 || !chunk(left ? 0 : chunks - 1).hasRoom(element.length())) {
       int room = chunks == 0 ? 0 : Chunk.MOST_BYTES;
@@ -69,7 +69,7 @@ public final class ListValue implements CollectionValue {
     size++;
   }
 
-  /** Takes the element at an end, of a list that is not empty. */
+  /** Removes and returns the element at the left or right end. The list must not be empty. */
   public View pop(boolean left, View into) {
     Chunk end = chunk(left ? 0 : chunks - 1);
     int at = left ? end.head() : end.previous(end.tail());
@@ -82,7 +82,7 @@ public final class ListValue implements CollectionValue {
     return into;
   }
 
-  /** Keeps the elements of these indexes only. */
+  /** Keeps only the elements from index {@code from} to {@code to}, inclusive. */
   public void trim(int from, int to) {
     dropLeft(from);
     dropRight(size - (to - from + 1));
@@ -114,7 +114,7 @@ public final class ListValue implements CollectionValue {
     }
   }
 
-  /** Meets all elements from left to right. */
+  /** Visits all elements from left to right. */
   public void forEach(java.util.function.Consumer<View> visitor) {
     View element = new View();
     for (Cursor cursor = cursor(0, true); cursor.isValid(); cursor.advance()) {
@@ -122,12 +122,15 @@ public final class ListValue implements CollectionValue {
     }
   }
 
-  /** A cursor at the element of that index, which walks to the right or to the left. */
+  /** Returns a cursor that starts at the given index and moves right or left. */
   public Cursor cursor(int index, boolean right) {
     return new Cursor(index, right);
   }
 
-  /** Stands at an element; valid until a change that was not made through it. */
+  /**
+   * A position in the list. It becomes invalid if the list is modified other than through this
+   * cursor.
+   */
   public final class Cursor {
     private final boolean right;
     private int chunk;
@@ -171,7 +174,7 @@ public final class ListValue implements CollectionValue {
       }
     }
 
-    /** Whether it stands at an element, and has not left the list. */
+    /** Returns whether the cursor is at an element, rather than past an end of the list. */
     public boolean isValid() {
       return chunk >= 0 && chunk < chunks;
     }
@@ -200,7 +203,7 @@ public final class ListValue implements CollectionValue {
       }
     }
 
-    /** Removes the element, and goes on to the next. */
+    /** Removes the current element and advances to the next. */
     public void remove() {
       Chunk here = chunk(chunk);
       boolean wasHead = at == here.head();
@@ -228,7 +231,10 @@ public final class ListValue implements CollectionValue {
       return of.previous(of.tail());
     }
 
-    /** Inserts an element on one side of the one it stands at; it is used up then. */
+    /**
+     * Inserts an element before or after the current element. The cursor must not be used
+     * afterward.
+     */
     public void insert(boolean before, View element) {
       Chunk here = chunk(chunk);
       int place = before ? at : here.next(at);
@@ -241,7 +247,7 @@ public final class ListValue implements CollectionValue {
       }
     }
 
-    /** Puts another element in the place of the one it stands at; it is used up then. */
+    /** Replaces the current element. The cursor must not be used afterward. */
     public void replace(View element) {
       Chunk here = chunk(chunk);
       chunkBytes -= here.bytes();

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
-/** The lists at keys, and the words that their commands share. */
+/** Lookup and argument helpers shared by the list commands. */
 final class Lists {
 
   private static final Word LEFT = Word.of("LEFT");
@@ -19,15 +19,16 @@ final class Lists {
 
   private Lists() {}
 
-  /** The list at a key, or null; refused where something else is there. */
+  /** Returns the list at a key, or null. Throws the error reply if the key has a different type. */
   static @Nullable ListValue find(Call call, int key, Access access) {
     long place = call.find(key, access, ValueType.LIST);
     return place == Keyspace.ABSENT ? null : (ListValue) call.keys().collection(place);
   }
 
   /**
-   * The list to move elements to. A key of another type has an error of its own: a blocked request
-   * fails with it, while one whose source has another type waits on.
+   * Returns the destination list of a move, or null. A destination of the wrong type throws a
+   * separate error instance, so that a blocked request fails. If the source has the wrong type, the
+   * request stays blocked instead.
    */
   static @Nullable ListValue target(Call call, int key) {
     long place = call.find(key, Access.WRITE);
@@ -37,7 +38,7 @@ final class Lists {
     return place == Keyspace.ABSENT ? null : (ListValue) call.keys().collection(place);
   }
 
-  /** The list at a key, made where there was none. */
+  /** Returns the list at a key, creating it if necessary. */
   static ListValue findOrMake(Call call, int key) {
     ListValue found = find(call, key, Access.WRITE);
     if (found != null) {
@@ -48,13 +49,13 @@ final class Lists {
     return made;
   }
 
-  /** Reports a change; removes an empty list. */
+  /** Reports a change, and deletes the key if the list is empty. */
   static void changed(Call call, int key, String event, ListValue list) {
     call.changed(KeyEvent.LIST, event, key);
     call.settle(key, call.find(key, Access.PEEK), list);
   }
 
-  /** Whether an argument is {@code LEFT}; an error where it is neither that nor {@code RIGHT}. */
+  /** Parses {@code LEFT} as true and {@code RIGHT} as false. Anything else is a syntax error. */
   static boolean left(Call call, int argument) {
     if (call.arguments().is(argument, LEFT)) {
       return true;
@@ -77,7 +78,10 @@ final class Lists {
     call.reply().bulk(element.array(), element.offset(), element.length());
   }
 
-  /** An integer of at least {@code least}, or refused with one text for both faults. */
+  /**
+   * Parses an integer argument. Throws {@code otherwise} if it is malformed or less than {@code
+   * least}.
+   */
   static long atLeast(Call call, int argument, long least, CommandException otherwise) {
     long value = call.integer(argument, otherwise);
     if (value < least) {

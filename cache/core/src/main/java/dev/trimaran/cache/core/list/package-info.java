@@ -1,13 +1,15 @@
 /**
- * Lists: chunks of elements packed in bytes, one after another.
+ * The list type and its commands. A list is a sequence of chunks, each of which packs many elements
+ * into one byte array.
  *
  * <pre>
- *   ListValue [chunk][chunk][chunk] ...          a ring of references
+ *   ListValue [chunk][chunk][chunk] ...          a ring buffer of references
  *   Chunk       ...free| length bytes length | length bytes length |free...
  * </pre>
  *
- * An element carries its length on both sides, so that it can be walked over from both; a chunk has
- * room on both sides, so that both ends of a list cost the same.
+ * <p>Each element stores its length both before and after its bytes, so a chunk can be traversed in
+ * either direction. A chunk keeps free space at both ends, so operations cost the same at both ends
+ * of a list.
  */
 @NullMarked
 package dev.trimaran.cache.core.list;

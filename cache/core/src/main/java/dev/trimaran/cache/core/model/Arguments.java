@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The arguments of one request, the command's name at 0, as views into one array: that of the
- * connection's input, valid only until the command returns. Reused from request to request: {@link
- * #copy} keeps one argument for longer, {@link #detached} all of them.
+ * The arguments of one request, with the command name at index 0. The arguments are views into the
+ * connection's input buffer and are valid only until the command returns. The instance is reused
+ * for each request. To keep data longer, use {@link #copy} for one argument or {@link #detached}
+ * for all of them.
  */
 public final class Arguments {
 
@@ -17,7 +18,7 @@ public final class Arguments {
   private int[] lengths;
   private int count;
 
-  /** Empty, to be filled by a parser. */
+  /** Creates an empty instance for a parser to fill. */
   public Arguments() {
     this(NOTHING, 8);
   }
@@ -28,7 +29,7 @@ public final class Arguments {
     lengths = new int[room];
   }
 
-  /** From texts, in UTF-8. */
+  /** Creates arguments from strings, encoded as UTF-8. */
   public static Arguments of(String... texts) {
     byte[][] parts = new byte[texts.length][];
     for (int i = 0; i < texts.length; i++) {
@@ -37,7 +38,7 @@ public final class Arguments {
     return of(parts);
   }
 
-  /** From copies of {@code parts}. */
+  /** Creates arguments from copies of {@code parts}. */
   public static Arguments of(byte[]... parts) {
     int total = 0;
     for (byte[] part : parts) {
@@ -55,7 +56,7 @@ public final class Arguments {
     return made;
   }
 
-  /** Forgets all arguments; those that are added next lie in {@code array}. */
+  /** Clears the arguments and sets the array that subsequent arguments refer to. */
   public void begin(byte[] array) {
     this.array = array;
     count = 0;
@@ -72,7 +73,10 @@ public final class Arguments {
     count++;
   }
 
-  /** The same offsets in another array: the input was moved while a request was incomplete. */
+  /**
+   * Rebases the arguments after the input of an incomplete request was moved to array {@code to}
+   * and shifted by {@code delta}.
+   */
   public void moved(byte[] to, int delta) {
     array = to;
     for (int i = 0; i < count; i++) {
@@ -80,13 +84,13 @@ public final class Arguments {
     }
   }
 
-  /** Bytes from the first argument to the end of the last. */
+  /** Returns the number of bytes from the start of the first argument to the end of the last. */
   public int span() {
     int last = count - 1;
     return last < 0 ? 0 : Math.max(0, offsets[last] + lengths[last] - offsets[0]);
   }
 
-  /** How many there are, the command's name included. */
+  /** Returns the number of arguments, including the command name. */
   public int count() {
     return count;
   }
@@ -103,22 +107,22 @@ public final class Arguments {
     return lengths[index];
   }
 
-  /** Whether argument {@code index} is {@code word}, in any case. */
+  /** Returns whether argument {@code index} equals {@code word}, ignoring case. */
   public boolean is(int index, Word word) {
     return word.matches(array, offsets[index], lengths[index]);
   }
 
-  /** A copy of one argument. */
+  /** Returns a copy of one argument. */
   public byte[] copy(int index) {
     return Arrays.copyOfRange(array, offsets[index], offsets[index] + lengths[index]);
   }
 
-  /** One argument as text: UTF-8, what is none replaced. Not for hot paths. */
+  /** Decodes one argument as UTF-8, replacing malformed bytes. Avoid this on hot paths. */
   public String text(int index) {
     return new String(array, offsets[index], lengths[index], StandardCharsets.UTF_8);
   }
 
-  /** A copy that outlives the request. */
+  /** Returns a copy that remains valid after the request. */
   public Arguments detached() {
     int total = 0;
     for (int i = 0; i < count; i++) {

@@ -24,7 +24,7 @@ public final class CommandErrors {
   public static final CommandException WRONG_TYPE =
       new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
 
-  /** The same of a key that something is moved to. */
+  /** The {@code WRONGTYPE} error for the destination key of a move. */
   public static final CommandException WRONG_TARGET_TYPE = new CommandException(WRONG_TYPE.text());
 
   public static final CommandException NO_SUCH_KEY = new CommandException("ERR no such key");
@@ -35,7 +35,7 @@ public final class CommandErrors {
   public static final CommandException OUT_OF_MEMORY =
       new CommandException("OOM command not allowed when used memory > 'maxmemory'.");
 
-  /** Changes would be lost, and the last snapshot has failed. */
+  /** The error for writes after the last snapshot has failed, because the changes could be lost. */
   public static final CommandException CANNOT_SAVE =
       new CommandException(
           "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist"
@@ -44,7 +44,7 @@ public final class CommandErrors {
               + " (stop-writes-on-bgsave-error option). Please check the Redis logs for details"
               + " about the RDB error.");
 
-  /** The append log cannot be written. */
+  /** The error for writes while the append-only log cannot be written. */
   public static final CommandException CANNOT_LOG =
       new CommandException("MISCONF Errors writing to the AOF file: No space left on device");
 
@@ -55,18 +55,18 @@ public final class CommandErrors {
   public static final CommandException NEGATIVE_LIMIT =
       new CommandException("ERR LIMIT can't be negative");
 
-  /** A script has run for too long, and goes on. */
+  /** The error for other clients while a script is running past its time threshold. */
   public static final CommandException SCRIPT_BUSY =
       new CommandException(
           "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
 
-  /** The same of a function. */
+  /** The error for other clients while a function is running past its time threshold. */
   public static final CommandException FUNCTION_BUSY =
       new CommandException(SCRIPT_BUSY.text().replace("SCRIPT KILL", "FUNCTION KILL"));
 
   private CommandErrors() {}
 
-  /** A relative or absolute deadline that is not one. */
+  /** Returns the error for an invalid TTL or expiry time. */
   public static CommandException invalidExpireTime(String command) {
     return new CommandException("ERR invalid expire time in '" + command + "' command");
   }

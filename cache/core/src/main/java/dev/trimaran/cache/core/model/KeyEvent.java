@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.model;
 
 /**
- * The class of a keyspace event: the letter by which {@code notify-keyspace-events} chooses it. The
- * event's own name ({@code "set"}, {@code "lpush"}) is passed beside it.
+ * The class of a keyspace event, with the letter that selects it in {@code notify-keyspace-events}.
+ * The event's name, such as {@code "set"} or {@code "lpush"}, is passed separately.
  */
 public enum KeyEvent {
   GENERIC('g'),

@@ -4,7 +4,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Numbers in byte arrays, little endian, at any offset; one machine instruction each. */
+/**
+ * Reads and writes little-endian numbers at any offset in a byte array, with one machine
+ * instruction each.
+ */
 public final class LittleEndian {
 
   private static final VarHandle LONGS =
@@ -22,7 +25,10 @@ public final class LittleEndian {
     LONGS.set(array, offset, value);
   }
 
-  /** Whether two pieces are the same; for short ones, which keys and names mostly are. */
+  /**
+   * Returns whether two byte ranges are equal. Optimized for short ranges, such as typical keys and
+   * names.
+   */
   public static boolean same(byte[] one, int at, byte[] other, int from, int length) {
     if (length < Long.BYTES) {
       for (int i = 0; i < length; i++) {

@@ -4,31 +4,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 
-/** Bytes that name something (a key, a channel, a pattern, a prefix), as a key of our tables. */
+/** A byte string, such as a key, channel, pattern or prefix, that can be used as a map key. */
 public record Name(byte[] bytes) implements Comparable<Name> {
 
-  /** A copy of one argument. */
+  /** Creates a name from a copy of one argument. */
   public static Name of(Arguments all, int index) {
     return new Name(all.copy(index));
   }
 
-  /** A copy of what lies in an array. */
+  /** Creates a name from a copy of a byte range. */
   public static Name of(byte[] array, int offset, int length) {
     return new Name(Arrays.copyOfRange(array, offset, offset + length));
   }
 
-  /** Whether it begins with another one, or is it. */
+  /** Returns whether this name starts with or equals {@code other}. */
   public boolean startsWith(Name other) {
     int length = other.bytes.length;
     return length <= bytes.length && Arrays.equals(bytes, 0, length, other.bytes, 0, length);
   }
 
-  /** As text: UTF-8, what is none replaced. */
+  /** Decodes this name as UTF-8, replacing malformed bytes. */
   public String text() {
     return new String(bytes, UTF_8);
   }
 
-  /** By its bytes, unsigned. */
+  /** Compares names lexicographically by their unsigned bytes. */
   @Override
   public int compareTo(Name other) {
     return Arrays.compareUnsigned(bytes, other.bytes);

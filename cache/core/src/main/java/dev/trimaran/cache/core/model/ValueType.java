@@ -15,7 +15,7 @@ public enum ValueType {
     this.text = text;
   }
 
-  /** The name clients know. */
+  /** Returns the type name that clients see. */
   public String text() {
     return text;
   }

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.model;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** A keyword of the protocol, such as {@code EX}; arguments are compared with it in any case. */
+/** A protocol keyword, such as {@code EX}, that is matched against arguments case-insensitively. */
 public final class Word {
 
   private final byte[] upper;
@@ -12,12 +12,12 @@ public final class Word {
     this.upper = upper;
   }
 
-  /** A word of ASCII letters, digits and punctuation. */
+  /** Creates a keyword from ASCII letters, digits and punctuation. */
   public static Word of(String text) {
     return new Word(text.toUpperCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Whether these bytes are the word, in any case. */
+  /** Returns whether the bytes equal this keyword, ignoring case. */
   public boolean matches(byte[] array, int offset, int length) {
     if (length != upper.length) {
       return false;
@@ -30,7 +30,7 @@ public final class Word {
     return true;
   }
 
-  /** An ASCII letter in upper case; any other byte as it is. */
+  /** Converts an ASCII letter to uppercase, and returns any other byte unchanged. */
   public static byte upper(byte letter) {
     return letter >= 'a' && letter <= 'z' ? (byte) (letter - ('a' - 'A')) : letter;
   }

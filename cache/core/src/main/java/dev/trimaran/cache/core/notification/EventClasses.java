@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which events are published, and on which channels ({@code notify-keyspace-events}): {@code K} by
- * key, {@code E} by event, a letter for each class, {@code A} for all classes but misses and new
- * keys.
+ * The parsed value of {@code notify-keyspace-events}, which selects the events to publish and their
+ * channels. {@code K} enables the per-key channels and {@code E} the per-event channels. Each event
+ * class has its own letter, and {@code A} stands for all classes except key misses and new keys.
  *
- * @param byKey on {@code __keyspace@0__:key}
- * @param byEvent on {@code __keyevent@0__:event}
- * @param classes that are published
+ * @param byKey whether to publish on {@code __keyspace@0__:key}
+ * @param byEvent whether to publish on {@code __keyevent@0__:event}
+ * @param classes the event classes to publish
  */
 public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes) {
 
-  /** Nothing is published: the default. */
+  /** The default, which publishes nothing. */
   public static final EventClasses NONE = new EventClasses(false, false, Set.of());
 
   private static final Set<KeyEvent> ALL =
@@ -26,7 +26,7 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
     classes = Set.copyOf(classes);
   }
 
-  /** From its letters; nothing where one is unknown. */
+  /** Parses the letters. Returns an empty result if any letter is unknown. */
   public static Optional<EventClasses> parse(String letters) {
     boolean byKey = false;
     boolean byEvent = false;
@@ -57,12 +57,15 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
     return Optional.empty();
   }
 
-  /** Whether events of a class are published at all. */
+  /** Returns whether events of a class are published on any channel. */
   boolean publishes(KeyEvent kind) {
     return (byKey || byEvent) && classes.contains(kind);
   }
 
-  /** Its letters, in Redis's order; {@code A} hides that of new keys. */
+  /**
+   * Returns the letters in Redis's order. The letter for new keys is omitted when {@code A} is
+   * present.
+   */
   public String text() {
     StringBuilder text = new StringBuilder();
     boolean all = classes.containsAll(ALL);

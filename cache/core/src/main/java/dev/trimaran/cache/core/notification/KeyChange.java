@@ -1,17 +1,17 @@
 package dev.trimaran.cache.core.notification;
 
-/** What has happened to a key as a whole, whatever command it was. */
+/** The kind of change to a key, independent of the command that caused it. */
 public enum KeyChange {
-  /** It exists now and did not before. */
+  /** The key was created. */
   CREATED,
-  /** It has another value. */
+  /** The key's value changed. */
   UPDATED,
-  /** A command removed it. */
+  /** A command deleted the key. */
   REMOVED,
-  /** Its deadline has passed. */
+  /** The key expired. */
   EXPIRED,
-  /** It was evicted to make room. */
+  /** The key was evicted to free memory. */
   EVICTED,
-  /** All keys of the database were removed or exchanged; the event has no key. */
+  /** The whole database was flushed or swapped. The event has no key. */
   CLEARED
 }

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of commands into changes of keys, for one listener. The store reports a new key
- * before the command reports its event. So a key that a command removes and creates again ({@code
- * RENAME} over another) counts as new. Setting or removing a deadline is no change.
+ * Translates keyspace events into {@link KeyChange}s for one listener. The store reports a new key
+ * before the command reports its event, so a key that a command deletes and recreates, such as the
+ * destination of {@code RENAME}, is reported as created. Setting or removing a TTL is not reported.
  */
 public final class KeyChanges {
 
@@ -25,13 +25,13 @@ public final class KeyChanges {
     this.databases = databases;
   }
 
-  /** Sets the listener, or none. */
+  /** Sets the listener, or removes it if the argument is null. */
   public void listener(@Nullable KeyListener who) {
     listener = who;
     created = null;
   }
 
-  /** The store has an entry for a key that it had none for. */
+  /** Called when the store has created an entry for a new key. */
   public void created(Keyspace keys, long place) {
     if (listener == null) {
       return;
@@ -41,7 +41,7 @@ public final class KeyChanges {
     createdIn = keys.number();
   }
 
-  /** A command or the store reports an event of a key. */
+  /** Called for each keyspace event from a command or the store. */
   public void happened(Keyspace keys, KeyEvent kind, String event, View key) {
     KeyListener receiver = listener;
     if (receiver == null || kind == KeyEvent.NEW || kind == KeyEvent.MISS) {
@@ -61,7 +61,7 @@ public final class KeyChanges {
     }
   }
 
-  /** All keys of a database are gone, or others. */
+  /** Called when a database is flushed or swapped. */
   public void emptied(int database) {
     if (listener != null) {
       listener.changed(database, KeyChange.CLEARED, new byte[0], null);

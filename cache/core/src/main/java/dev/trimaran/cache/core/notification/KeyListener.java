@@ -2,12 +2,14 @@ package dev.trimaran.cache.core.notification;
 
 import org.jspecify.annotations.Nullable;
 
-/** Gets the changes of keys in their order, as they happen; it must not call the engine. */
+/** Receives key changes synchronously and in order. The listener must not call the engine. */
 public interface KeyListener {
 
   /**
-   * @param key a copy; empty for {@link KeyChange#CLEARED}
-   * @param value a copy of the string that a key has been given; null for any other change or type
+   * Called for each change.
+   *
+   * @param key a copy of the key; empty for {@link KeyChange#CLEARED}
+   * @param value a copy of the key's new string value; null for removals and for other types
    */
   void changed(int database, KeyChange change, byte[] key, byte @Nullable [] value);
 }

@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.pubsub.PubSub;
 import java.util.Arrays;
 
-/** Publishes events of keys, if the parameters ask for them. */
+/** Publishes the keyspace events that {@code notify-keyspace-events} enables. */
 public final class KeyspaceEvents {
 
   private final PubSub pubSub;
@@ -26,7 +26,7 @@ public final class KeyspaceEvents {
     classes = chosen;
   }
 
-  /** There is an entry for a key that had none. */
+  /** Publishes the {@code new} event for a newly created key. */
   public void created(Keyspace keys, long place) {
     if (classes.publishes(KeyEvent.NEW)) {
       View key = new View();
@@ -35,14 +35,14 @@ public final class KeyspaceEvents {
     }
   }
 
-  /** A key was to be read and does not exist. */
+  /** Publishes the {@code keymiss} event for a read of a key that does not exist. */
   public void missed(Keyspace keys, byte[] key, int offset, int length) {
     if (classes.publishes(KeyEvent.MISS)) {
       happened(keys.number(), KeyEvent.MISS, "keymiss", new View().of(key, offset, length));
     }
   }
 
-  /** Something happened to a key of a database. */
+  /** Publishes an event for a key, if its class is enabled. */
   public void happened(int database, KeyEvent kind, String event, View key) {
     if (!classes.publishes(kind) || !pubSub.wantsEvents()) {
       return;

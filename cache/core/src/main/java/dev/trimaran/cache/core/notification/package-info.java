@@ -1,4 +1,7 @@
-/** Keyspace events: changes of keys, published to channels and to a listener in the process. */
+/**
+ * Keyspace notifications, which publish key changes to pub/sub channels and to an in-process
+ * listener.
+ */
 @NullMarked
 package dev.trimaran.cache.core.notification;
 

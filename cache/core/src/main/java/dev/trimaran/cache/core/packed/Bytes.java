@@ -3,13 +3,13 @@ package dev.trimaran.cache.core.packed;
 import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
-/** Comparing, hashing and counting bytes. */
+/** Helpers for comparing, hashing and sizing byte strings. */
 public final class Bytes {
 
-  /** What an object costs besides its fields, about: header, references, padding. */
+  /** The approximate overhead of an object in bytes: header, references and padding. */
   public static final int OBJECT = 16;
 
-  /** What an array costs besides its elements. */
+  /** The overhead of an array in bytes, excluding its elements. */
   public static final int ARRAY = 16;
 
   private Bytes() {}
@@ -20,7 +20,10 @@ public final class Bytes {
             array, offset, offset + length, other.array(), other.offset(), other.offset() + length);
   }
 
-  /** The order of {@code memcmp}, the shorter of two first where one begins with the other. */
+  /**
+   * Compares like {@code memcmp}. If one string is a prefix of the other, the shorter string sorts
+   * first.
+   */
   public static int compare(View one, View other) {
     return Arrays.compareUnsigned(
         one.array(),
@@ -32,7 +35,8 @@ public final class Bytes {
   }
 
   /**
-   * 32 well mixed bits of some bytes. Without the seed a client cannot choose bytes that collide.
+   * Returns a 32-bit hash of the bytes. A client that does not know the seed cannot construct
+   * collisions.
    */
   static int hash(byte[] array, int offset, int length, long seed) {
     long state = seed ^ (length * 0x9E3779B97F4A7C15L);
@@ -49,20 +53,23 @@ public final class Bytes {
     return (int) (state ^ (state >>> 32));
   }
 
-  /** The finalizer of SplitMix64: a bijection that changes half of the bits for each bit. */
+  /**
+   * The SplitMix64 finalizer: a bijection in which each input bit flips about half of the output
+   * bits.
+   */
   private static long mix(long value) {
     long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
     mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
     return mixed ^ (mixed >>> 31);
   }
 
-  // Lengths: seven bits a byte, the lowest first, the highest bit for more.
+  // Lengths are varints: seven bits per byte, low bits first, high bit set if more follow.
 
   static int lengthSize(int value) {
     return value < 1 << 7 ? 1 : value < 1 << 14 ? 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
   }
 
-  /** Writes a length; returns where it ends. */
+  /** Writes a length, and returns the offset after it. */
   static int writeLength(byte[] array, int at, int value) {
     int rest = value;
     int to = at;

@@ -3,8 +3,8 @@ package dev.trimaran.cache.core.packed;
 import java.util.Arrays;
 
 /**
- * The big records of a {@link Segment}, each in an array of its own: key, then value. So moving the
- * other records stays cheap.
+ * The large records of a {@link Segment}. Each is stored in its own array, key followed by value,
+ * so that moving the segment's other records stays cheap.
  */
 final class LargeRecords {
 
@@ -15,14 +15,14 @@ final class LargeRecords {
   private byte[][] records = NOTHING;
   private long recordBytes;
 
-  /** All places before it are taken. */
+  /** The lowest index that may be free. All lower indexes are in use. */
   private int mayBeFree;
 
   byte[] get(int place) {
     return records[place];
   }
 
-  /** Keeps a copy and returns its place. */
+  /** Stores a copy of a record and returns its index. */
   int keep(View key, View value) {
     byte[] bytes = new byte[key.length() + value.length()];
     System.arraycopy(key.array(), key.offset(), bytes, 0, key.length());
@@ -30,7 +30,7 @@ final class LargeRecords {
     return keep(bytes);
   }
 
-  /** Keeps this very array and returns its place. */
+  /** Stores the array without copying it and returns its index. */
   int keep(byte[] bytes) {
     recordBytes += Bytes.ARRAY + bytes.length;
     int free = mayBeFree;

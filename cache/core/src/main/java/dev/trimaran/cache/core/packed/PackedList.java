@@ -3,9 +3,9 @@ package dev.trimaran.cache.core.packed;
 import java.util.Arrays;
 
 /**
- * Byte strings one after another in one array, in the order of their insertion: for each its length
- * and its bytes. An element is known by the offset at which it begins. For small collections: every
- * search walks.
+ * A list of length-prefixed byte strings packed into one array in insertion order. An element is
+ * identified by its start offset. Searches are linear, so this is suitable only for small
+ * collections.
  */
 public final class PackedList {
 
@@ -16,42 +16,45 @@ public final class PackedList {
   private int end;
   private int count;
 
-  /** What each element takes with its length, where all take the same; else 0. */
+  /** The encoded size of each element if all elements have the same size, and 0 otherwise. */
   private int uniform;
 
-  /** How many elements. */
+  /** Returns the number of elements. */
   public int count() {
     return count;
   }
 
-  /** The offset after the last element. */
+  /** Returns the offset after the last element. */
   public int end() {
     return end;
   }
 
-  /** Bytes held, this object included. */
+  /** Returns the memory used in bytes, including this object. */
   public long bytes() {
     return OWN_BYTES + (long) data.length;
   }
 
-  /** The length of the element at {@code at}. */
+  /** Returns the length of the element at {@code at}. */
   public int length(int at) {
     return Bytes.readLength(data, at);
   }
 
-  /** Shows the element at {@code at}. */
+  /** Points the view at the element at {@code at}. */
   public View show(int at, View into) {
     int length = Bytes.readLength(data, at);
     return into.of(data, at + Bytes.lengthSize(length), length);
   }
 
-  /** The offset of the element after the one at {@code at}. */
+  /** Returns the offset of the element after the one at {@code at}. */
   public int next(int at) {
     int length = Bytes.readLength(data, at);
     return at + Bytes.lengthSize(length) + length;
   }
 
-  /** The offset of the first element that is {@code wanted}, of every {@code stride}th; or -1. */
+  /**
+   * Returns the offset of the first element that equals {@code wanted}, or -1. Only every {@code
+   * stride}-th element is compared.
+   */
   public int find(View wanted, int stride) {
     int length = wanted.length();
     int at = 0;
@@ -69,7 +72,7 @@ public final class PackedList {
     return -1;
   }
 
-  /** The offset of the element of that index. */
+  /** Returns the offset of the element with the given index. */
   public int at(int index) {
     if (uniform > 0) {
       return index * uniform;
@@ -95,7 +98,7 @@ public final class PackedList {
     count++;
   }
 
-  /** Adds {@code elements} of another list, from the one at {@code at} on. */
+  /** Appends {@code elements} elements from another list, starting at its offset {@code at}. */
   public void addAll(PackedList from, int at, int elements) {
     int after = from.after(at, elements);
     int more = after - at;
@@ -108,7 +111,7 @@ public final class PackedList {
     count += elements;
   }
 
-  /** The offset behind so many elements from the one at {@code at} on. */
+  /** Returns the offset after skipping {@code elements} elements from {@code at}. */
   private int after(int at, int elements) {
     int after = at + elements * uniform;
     for (int i = 0; uniform == 0 && i < elements; i++) {
@@ -117,7 +120,7 @@ public final class PackedList {
     return after;
   }
 
-  /** Puts an element in the place of the one at {@code at}. */
+  /** Replaces the element at {@code at}. */
   public void replace(int at, View element) {
     int length = element.length();
     int old = next(at) - at;
@@ -130,7 +133,7 @@ public final class PackedList {
     System.arraycopy(element.array(), element.offset(), data, body, length);
   }
 
-  /** Removes the element at {@code at} and those after it, {@code elements} in all. */
+  /** Removes {@code elements} consecutive elements, starting at {@code at}. */
   public void remove(int at, int elements) {
     close(at, after(at, elements) - at);
     count -= elements;

@@ -6,16 +6,16 @@ import dev.trimaran.cache.core.model.Arguments;
 import java.util.Arrays;
 
 /**
- * Keys with values, all byte strings, found by hash: extendible hashing (Fagin, Nievergelt,
- * Pippenger, Strong, 1979). A directory, chosen from by the first bits of a hash, leads to segments
- * of at most 512 slots with packed records. A full segment is split in two, so no single change
+ * A hash table from byte strings to byte strings that uses extendible hashing (Fagin, Nievergelt,
+ * Pippenger and Strong, 1979). A directory indexed by the high bits of the hash points to segments
+ * of at most 512 slots with packed records. A full segment is split in two, so no single operation
  * moves more than one segment's records, however large the table is.
  *
- * <p>Views that a call fills are valid until the next change.
+ * <p>Views filled by a method are valid until the next modification.
  */
 public final class PackedTable {
 
-  /** Meets the records of a table; both views are its own until the call returns. */
+  /** Receives the records of a table. The views are valid until the call returns. */
   @FunctionalInterface
   public interface Visitor {
     void visit(View key, View value);
@@ -34,9 +34,9 @@ public final class PackedTable {
   private long segmentBytes;
 
   /**
-   * Empty.
+   * Creates an empty table.
    *
-   * @param seed of the hashes, unknown to those who choose the keys
+   * @param seed the hash seed, which must be unknown to clients
    */
   public PackedTable(long seed) {
     this.seed = seed;
@@ -55,12 +55,12 @@ public final class PackedTable {
     return size;
   }
 
-  /** Bytes held, this object included. */
+  /** Returns the memory used in bytes, including this object. */
   public long bytes() {
     return OWN_BYTES + 4L * directory.length + 4L * all.length + segmentBytes;
   }
 
-  /** The same by counting, for tests. */
+  /** Recomputes {@link #bytes} from scratch, for tests. */
   long recount() {
     long bytes = OWN_BYTES + 4L * directory.length + 4L * all.length;
     for (int i = 0; i < segments; i++) {
@@ -75,8 +75,8 @@ public final class PackedTable {
   }
 
   /**
-   * Reads what lookups of these keys will read, for all of them at once, so that they wait for
-   * memory together; returns any number, which keeps the compiler from leaving the reads out.
+   * Prefetches the memory for looking up these keys, so that the cache misses overlap. Returns a
+   * meaningless number that stops the compiler from eliminating the reads.
    */
   public int warm(Arguments keys) {
     int any = 0;
@@ -91,7 +91,7 @@ public final class PackedTable {
     return any;
   }
 
-  /** Shows the value of a key; returns whether there is one. */
+  /** Points {@code value} at the value of a key. Returns whether the key exists. */
   public boolean find(View key, View value) {
     int hash = hash(key);
     Segment segment = segment(hash);
@@ -103,7 +103,7 @@ public final class PackedTable {
     return true;
   }
 
-  /** Puts a value; returns whether the key is new. */
+  /** Sets the value of a key. Returns whether the key is new. */
   public boolean put(View key, View value) {
     int hash = hash(key);
     Segment segment = segment(hash);
@@ -125,7 +125,7 @@ public final class PackedTable {
     return true;
   }
 
-  /** Removes a key; returns whether it was there. */
+  /** Removes a key. Returns whether it existed. */
   public boolean remove(View key) {
     int hash = hash(key);
     Segment segment = segment(hash);
@@ -143,7 +143,7 @@ public final class PackedTable {
     return true;
   }
 
-  /** Shows a record, each with the same chance. The table is not empty. */
+  /** Points the views at a uniformly random record. The table must not be empty. */
   public void random(Randomness randomness, View key, View value) {
     Checks.that(size > 0, "a random record is requested only from a non-empty table");
     int most = segments == 1 ? all[0].slots() : Segment.MOST_SLOTS;
@@ -159,9 +159,10 @@ public final class PackedTable {
   }
 
   /**
-   * Visits about {@code count} records from a cursor on; returns the next cursor, 0 at the end. A
-   * record that is there from the first call to the last is met at least once, whatever else is
-   * added and removed: the cursor is the hash to go on with, and segments are ordered by hash.
+   * Visits about {@code count} records starting at a cursor, and returns the next cursor, or 0 at
+   * the end. A record that exists throughout the iteration is visited at least once, regardless of
+   * other insertions and removals. This holds because the cursor is the next hash value to visit
+   * and segments are ordered by hash.
    */
   public long scan(long cursor, long count, Visitor visitor) {
     int[] met = new int[1];
@@ -180,17 +181,20 @@ public final class PackedTable {
     return at < 1L << 32 ? at : 0;
   }
 
-  /** From the first record; the table is not changed meanwhile. */
+  /**
+   * Returns a cursor before the first record. The table must not be modified while the cursor is in
+   * use.
+   */
   public Cursor cursor() {
     return new Cursor();
   }
 
-  /** Goes through all records, in no order. */
+  /** Iterates over all records in no particular order. */
   public final class Cursor {
     private int segment;
     private int slot = -1;
 
-    /** Shows the next record; returns whether there is one. */
+    /** Points the views at the next record. Returns false at the end. */
     public boolean next(View key, View value) {
       while (segment < segments) {
         slot = all[segment].nextUsed(slot + 1);

@@ -1,6 +1,6 @@
 /**
- * Byte strings packed in few arrays: what hashes, sets and sorted sets are made of. Nothing here
- * holds an object for each element.
+ * Compact containers for byte strings, used to implement hashes, sets and sorted sets. Elements are
+ * packed into a few arrays, with no object per element.
  */
 @NullMarked
 package dev.trimaran.cache.core.packed;
