@@ -75,8 +75,8 @@ final class CommandPageTest {
             .filter(name -> !name.endsWith("|HELP"))
             .collect(toCollection(TreeSet::new));
     Set<String> ours = all(COMMANDS.values());
-    assertThat(all(table("### What is lacking").values())).isEqualTo(without(redis, ours));
-    assertThat(all(table("### What Redis 7.0 lacks").values())).isEqualTo(without(ours, redis));
+    assertThat(all(table("### Unsupported commands").values())).isEqualTo(without(redis, ours));
+    assertThat(all(table("### Additional commands").values())).isEqualTo(without(ours, redis));
   }
 
   private static Set<String> all(Collection<Set<String>> rows) {

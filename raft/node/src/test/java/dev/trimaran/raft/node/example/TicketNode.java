@@ -22,12 +22,12 @@ final class TicketNode implements AutoCloseable {
     node = RaftNode.start(world.world(), config, tickets);
   }
 
-  /** Takes the next ticket; every node can. */
+  /** Takes the next ticket. Works on any node. */
   long take() {
     return ((Ticket) node.propose(new byte[0]).join()).number();
   }
 
-  /** The last ticket that anybody had taken when this was called. */
+  /** Returns the last ticket issued by any node. The read is linearizable. */
   long last() {
     node.readIndex().join();
     return tickets.last();
