@@ -29,7 +29,7 @@ class SmallestBankTest {
     return switch (command) {
       case Deposit(int amount) -> List.of(new Deposited(amount));
       case Withdraw(int amount) when amount <= balance -> List.of(new Withdrawn(amount));
-      case Withdraw _ -> throw new IllegalStateException("only " + balance + " are there");
+      case Withdraw _ -> throw new IllegalStateException("insufficient funds: " + balance);
     };
   }
 
@@ -44,14 +44,14 @@ class SmallestBankTest {
       Decider.of(0, SmallestBankTest::decide, SmallestBankTest::evolve);
 
   @Test
-  void nobodyTakesOutMoreThanIsThere() {
+  void rejectsAnOverdraft() {
     var account = DeciderFixture.of(ACCOUNT).given(new Deposited(100));
     account.when(new Withdraw(30)).then(new Withdrawn(30));
-    account.when(new Withdraw(101)).thenRefused("only 100 are there");
+    account.when(new Withdraw(101)).thenRefused("insufficient funds: 100");
   }
 
   @Test
-  void theStoreKeepsWhatHappened() {
+  void storesEvents() {
     var store = EventStore.over(new MemoryEventLog(), JsonEvents.of(Event.class));
     store.handle("account-7", ACCOUNT, new Deposit(100));
     assertEquals(70, store.handle("account-7", ACCOUNT, new Withdraw(30)).state());
