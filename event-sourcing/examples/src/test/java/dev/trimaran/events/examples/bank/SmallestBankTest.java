@@ -29,7 +29,8 @@ class SmallestBankTest {
     return switch (command) {
       case Deposit(int amount) -> List.of(new Deposited(amount));
       case Withdraw(int amount) when amount <= balance -> List.of(new Withdrawn(amount));
-      case Withdraw _ -> throw new IllegalStateException("insufficient funds: " + balance);
+      case Withdraw _ ->
+          throw new IllegalStateException("insufficient funds: the balance is " + balance);
     };
   }
 
@@ -47,7 +48,7 @@ class SmallestBankTest {
   void rejectsAnOverdraft() {
     var account = DeciderFixture.of(ACCOUNT).given(new Deposited(100));
     account.when(new Withdraw(30)).then(new Withdrawn(30));
-    account.when(new Withdraw(101)).thenRefused("insufficient funds: 100");
+    account.when(new Withdraw(101)).thenRefused("insufficient funds: the balance is 100");
   }
 
   @Test
