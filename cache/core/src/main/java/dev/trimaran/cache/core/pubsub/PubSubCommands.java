@@ -75,7 +75,7 @@ public final class PubSubCommands {
     table.add(
         spec(prefix + "subscribe", -2, since, flags)
             .keys(keys)
-            .does("Listens to " + what + "s.", what + " [" + what + " ...]")
+            .does("Subscribes to " + what + "s.", what + " [" + what + " ...]")
             .runs(call -> {
               for (int i = 1; i < call.count(); i++) {
                 pubSub.subscribe(kind, current.get(), Name.of(call.arguments(), i));
@@ -84,7 +84,9 @@ public final class PubSubCommands {
     table.add(
         spec(prefix + "unsubscribe", -1, since, flags)
             .keys(keys)
-            .does("Listens to " + what + "s no more; to none without one.", "[" + what + " ...]")
+            .does(
+                "Unsubscribes from the given " + what + "s, or from all if none is given.",
+                "[" + what + " ...]")
             .runs(call -> {
               for (int i = 1; i < call.count(); i++) {
                 pubSub.unsubscribe(kind, current.get(), Name.of(call.arguments(), i));

@@ -180,7 +180,7 @@ final class Inner extends Node {
 
   @Override
   void absorb(Node next) {
-    Checks.that(next instanceof Inner, "nodes of one height are of one kind");
+    Checks.that(next instanceof Inner, "nodes at the same height have the same type");
     if (next instanceof Inner inner) {
       int first = count;
       take(inner, 0, inner.count);

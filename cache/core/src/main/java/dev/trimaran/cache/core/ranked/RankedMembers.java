@@ -86,10 +86,10 @@ public final class RankedMembers {
 
   /** The same for a member whose {@link #score} is known, not a number for one that is new. */
   public boolean put(View member, double before, double score) {
-    Checks.that(!Double.isNaN(score), "a score is a number");
+    Checks.that(!Double.isNaN(score), "a score is never NaN");
     boolean isNew = Double.isNaN(before);
     if (!isNew) {
-      Checks.that(root.remove(bound.beforeElement(before, member)), "a member has a place");
+      Checks.that(root.remove(bound.beforeElement(before, member)), "every member is in the tree");
       shrink();
     }
     insert(member, score);
@@ -108,7 +108,7 @@ public final class RankedMembers {
     if (Double.isNaN(score)) {
       return false;
     }
-    Checks.that(root.remove(bound.beforeElement(score, member)), "a member has a place");
+    Checks.that(root.remove(bound.beforeElement(score, member)), "every member is in the tree");
     if (table != null) {
       table.remove(member);
     }

@@ -74,9 +74,9 @@ public final class Copies implements Link.Listener {
       } catch (CommandException refused) {
         holdings.counts.failedEffects++;
         notices.warn(
-            "virtual node "
+            "dropping the local replica of virtual node "
                 + copy.vnode
-                + " is dropped here, and will be resynced: an effect has failed with "
+                + " for a resync, because a replicated write failed: "
                 + refused.text());
         holdings.drop(copy);
       }
@@ -159,7 +159,7 @@ public final class Copies implements Link.Listener {
           verify(kind, copy, message);
         }
       }
-      default -> throw new InvariantViolation("a stream has no message of the kind " + kind);
+      default -> throw new InvariantViolation("unknown replication message kind " + kind);
     }
   }
 
@@ -199,9 +199,9 @@ public final class Copies implements Link.Listener {
       holdings.counts.readRepairs++;
     }
     notices.warn(
-        "virtual node "
+        "the replica of virtual node "
             + copy.vnode
-            + " differs from its primary's at the same version, and will be resynced");
+            + " differs from the primary at the same version and will be resynced");
     holdings.begin(copy, copy.last);
     holdings.remove(copy, range, _ -> true);
   }

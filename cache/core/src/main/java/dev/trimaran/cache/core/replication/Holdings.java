@@ -154,7 +154,7 @@ public final class Holdings {
         store.clear(holding.vnode);
         leaveHistory(holding, 0);
       }
-      default -> throw new CommandException("ERR a record of the unknown kind " + kind);
+      default -> throw new CommandException("ERR unknown record kind " + kind);
     }
   }
 
@@ -232,9 +232,9 @@ public final class Holdings {
   private void replayForeign(int kind, int vnode, WireReader in) {
     Checks.argument(
         theirVnodes == all.size(),
-        "the append log is of a cluster with "
+        "the append-only log was written by a cluster with "
             + theirVnodes
-            + " virtual nodes; use a snapshot of it");
+            + " virtual nodes; restore from a snapshot of that cluster instead");
     if (kind == StreamMessages.DROP) {
       store.clear(vnode);
     } else {

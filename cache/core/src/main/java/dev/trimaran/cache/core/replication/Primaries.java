@@ -140,9 +140,9 @@ public final class Primaries {
       context
           .notices()
           .warn(
-              "this node is named primary of virtual nodes "
+              "this node was made the primary of virtual nodes "
                   + Notices.ranges(emptied)
-                  + " without a whole copy of them");
+                  + " without having a complete replica of them");
     }
   }
 
@@ -191,9 +191,9 @@ public final class Primaries {
             .warn(
                 "virtual node "
                     + vnode
-                    + " has another primary; "
+                    + " has a new primary; "
                     + unsure
-                    + " writes of this node were on no quorum, and may be dropped");
+                    + " writes on this node had not reached a quorum and may be lost");
       }
       close(primary, true);
       primary.ended = true;

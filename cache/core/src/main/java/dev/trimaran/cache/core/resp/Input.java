@@ -64,7 +64,7 @@ public final class Input {
     }
     int length = end - start;
     long needed = (long) length + bytes;
-    Checks.that(needed <= MAX_BYTES, "the input of a connection fits into an array");
+    Checks.that(needed <= MAX_BYTES, "the input of a connection fits in an array");
     int capacity = capacityWith(bytes, whole);
     byte[] to = capacity == array.length ? array : new byte[capacity];
     System.arraycopy(array, start, to, 0, length);
@@ -83,7 +83,8 @@ public final class Input {
 
   /** So many bytes were written behind the end, where room was made for them. */
   public void added(int bytes) {
-    Checks.that(bytes >= 0 && bytes <= array.length - end, "bytes are added where there is room");
+    Checks.that(
+        bytes >= 0 && bytes <= array.length - end, "the added bytes fit in the reserved space");
     end += bytes;
   }
 
@@ -96,7 +97,7 @@ public final class Input {
 
   /** The first bytes are done with. */
   public void consume(int bytes) {
-    Checks.that(bytes >= 0 && bytes <= end - start, "what is consumed was there");
+    Checks.that(bytes >= 0 && bytes <= end - start, "only buffered bytes are consumed");
     start += bytes;
     if (start == end) {
       start = 0;

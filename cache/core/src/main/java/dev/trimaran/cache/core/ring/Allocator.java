@@ -41,7 +41,7 @@ public final class Allocator {
    */
   public static List<List<String>> plan(
       List<List<String>> before, Collection<NodeFacts> nodes, int copies) {
-    Checks.argument(copies >= 1, "copies: at least 1, not " + copies);
+    Checks.argument(copies >= 1, "the replication factor must be at least 1, but is " + copies);
     if (nodes.isEmpty() || before.isEmpty()) {
       return Collections.nCopies(before.size(), List.of());
     }

@@ -46,7 +46,8 @@ final class DraftPlan {
     zones = new int[nodes.size()];
     for (int node = 0; node < zones.length; node++) {
       NodeFacts facts = nodes.get(node);
-      Checks.argument(numbers.put(facts.name(), node) == null, "two nodes are " + facts.name());
+      Checks.argument(
+          numbers.put(facts.name(), node) == null, "duplicate node name " + facts.name());
       zones[node] =
           facts.zone().isEmpty() ? node : firstOfZone.merge(facts.zone(), node, Math::min);
     }

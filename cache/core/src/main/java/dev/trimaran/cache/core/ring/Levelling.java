@@ -152,7 +152,9 @@ final class Levelling {
       int giver = reached.remove();
       if (shouldGive(giver, taker)) {
         for (int node = giver; node != taker; node = givesTo[node]) {
-          Checks.that(passOne(node, givesTo[node]), "each link of a shortest chain can pass");
+          Checks.that(
+              passOne(node, givesTo[node]),
+              "each step of a shortest chain can transfer a virtual node");
         }
         return;
       }

@@ -33,7 +33,9 @@ public record NodeFacts(
   public static final int MOST_WEIGHT = 100;
 
   public NodeFacts {
-    Checks.argument(!name.isEmpty(), "a node has a name");
-    Checks.argument(weight >= 1 && weight <= MOST_WEIGHT, "weight: 1 to 100, not " + weight);
+    Checks.argument(!name.isEmpty(), "the node name must not be empty");
+    Checks.argument(
+        weight >= 1 && weight <= MOST_WEIGHT,
+        "the weight must be between 1 and 100, but is " + weight);
   }
 }

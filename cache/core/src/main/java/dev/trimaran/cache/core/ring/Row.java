@@ -17,7 +17,8 @@ public record Row(long version, int epoch, Member primary, List<Member> inSync) 
 
   public Row {
     inSync = List.copyOf(inSync);
-    Checks.argument(epoch == 0 || inSync.contains(primary), "the primary is in its set");
+    Checks.argument(
+        epoch == 0 || inSync.contains(primary), "the primary must be one of the in-sync replicas");
   }
 
   /** How many members of a set must have a write before QUORUM acknowledges it. */

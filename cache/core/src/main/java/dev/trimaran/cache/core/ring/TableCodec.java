@@ -76,7 +76,7 @@ public final class TableCodec {
       case FORGET -> new TableCommand.Forget(member(in));
       case SET_PLAN -> new TableCommand.SetPlan(in.varint(), plan(in));
       case DEFINE -> new TableCommand.Define(in.varint(), texts(in));
-      default -> throw new DecodeException("a command of the unknown kind " + kind);
+      default -> throw new DecodeException("unknown command kind " + kind);
     };
   }
 
@@ -116,9 +116,9 @@ public final class TableCodec {
     int version = in.u8();
     if (version != VERSION) {
       throw new DecodeException(
-          "the cache's table has format "
+          "the cache's ownership table has format "
               + version
-              + ", and this release reads "
+              + ", but this release supports format "
               + VERSION
               + "; run the newer release");
     }
@@ -139,7 +139,7 @@ public final class TableCodec {
   private static RingNode.State state(Decoder in) throws DecodeException {
     int state = in.u8();
     if (state >= STATES.size()) {
-      throw new DecodeException("a node in the unknown state " + state);
+      throw new DecodeException("unknown node state " + state);
     }
     return STATES.get(state);
   }
@@ -228,7 +228,7 @@ public final class TableCodec {
   private static int number(Decoder in) throws DecodeException {
     long value = in.varint();
     if (value < 0 || value > Integer.MAX_VALUE) {
-      throw new DecodeException("a number of more than 31 bits");
+      throw new DecodeException("number exceeds 31 bits");
     }
     return (int) value;
   }

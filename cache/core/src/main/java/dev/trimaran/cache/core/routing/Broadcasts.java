@@ -130,8 +130,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
       case ClientMessages.PUBLISHED ->
           router.routed.deliver(AUDIENCES.get(message.small()), message.bytes(), message.bytes());
       case ClientMessages.BROADCAST -> run(message);
-      default ->
-          throw new InvariantViolation("a link for clients has no message of the kind " + kind);
+      default -> throw new InvariantViolation("unknown message kind on a client link: " + kind);
     }
   }
 

@@ -13,7 +13,7 @@ final class ClusterErrors {
 
   static final CommandException DOWN =
       new CommandException(
-          "CLUSTERDOWN The cluster is down: these keys have no primary that this node can reach");
+          "CLUSTERDOWN The cluster is down: this node cannot reach a primary for these keys");
 
   static final CommandException NO_REPLICAS =
       new CommandException("NOREPLICAS Not enough good replicas to write.");
@@ -21,18 +21,19 @@ final class ClusterErrors {
   /** A plain error, which no client takes as a reason to send an {@code INCR} again. */
   static final CommandException UNSURE =
       new CommandException(
-          "ERR the write may or may not last: its primary or its copies were lost"
-              + " before they acknowledged it");
+          "ERR the outcome of the write is unknown: its primary or replicas failed before"
+              + " acknowledging it");
 
   static final CommandException NOT_IN_A_CLUSTER =
       new CommandException("ERR this command is not allowed in cluster mode");
 
   static final CommandException NOT_IN_A_TRANSACTION =
-      new CommandException("ERR in a cluster this command is not allowed inside a transaction");
+      new CommandException("ERR this command is not allowed inside a transaction in cluster mode");
 
   static final CommandException MIXED =
       new CommandException(
-          "ERR in a cluster a transaction with keys cannot have commands for the connection or the server");
+          "ERR in cluster mode, a transaction cannot mix commands on keys with connection or server"
+              + " commands");
 
   static final CommandException FOREIGN_KEY =
       new CommandException(
@@ -40,20 +41,22 @@ final class ClusterErrors {
               + " a script may use only the slot of its KEYS");
 
   static final CommandException NO_USER =
-      new CommandException("NOPERM the node that has these keys does not know this user");
+      new CommandException("NOPERM this user does not exist on the node that stores these keys");
 
   static final CommandException NO_TABLE =
       new CommandException(
-          "ERR the change may or may not last: the cluster's table has no majority, and has not accepted it");
+          "ERR the outcome of the change is unknown: a majority of the ownership table's voters has"
+              + " not confirmed it");
 
   static final CommandException LIBRARY_TOO_NEW =
       new CommandException(
-          "ERR the library uses the name 'server', which nodes of release 0.2.0 do not know; use"
+          "ERR the library uses the name 'server', which nodes of release 0.2.0 do not support; use"
               + " 'redis' instead, or upgrade all nodes first");
 
   static final CommandException TOO_MANY_DEFINITIONS =
       new CommandException(
-          "ERR the users and functions of a cluster may take 1 MiB together; remove some");
+          "ERR the users and functions of a cluster are limited to 1 MiB in total; remove some of"
+              + " them");
 
   private ClusterErrors() {}
 

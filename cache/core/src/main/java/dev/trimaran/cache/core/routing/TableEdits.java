@@ -104,7 +104,10 @@ public final class TableEdits {
       }
     } catch (CommandException refused) {
       notices.warn(
-          "this node cannot use " + changes.keySet() + " of its cluster: " + refused.text());
+          "this node cannot apply the cluster's definitions of "
+              + changes.keySet()
+              + ": "
+              + refused.text());
     }
   }
 

@@ -43,7 +43,7 @@ final class FunctionCommands {
 
   CommandSpec container() {
     return ScriptCommands.spec("function", -2, "7.0.0")
-        .does("Keeps libraries of functions.", "")
+        .does("Manages function libraries.", "")
         .with(
             spec("load", -3, WRITE, DENYOOM)
                 .does("Loads a library.", "[REPLACE] function-code")
@@ -58,18 +58,23 @@ final class FunctionCommands {
             spec("list", -2)
                 .does("Describes the libraries.", "[LIBRARYNAME library-name-pattern] [WITHCODE]")
                 .runs(this::list))
-        .with(spec("dump", 2).does("Returns all libraries as one value.", "").runs(this::dump))
+        .with(
+            spec("dump", 2)
+                .does("Returns all libraries as a serialized payload.", "")
+                .runs(this::dump))
         .with(
             spec("restore", -3, WRITE, DENYOOM)
-                .does("Loads what DUMP has returned.", "serialized-value [FLUSH|APPEND|REPLACE]")
+                .does(
+                    "Restores libraries from a FUNCTION DUMP payload.",
+                    "serialized-value [FLUSH|APPEND|REPLACE]")
                 .runs(this::restore))
         .with(
             spec("stats", 2, ALLOW_BUSY)
-                .does("Describes the running function, and counts all.", "")
+                .does("Describes the running function, and counts the libraries and functions.", "")
                 .runs(this::stats))
         .with(
             spec("kill", 2, ALLOW_BUSY)
-                .does("Ends the running function, unless it has written.", "")
+                .does("Stops the running function, unless it has already written.", "")
                 .runs(call -> {
                   runner.kill(true);
                   call.reply().ok();

@@ -14,12 +14,12 @@ public interface Interpreter {
       new Interpreter() {
         @Override
         public Routine compile(String name, byte[] body) {
-          throw new CommandException("ERR this cache runs no scripts");
+          throw new CommandException("ERR scripting is not available in this cache");
         }
 
         @Override
         public List<Script> load(byte[] code, BooleanSupplier goesOn) {
-          throw new CommandException("ERR this cache runs no scripts");
+          throw new CommandException("ERR scripting is not available in this cache");
         }
       };
 

@@ -50,7 +50,7 @@ public final class ScriptCommands {
       CommandTable table, ScriptCache cache, Libraries libraries, ScriptRunner runner) {
     ScriptCommands all = new ScriptCommands(cache, libraries, runner);
     for (boolean readOnly : new boolean[] {false, true}) {
-      String how = readOnly ? " that does not write." : ".";
+      String how = readOnly ? " in read-only mode." : ".";
       String rest = " numkeys [key [key ...]] [arg [arg ...]]";
       table.add(
           running("eval", "2.6.0", readOnly)
@@ -58,7 +58,7 @@ public final class ScriptCommands {
               .runs(call -> all.eval(call, readOnly)));
       table.add(
           running("evalsha", "2.6.0", readOnly)
-              .does("Runs a known script" + how, "sha1" + rest)
+              .does("Runs a cached script" + how, "sha1" + rest)
               .runs(call -> all.evalKnown(call, readOnly)));
       table.add(
           running("fcall", "7.0.0", readOnly)
@@ -97,29 +97,29 @@ public final class ScriptCommands {
 
   private CommandSpec script() {
     return spec("script", -2, "2.6.0")
-        .does("Keeps and ends scripts.", "")
+        .does("Manages cached and running scripts.", "")
         .with(
             spec("script|load", 3, "2.6.0", NOSCRIPT, STALE)
-                .does("Keeps a script, and returns its SHA-1.", "script")
+                .does("Adds a script to the script cache and returns its SHA-1 digest.", "script")
                 .runs(call -> call.reply().bulk(cache.load(call.arguments(), 2).name())))
         .with(
             spec("script|exists", -3, "2.6.0", NOSCRIPT)
-                .does("Returns which scripts are known.", "sha1 [sha1 ...]")
+                .does("Returns whether each script is in the script cache.", "sha1 [sha1 ...]")
                 .runs(this::exists))
         .with(
             spec("script|flush", -2, "2.6.0", NOSCRIPT)
-                .does("Forgets all scripts.", "[ASYNC|SYNC]")
+                .does("Removes all scripts from the script cache.", "[ASYNC|SYNC]")
                 .runs(this::flush))
         .with(
             spec("script|kill", 2, "2.6.0", NOSCRIPT, ALLOW_BUSY)
-                .does("Ends the running script, unless it has written.", "")
+                .does("Stops the running script, unless it has already written.", "")
                 .runs(call -> {
                   runner.kill(false);
                   call.reply().ok();
                 }))
         .with(
             spec("script|debug", 3, "3.2.0", NOSCRIPT)
-                .does("Is refused, but for NO: there is no debugger.", "YES|SYNC|NO")
+                .does("Accepts only NO, because script debugging is not supported.", "YES|SYNC|NO")
                 .runs(ScriptCommands::debug))
         .contains();
   }
@@ -188,7 +188,8 @@ public final class ScriptCommands {
     switch (call.arguments().text(2).toLowerCase(Locale.ROOT)) {
       case "no" -> call.reply().ok();
       case "yes", "sync" ->
-          throw new CommandException("ERR this server has no debugger of scripts; use redis.log");
+          throw new CommandException(
+              "ERR script debugging is not supported; use redis.log instead");
       default -> throw new CommandException("ERR Use SCRIPT DEBUG YES/SYNC/NO");
     }
   }

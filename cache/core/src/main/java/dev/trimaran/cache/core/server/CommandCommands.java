@@ -63,7 +63,9 @@ final class CommandCommands {
                     .runs(call -> all.keys(call, false)))
             .with(
                 sub("getkeysandflags", -4)
-                    .does("Returns the keys of a request, and their use.", "command [arg ...]")
+                    .does(
+                        "Returns the keys of a request and their access flags.",
+                        "command [arg ...]")
                     .runs(call -> all.keys(call, true)))
             .runs(call -> {
               call.reply().array(table.all().size());

@@ -47,10 +47,10 @@ final class ConfigCommands {
                 spec("set", -4)
                     .does("Changes parameters.", "parameter value [parameter value ...]")
                     .runs(all::set))
-            .with(spec("resetstat", 2).does("Begins to count anew.", "").runs(all::resetStat))
+            .with(spec("resetstat", 2).does("Resets the statistics.", "").runs(all::resetStat))
             .with(
                 spec("rewrite", 2)
-                    .does("Keeps the parameters that were changed, for the next start.", "")
+                    .does("Saves the changed parameters so that they survive a restart.", "")
                     .runs(all::rewrite))
             .contains());
   }

@@ -44,25 +44,26 @@ final class DebugCommand {
       List.of(
           "DEBUG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
           "DIGEST",
-          "    Return a digest of all databases, the same as Redis's of the same data.",
+          "    Return a digest of all databases. It equals Redis's digest of the same data.",
           "DIGEST-VALUE <key> [<key> ...]",
-          "    Return a digest of each value; zeros where there is no key.",
+          "    Return a digest of each value, or zeros if the key does not exist.",
           "ERROR <string>",
-          "    Answer with this error.",
+          "    Reply with the given error.",
           "LOADAOF",
-          "    Force the append log to disk, and replace all keys by those in it.",
+          "    Sync the append-only log to disk, and reload all keys from it.",
           "OBJECT <key>",
-          "    Return how the value of a key is kept.",
+          "    Show how the value of a key is stored.",
           "QUICKLIST-PACKED-THRESHOLD <size>",
-          "    Accepted, without effect.",
+          "    Accepted for compatibility. Has no effect.",
           "RELOAD [MERGE] [NOFLUSH]",
-          "    Write every value as a snapshot keeps it, and read it again.",
+          "    Serialize every value in the snapshot format and load it again.",
           "SET-ACTIVE-EXPIRE <0|1>",
-          "    Remove what has expired by itself, or only when it is asked for.",
+          "    With 0, remove expired keys only when they are accessed. With 1, also in the"
+              + " background.",
           "SLEEP <seconds>",
-          "    Let the whole server sleep, for 60 seconds at most.",
+          "    Block the whole server for the given time, up to 60 seconds.",
           "STRINGMATCH-LEN <length> <pattern>",
-          "    Match a text of that many times 'a' with a pattern.",
+          "    Match a pattern against a string of <length> 'a' characters.",
           "HELP",
           "    Print this help.");
 
@@ -75,7 +76,9 @@ final class DebugCommand {
   static void register(CommandTable table, ServerContext server) {
     table.add(
         ServerCommands.spec("debug", -2, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does("Serves the tests of clients and tools.", "subcommand [argument [argument ...]]")
+            .does(
+                "Runs debugging commands used to test clients and tools.",
+                "subcommand [argument [argument ...]]")
             .runs(new DebugCommand(server)::run));
   }
 

@@ -28,10 +28,10 @@ final class Export {
   private static final Word FILE_ONLY = Word.of("RDB-ONLY");
   private static final CommandException NO_REPLICAS =
       new CommandException(
-          "ERR replicas are not supported by this server; redis-cli --rdb copies the data");
+          "ERR replicas are not supported by this server; use redis-cli --rdb to export the data");
   private static final CommandException TOO_LARGE =
       new CommandException(
-          "ERR the data is larger than a reply may be; copy the snapshot after BGSAVE");
+          "ERR the data set is too large for one reply; run BGSAVE and copy the snapshot instead");
   private static final byte[] HEAD = "REDIS0010".getBytes(US_ASCII);
   private static final int DATABASE = 0xFE;
   private static final int DEADLINE = 0xFC;
@@ -59,11 +59,11 @@ final class Export {
   static void register(CommandTable table, Libraries libraries) {
     table.add(
         ServerCommands.spec("replconf", -1, "3.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does("Asks for a file of all keys; replicas are refused.", "")
+            .does("Prepares an RDB export with RDB-ONLY 1. Replication is not supported.", "")
             .runs(Export::configure));
     table.add(
         ServerCommands.spec("sync", 1, "1.0.0", ADMIN, NOSCRIPT, NO_MULTI)
-            .does("Answers all keys as a file of Redis, after REPLCONF RDB-ONLY 1.", "")
+            .does("Returns all keys as an RDB file. Requires REPLCONF RDB-ONLY 1 first.", "")
             .runs(call -> sync(call, libraries)));
   }
 

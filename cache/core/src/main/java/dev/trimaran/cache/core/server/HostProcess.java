@@ -79,8 +79,8 @@ public interface HostProcess {
    */
   default Databases loadLog() {
     throw new CommandException(
-        "ERR the append log is off, so there is nothing to load; turn it on with CONFIG SET"
-            + " appendonly yes");
+        "ERR the append-only log is disabled, so there is nothing to load; enable it with CONFIG"
+            + " SET appendonly yes");
   }
 
   /**
@@ -116,6 +116,6 @@ public interface HostProcess {
    * @throws CommandException where that fails: the one before is still there
    */
   default void writeText(String name, String text) {
-    throw new CommandException("ERR this cache has no directory to save to");
+    throw new CommandException("ERR this cache has no data directory to save to");
   }
 }

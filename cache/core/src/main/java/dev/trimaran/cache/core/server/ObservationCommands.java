@@ -39,7 +39,7 @@ public final class ObservationCommands {
     all.latency();
     table.add(
         ServerCommands.spec("monitor", 1, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE)
-            .does("Sends every request to the client.", "")
+            .does("Streams the requests that the server processes to this client.", "")
             .runs(call -> {
               if (!call.mayBlock()) {
                 throw NOT_INSIDE;
@@ -59,18 +59,18 @@ public final class ObservationCommands {
   private void slowlog() {
     table.add(
         ServerCommands.spec("slowlog", -2, "2.2.12")
-            .does("Shows requests that took long.", "")
+            .does("Inspects the log of slow requests.", "")
             .with(
                 sub("slowlog|get", -2)
-                    .does("Returns the last of them.", "[count]")
+                    .does("Returns the most recent slow log entries.", "[count]")
                     .runs(this::slowest))
             .with(
                 sub("slowlog|len", 2)
-                    .does("Counts them.", "")
+                    .does("Returns the number of slow log entries.", "")
                     .runs(call -> call.reply().integer(slowlog.size())))
             .with(
                 sub("slowlog|reset", 2)
-                    .does("Forgets them.", "")
+                    .does("Clears the slow log.", "")
                     .runs(call -> {
                       slowlog.clear();
                       call.reply().ok();
@@ -89,25 +89,33 @@ public final class ObservationCommands {
   private void latency() {
     table.add(
         ServerCommands.spec("latency", -2, "2.8.13")
-            .does("Shows delays.", "")
-            .with(sub("latency|latest", 2).does("Returns the last ones.", "").runs(this::latest))
+            .does("Inspects the latency monitor.", "")
+            .with(
+                sub("latency|latest", 2)
+                    .does("Returns the latest latency spike of each event.", "")
+                    .runs(this::latest))
             .with(
                 sub("latency|history", 3)
-                    .does("Returns those of one event.", "event")
+                    .does("Returns the latency spikes of an event.", "event")
                     .runs(this::history))
             .with(
                 sub("latency|reset", -2)
-                    .does("Forgets them.", "[event [event ...]]")
+                    .does(
+                        "Clears the latency spikes of the given events, or of all events.",
+                        "[event [event ...]]")
                     .runs(this::reset))
             .with(
                 sub("latency|histogram", -2)
-                    .does("Returns how long commands take.", "[command [command ...]]")
+                    .does("Returns latency histograms for commands.", "[command [command ...]]")
                     .runs(this::histogram))
             .with(
                 sub("latency|graph", 3)
-                    .does("Draws those of one event.", "event")
+                    .does("Draws a graph of the latency spikes of an event.", "event")
                     .runs(this::graph))
-            .with(sub("latency|doctor", 2).does("Explains them.", "").runs(this::doctor))
+            .with(
+                sub("latency|doctor", 2)
+                    .does("Summarizes the recorded latency spikes.", "")
+                    .runs(this::doctor))
             .contains());
   }
 
@@ -162,8 +170,8 @@ public final class ObservationCommands {
     if (!latencies.watches()) {
       call.reply()
           .verbatim(
-              "Delays are not watched. Set \"CONFIG SET latency-monitor-threshold"
-                  + " <milliseconds>\" to keep those that are longer.\n");
+              "Latency monitoring is disabled. Use \"CONFIG SET latency-monitor-threshold"
+                  + " <milliseconds>\" to enable it.\n");
       return;
     }
     StringBuilder text = new StringBuilder();
@@ -173,12 +181,13 @@ public final class ObservationCommands {
             text.append(
                 String.format(
                     Locale.ROOT,
-                    "%s: %d delays, the longest %d ms; see SLOWLOG GET for the requests.\n",
+                    "%s: %d latency spikes, the longest %d ms; see SLOWLOG GET for the requests.\n",
                     event,
                     history.samples.size(),
                     history.longestMs)));
     call.reply()
-        .verbatim(text.isEmpty() ? "No delay was longer than the threshold.\n" : text.toString());
+        .verbatim(
+            text.isEmpty() ? "No latency spike has reached the threshold.\n" : text.toString());
   }
 
   private void histogram(Call call) {

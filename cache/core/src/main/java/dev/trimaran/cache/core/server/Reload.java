@@ -47,7 +47,8 @@ final class Reload {
   private Reload(Call asking, CommandTable table) {
     call = new Call(asking.databases(), asking.randomness(), new Silence(table));
     CommandSpec spec = table.find(RESTORE, 0, RESTORE.length);
-    restore = Objects.requireNonNull(spec == null ? null : spec.handler(), "there is RESTORE");
+    restore =
+        Objects.requireNonNull(spec == null ? null : spec.handler(), "RESTORE is not registered");
   }
 
   /**
