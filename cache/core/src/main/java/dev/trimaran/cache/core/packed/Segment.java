@@ -4,16 +4,16 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.LittleEndian;
 
 /**
- * A part of a {@link PackedTable}: the records of all keys whose hashes begin with the same {@code
- * depth} bits. Slots find them by linear probing; a slot is an 8-bit tag of the hash and the
- * record's offset plus one, 0 where it is empty. The slot a key belongs in grows with its hash,
- * which {@link #scan} relies on.
+ * One segment of a {@link PackedTable}, holding the records of all keys whose hashes share the same
+ * first {@code depth} bits. Records are found through an array of slots with linear probing. A slot
+ * contains an 8-bit tag from the hash and the record's offset plus one, or 0 if it is empty. A
+ * key's home slot increases monotonically with its hash, which {@link #scan} relies on.
  *
- * <p>The records lie one after the other in {@code data}:
+ * <p>The records are stored consecutively in {@code data}, in one of two forms:
  *
  * <pre>
- *   2 * length of key | length of value | key | value
- *   2 * length of key + 1 | length of value | number of a {@link LargeRecords large record}
+ *   2 * key length | value length | key | value
+ *   2 * key length + 1 | value length | index of a {@link LargeRecords large record}
  * </pre>
  */
 final class Segment {
@@ -22,13 +22,13 @@ final class Segment {
   private static final int FIRST_SLOTS = 16;
   private static final int FIRST_BYTES = 64;
 
-  /** A line of the processor's caches. */
+  /** The size of a CPU cache line. */
   private static final int LINE = 64;
 
   private static final int OFFSET_MASK = 0xFFFFFF;
   private static final int OWN_BYTES = Bytes.OBJECT + 32 + 2 * Bytes.ARRAY;
 
-  /** A record whose key and value have more bytes is a large one. */
+  /** A record whose key and value together exceed this size is stored as a large record. */
   private static final int BIG_BYTES = 512;
 
   private static final byte[] NONE = new byte[0];
@@ -39,13 +39,16 @@ final class Segment {
   private int[] slots;
   private int count;
 
-  /** 0 <= live <= end <= data.length: the records begin at 0, and {@code live} bytes are in use. */
+  /**
+   * The records, in {@code data[0, end)}, of which {@code live} bytes are in use. Invariant: {@code
+   * 0 <= live <= end <= data.length}.
+   */
   private byte[] data = NONE;
 
   private int end;
   private int live;
 
-  /** Large keys and values, in arrays of their own: so the others are cheap to move. */
+  /** Large records are stored in separate arrays, so that the other records are cheap to move. */
   private final LargeRecords large = new LargeRecords();
 
   Segment(long seed, int depth, int elements) {
@@ -74,7 +77,7 @@ final class Segment {
     return OWN_BYTES + 4L * slots.length + data.length + large.bytes();
   }
 
-  /** Whether the next key needs another place first: more slots, or two segments for this one. */
+  /** Returns whether the segment must be grown or split before another key is added. */
   boolean isFull() {
     return isFull(count, slots.length);
   }
@@ -85,7 +88,7 @@ final class Segment {
 
   // Reading.
 
-  /** The slot of a key, or -1. */
+  /** Returns the slot of a key, or -1. */
   int find(int hash, View key) {
     int slot = tagged(hash, home(hash));
     while (slot >= 0 && !holds(record(slot), key)) {
@@ -94,7 +97,7 @@ final class Segment {
     return slot;
   }
 
-  /** The next slot, from one on, whose record probably has this hash, or -1. */
+  /** Returns the next slot, starting at {@code from}, whose tag matches the hash, or -1. */
   private int tagged(int hash, int from) {
     int mask = slots.length - 1;
     int tag = hash << 24;
@@ -109,12 +112,15 @@ final class Segment {
     }
   }
 
-  /** Reads the slot where a search for this hash begins; any number. */
+  /** Prefetches the home slot of a hash. The return value has no meaning. */
   int warm(int hash) {
     return slots[home(hash)];
   }
 
-  /** Reads the record where it will probably end; any number. */
+  /**
+   * Prefetches the record that a lookup of this hash will probably find. The return value has no
+   * meaning.
+   */
   int warmRecord(int hash) {
     int slot = tagged(hash, home(hash));
     int at = slot < 0 ? 0 : record(slot);
@@ -133,7 +139,7 @@ final class Segment {
     return showValue(record(slot), into);
   }
 
-  /** The next used slot from {@code slot} on, or -1. */
+  /** Returns the first used slot at or after {@code slot}, or -1. */
   int nextUsed(int slot) {
     for (int at = slot; at < slots.length; at++) {
       if (slots[at] != 0) {
@@ -144,9 +150,9 @@ final class Segment {
   }
 
   /**
-   * Visits the records whose hashes are {@code from} or higher, about {@code wanted} of them, in
-   * the rough order of their hashes. Returns the hash to continue with, unsigned; the end of this
-   * segment's range, as a number of 33 bits, where nothing is left.
+   * Visits about {@code wanted} records whose hashes are at least {@code from}, roughly in hash
+   * order. Returns the unsigned hash at which to continue. If no records remain, that is the end of
+   * this segment's range, which may need 33 bits.
    */
   long scan(long from, int wanted, PackedTable.Visitor visitor, View key, View value) {
     int bits = Integer.numberOfTrailingZeros(slots.length);
@@ -173,7 +179,7 @@ final class Segment {
     return last == slots.length ? low + span : low + ((long) last << (32 - depth - bits));
   }
 
-  // Changing. The caller has looked for room with isFull.
+  // Modification. Before adding a key, the caller must check isFull.
 
   void add(int hash, View key, View value) {
     int at = append(key, value);
@@ -181,7 +187,7 @@ final class Segment {
     count++;
   }
 
-  /** Changes the value of the key in a slot; in place where it is not longer. */
+  /** Replaces the value in a slot. The record is overwritten in place unless it grows. */
   void replace(int slot, int hash, View key, View value) {
     int at = record(slot);
     if (replaceLarge(at, key, value)) {
@@ -212,7 +218,7 @@ final class Segment {
     }
   }
 
-  /** Twice the slots. */
+  /** Doubles the number of slots. */
   void widen() {
     int[] old = slots;
     slots = new int[2 * old.length];
@@ -226,8 +232,9 @@ final class Segment {
   }
 
   /**
-   * Copies the records whose bit after {@code depth} bits is {@code bit} to another segment, or all
-   * records where that is -1. This segment is dropped afterwards.
+   * Copies to another segment the records whose next hash bit after the first {@code depth} bits
+   * equals {@code bit}, or all records if {@code bit} is -1. This segment must be discarded
+   * afterward.
    */
   void copyInto(Segment other, int bit) {
     View key = new View();
@@ -242,7 +249,7 @@ final class Segment {
     }
   }
 
-  /** Adds a record of another segment, which is dropped afterwards. */
+  /** Adds a record from another segment that is about to be discarded. */
   private void take(int hash, Segment from, int record) {
     int size = from.size(record);
     int at = room(size);
@@ -272,7 +279,10 @@ final class Segment {
     slots[slot] = hash << 24 | (at + 1);
   }
 
-  /** Empties a slot and moves those behind it up, so that no search ends too soon. */
+  /**
+   * Empties a slot and shifts later entries back into the gap, so that no probe sequence ends
+   * early.
+   */
   private void close(int slot) {
     int mask = slots.length - 1;
     View key = new View();
@@ -303,7 +313,7 @@ final class Segment {
     return at;
   }
 
-  /** Reserves a record; returns its offset. */
+  /** Reserves space for a record and returns its offset. */
   private int room(int size) {
     if (data.length - end < size) {
       int wanted = live + size;
@@ -315,7 +325,7 @@ final class Segment {
     return at;
   }
 
-  /** Copies the records in use into a new array. */
+  /** Compacts the live records into a new array. */
   private void rebuild(int capacity) {
     Checks.that(capacity <= OFFSET_MASK, "offsets in a segment have 24 bits");
     byte[] to = new byte[Math.max(FIRST_BYTES, capacity)];
@@ -334,7 +344,7 @@ final class Segment {
     end = filled;
   }
 
-  // One record, at an offset in data.
+  // Access to one record, identified by its offset in data.
 
   private boolean holds(int at, View key) {
     int head = Bytes.readLength(data, at);
@@ -368,7 +378,7 @@ final class Segment {
         : into.of(largeRecord(body), key, length);
   }
 
-  /** The bytes that the record at {@code at} takes in data. */
+  /** Returns the size in {@code data} of the record at {@code at}. */
   private int size(int at) {
     int head = Bytes.readLength(data, at);
     int key = Bytes.lengthSize(head);
@@ -376,7 +386,7 @@ final class Segment {
     return key + Bytes.lengthSize(value) + ((head & 1) == 0 ? (head >>> 1) + value : Integer.BYTES);
   }
 
-  /** The bytes that a record of these will take. */
+  /** Returns the size in {@code data} of a record with this key and value. */
   private static int size(View key, View value) {
     boolean big = isBig(key, value);
     return Bytes.lengthSize(key.length() * 2 + (big ? 1 : 0))
@@ -400,7 +410,10 @@ final class Segment {
     System.arraycopy(value.array(), value.offset(), data, body + key.length(), value.length());
   }
 
-  /** Copies a record of another segment, which is dropped afterwards: both share large records. */
+  /**
+   * Copies a record from a segment that is about to be discarded. A large record's array is shared
+   * rather than copied.
+   */
   private void copy(int at, Segment others, int record, int size) {
     System.arraycopy(others.data, record, data, at, size);
     if ((data[at] & 1) != 0) {
@@ -409,7 +422,7 @@ final class Segment {
     }
   }
 
-  /** Frees the large record of a record, if it has one. */
+  /** Frees the separate array of a record, if it is a large record. */
   private void dropLarge(int at) {
     int head = Bytes.readLength(data, at);
     if ((head & 1) != 0) {
@@ -418,7 +431,10 @@ final class Segment {
     }
   }
 
-  /** Writes a value over that of a large record, if it has the same length. */
+  /**
+   * Overwrites the value of a large record if the new value has the same length. Returns whether it
+   * did.
+   */
   private boolean replaceLarge(int at, View key, View value) {
     int head = Bytes.readLength(data, at);
     if ((head & 1) == 0) {

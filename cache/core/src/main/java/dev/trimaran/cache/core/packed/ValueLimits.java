@@ -4,13 +4,14 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import java.util.function.LongPredicate;
 
 /**
- * How large values may become, and up to where small ones keep their compact encodings, as {@code
- * OBJECT ENCODING} returns them: the settings {@code hash-max-listpack-entries} and their like, one
- * object for a node, with Redis 7.0's defaults. A change holds for what is written from then on.
+ * A node's limits on the size of values, and the thresholds up to which small values keep the
+ * compact encodings that {@code OBJECT ENCODING} reports. These are {@code
+ * hash-max-listpack-entries} and similar settings, with the defaults of Redis 7.0. A change applies
+ * only to subsequent writes.
  */
 public final class ValueLimits {
 
-  /** The longest string, even if the parameter allows more. */
+  /** The hard limit on string length, even if the setting is higher. */
   private static final long MOST_STRING_BYTES = 512L << 20;
 
   /** Growth up to this size is not checked. */
@@ -29,7 +30,9 @@ public final class ValueLimits {
   private long streamChunkEntries = 100;
   private long streamChunkBytes = 4096;
 
-  /** The longest string, in bytes: {@code proto-max-bulk-len}, 512 MiB at most. */
+  /**
+   * Returns the maximum string length in bytes: {@code proto-max-bulk-len}, but at most 512 MiB.
+   */
   public long stringBytes() {
     return stringBytes;
   }
@@ -39,8 +42,9 @@ public final class ValueLimits {
   }
 
   /**
-   * Of the requests that a client has queued for its {@code EXEC}, in bytes: {@code
-   * client-query-buffer-limit}, for they are read and not executed, or the share if that is less.
+   * Returns the maximum size in bytes of the requests that a client may queue for {@code EXEC}.
+   * This is {@code client-query-buffer-limit}, because the requests have been read but not
+   * executed, or the per-client memory share if that is lower.
    */
   public long queuedBytes() {
     return Math.min(queryBytes, shareBytes);
@@ -51,8 +55,8 @@ public final class ValueLimits {
   }
 
   /**
-   * Throws an error if a string would grow beyond the share of a client, or beyond the free memory:
-   * a request of a few bytes can ask for gigabytes of zeros.
+   * Throws an error if a string would grow beyond the per-client memory share or the free memory.
+   * This check is needed because a request of a few bytes can ask for gigabytes of zeros.
    */
   public void checkGrowth(long before, long wanted) {
     boolean isLarge = wanted > before && wanted > LARGE_BYTES;
@@ -61,22 +65,22 @@ public final class ValueLimits {
     }
   }
 
-  /** Whether there is memory for so many bytes more. */
+  /** Returns whether there is enough memory for this many additional bytes. */
   public boolean hasRoom(long bytes) {
     return hasRoom.test(bytes);
   }
 
   /**
-   * Sets the share of the memory that one client may use; there is no such limit at first.
+   * Sets the share of memory that one client may use. Initially there is no limit.
    *
-   * @param hasRoom whether there is memory for an array of so many bytes
+   * @param hasRoom tests whether there is enough memory for an array of the given size
    */
   public void share(long bytes, LongPredicate hasRoom) {
     shareBytes = bytes;
     this.hasRoom = hasRoom;
   }
 
-  /** {@code hll-sparse-max-bytes}. */
+  /** Returns {@code hll-sparse-max-bytes}. */
   public long sparseHyperLogLogBytes() {
     return sparseHyperLogLogBytes;
   }
@@ -85,7 +89,7 @@ public final class ValueLimits {
     sparseHyperLogLogBytes = bytes;
   }
 
-  /** {@code hash-max-listpack-entries}. */
+  /** Returns {@code hash-max-listpack-entries}. */
   public long hashEntries() {
     return hashEntries;
   }
@@ -94,7 +98,7 @@ public final class ValueLimits {
     hashEntries = fields;
   }
 
-  /** {@code hash-max-listpack-value}, in bytes. */
+  /** Returns {@code hash-max-listpack-value}, in bytes. */
   public long hashValue() {
     return hashValue;
   }
@@ -103,7 +107,7 @@ public final class ValueLimits {
     hashValue = bytes;
   }
 
-  /** {@code set-max-intset-entries}. */
+  /** Returns {@code set-max-intset-entries}. */
   public long setIntegers() {
     return setIntegers;
   }
@@ -112,7 +116,7 @@ public final class ValueLimits {
     setIntegers = members;
   }
 
-  /** {@code zset-max-listpack-entries}. */
+  /** Returns {@code zset-max-listpack-entries}. */
   public long sortedSetEntries() {
     return sortedSetEntries;
   }
@@ -121,7 +125,7 @@ public final class ValueLimits {
     sortedSetEntries = members;
   }
 
-  /** {@code zset-max-listpack-value}, in bytes. */
+  /** Returns {@code zset-max-listpack-value}, in bytes. */
   public long sortedSetValue() {
     return sortedSetValue;
   }
@@ -130,7 +134,7 @@ public final class ValueLimits {
     sortedSetValue = bytes;
   }
 
-  /** {@code stream-node-max-entries}; 0 is no limit. */
+  /** Returns {@code stream-node-max-entries}; 0 means no limit. */
   public long streamChunkEntries() {
     return streamChunkEntries;
   }
@@ -139,7 +143,7 @@ public final class ValueLimits {
     streamChunkEntries = entries;
   }
 
-  /** {@code stream-node-max-bytes}; 0 is no limit. */
+  /** Returns {@code stream-node-max-bytes}; 0 means no limit. */
   public long streamChunkBytes() {
     return streamChunkBytes;
   }

@@ -5,8 +5,8 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.util.Arrays;
 
 /**
- * Some bytes of an array, reused by its owner. What it shows is valid until the array's owner
- * changes it.
+ * A reusable reference to a range of a byte array. The view does not copy the bytes, so they are
+ * valid only until the array's owner modifies them.
  */
 public final class View {
 
@@ -34,7 +34,7 @@ public final class View {
     return of(other.array, other.offset, other.length);
   }
 
-  /** The digits of an integer, in an array of this view's own. */
+  /** Points this view at the decimal digits of an integer, stored in the view's own buffer. */
   public View ofInteger(long value) {
     if (digits.length == 0) {
       digits = new byte[Numbers.MAX_DIGITS];
@@ -42,7 +42,7 @@ public final class View {
     return of(digits, 0, Numbers.write(value, digits, 0));
   }
 
-  /** One argument of a request. */
+  /** Points this view at one argument of a request. */
   public View of(Arguments arguments, int index) {
     return of(arguments.array(), arguments.offset(index), arguments.length(index));
   }
@@ -67,12 +67,12 @@ public final class View {
     return Bytes.same(array, offset, length, other);
   }
 
-  /** Whether the bytes are an integer, as {@link Numbers#parse} reads it. */
+  /** Returns whether the bytes are an integer that {@link Numbers#parse} accepts. */
   public boolean isInteger() {
     return Numbers.isInteger(array, offset, length);
   }
 
-  /** The integer of bytes for which {@link #isInteger} holds. */
+  /** Parses the bytes as an integer. {@link #isInteger} must be true. */
   public long integer() {
     return Numbers.parse(array, offset, length);
   }

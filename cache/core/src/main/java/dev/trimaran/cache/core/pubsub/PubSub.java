@@ -23,24 +23,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PubSub {
 
-  /** Who gets a message. */
+  /** The subscribers that receive a message. */
   public enum Audience {
-    /** The subscribers of its channel, and of patterns. */
+    /** The subscribers of the channel and of matching patterns. */
     CHANNEL,
     /**
-     * The same for an event of a key; from another node only those that {@link
-     * Subscriber#hearsOtherNodes}.
+     * The subscribers of a keyspace event's channel and of matching patterns. An event from another
+     * node is delivered only if {@link Subscriber#hearsOtherNodes} is true.
      */
     EVENT,
-    /** The subscribers of its shard channel. */
+    /** The subscribers of the shard channel. */
     SHARD
   }
 
-  /** Passes messages on to the other nodes of a cluster. */
+  /** Forwards messages to the other nodes of a cluster. */
   public interface Relay {
     void published(Audience audience, byte[] channel, byte[] message);
 
-    /** Whether a subscriber there may want events of keys. */
+    /** Returns whether a subscriber on another node may want keyspace events. */
     boolean wantsEvents();
   }
 
@@ -59,7 +59,10 @@ public final class PubSub {
     }
   }
 
-  /** Whether no channel and no pattern has a subscriber, so that messages reach no client. */
+  /**
+   * Returns whether there are no channel or pattern subscriptions, so that no client would receive
+   * a message.
+   */
   public boolean isSilent() {
     return of(SubscriptionKind.CHANNEL).isEmpty() && of(SubscriptionKind.PATTERN).isEmpty();
   }
@@ -68,22 +71,22 @@ public final class PubSub {
     relay = to;
   }
 
-  /** Whether an event of a key may reach a client, here or on another node. */
+  /** Returns whether a keyspace event could reach a client on this or another node. */
   public boolean wantsEvents() {
     return !isSilent() || (relay != null && relay.wantsEvents());
   }
 
-  /** Channels with subscribers. */
+  /** Returns the number of channels with subscribers. */
   public int channels() {
     return of(SubscriptionKind.CHANNEL).size();
   }
 
-  /** Patterns with subscribers. */
+  /** Returns the number of patterns with subscribers. */
   public int patterns() {
     return of(SubscriptionKind.PATTERN).size();
   }
 
-  /** Shard channels with subscribers. */
+  /** Returns the number of shard channels with subscribers. */
   public int shards() {
     return of(SubscriptionKind.SHARD).size();
   }
@@ -104,7 +107,10 @@ public final class PubSub {
     confirm(kind, kind.unsubscribed, listener, name.bytes());
   }
 
-  /** Ends all subscriptions of a kind, with a reply for each, and one reply if there was none. */
+  /**
+   * Cancels all of a client's subscriptions of one kind. Sends one reply per subscription, or a
+   * single reply if there were none.
+   */
   void unsubscribeAll(SubscriptionKind kind, Subscriber listener) {
     List<Name> names = new ArrayList<>(kind.of(listener.subscriptions()));
     names.forEach(name -> unsubscribe(kind, listener, name));
@@ -118,7 +124,8 @@ public final class PubSub {
   }
 
   /**
-   * Ends all subscriptions without a reply: the client has disconnected or reset its connection.
+   * Cancels all of a client's subscriptions without replying, after it has disconnected or reset
+   * its connection.
    */
   public void forget(Subscriber listener) {
     for (SubscriptionKind kind : SubscriptionKind.values()) {
@@ -145,7 +152,8 @@ public final class PubSub {
   }
 
   /**
-   * Publishes a message; returns how many it reached here, a client once for each pattern as well.
+   * Publishes a message and returns the number of deliveries on this node. A client is counted once
+   * for each matching subscription.
    */
   public int publish(Audience audience, byte[] channel, byte[] message) {
     if (relay != null) {
@@ -156,7 +164,7 @@ public final class PubSub {
         : toChannel(channel, message, _ -> true);
   }
 
-  /** Passes on a message that was published on another node. */
+  /** Delivers a message that was published on another node. */
   public void deliver(Audience audience, byte[] channel, byte[] message) {
     switch (audience) {
       case CHANNEL -> toChannel(channel, message, _ -> true);
@@ -210,7 +218,10 @@ public final class PubSub {
     listener.wrote();
   }
 
-  /** Names of a kind that have subscribers and match a pattern; without a pattern all of them. */
+  /**
+   * Returns the subscribed names of one kind that match the pattern argument, or all of them if
+   * there is no pattern.
+   */
   List<Name> names(SubscriptionKind kind, Arguments all, int patternIndex) {
     List<Name> names = new ArrayList<>(of(kind).keySet());
     if (patternIndex < all.count()) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The commands of channels. */
+/** The publish/subscribe commands. */
 public final class PubSubCommands {
 
   private final PubSub pubSub;
@@ -33,6 +33,8 @@ public final class PubSubCommands {
   }
 
   /**
+   * Registers the commands.
+   *
    * @param current returns the client whose request is running
    */
   public static void register(

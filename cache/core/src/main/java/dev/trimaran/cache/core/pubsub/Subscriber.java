@@ -2,18 +2,18 @@ package dev.trimaran.cache.core.pubsub;
 
 import dev.trimaran.cache.core.reply.Reply;
 
-/** A client as a subscriber. */
+/** A client in its role as a pub/sub subscriber. */
 public interface Subscriber {
 
-  /** Where messages are written; {@link #wrote} is called afterwards. */
+  /** Returns the buffer to write messages to. {@link #wrote} must be called after writing. */
   Reply reply();
 
   void wrote();
 
-  /** What it has subscribed to. */
+  /** Returns the client's subscriptions. */
   Subscriptions subscriptions();
 
-  /** Whether it gets the events of keys on other nodes too. */
+  /** Returns whether the client also receives keyspace events from other nodes. */
   default boolean hearsOtherNodes() {
     return true;
   }

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** The three ways to subscribe: the words of their messages, and what is counted in them. */
+/**
+ * The three kinds of subscription, each with the words used in its confirmations and the
+ * subscription count that they report.
+ */
 enum SubscriptionKind {
   CHANNEL("subscribe", "unsubscribe", s -> s.channels, s -> s.channels() + s.patterns()),
   PATTERN("psubscribe", "punsubscribe", s -> s.patterns, s -> s.channels() + s.patterns()),

@@ -13,7 +13,7 @@ public final class Subscriptions {
   final Set<Name> patterns = new LinkedHashSet<>();
   final Set<Name> shards = new LinkedHashSet<>();
 
-  /** Channels. */
+  /** Returns the number of subscribed channels. */
   public int channels() {
     return channels.size();
   }
@@ -27,7 +27,8 @@ public final class Subscriptions {
   }
 
   /**
-   * Whether {@code allowed} accepts all of them; it gets each name, and whether that is a pattern.
+   * Returns whether {@code allowed} accepts every subscription. The predicate receives each name
+   * and whether it is a pattern.
    */
   public boolean areAllowed(BiPredicate<byte[], Boolean> allowed) {
     return Stream.concat(channels.stream(), shards.stream())
@@ -35,7 +36,7 @@ public final class Subscriptions {
         && patterns.stream().allMatch(name -> allowed.test(name.bytes(), true));
   }
 
-  /** Whether there is any. */
+  /** Returns whether the client has any subscription. */
   public boolean any() {
     return !(channels.isEmpty() && patterns.isEmpty() && shards.isEmpty());
   }

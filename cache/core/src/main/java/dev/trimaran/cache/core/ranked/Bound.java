@@ -4,26 +4,26 @@ import dev.trimaran.cache.core.packed.Bytes;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * A place between two elements of an ordered collection: some lie before it, all others after. By
- * score, by score and member, or by member alone, which makes sense where all have one score.
- * Reused by its owner.
+ * A reusable position between two adjacent elements of an ordered collection. It is defined by a
+ * score, by a score and a member, or by a member alone. The last form is meaningful only if all
+ * elements have the same score.
  */
 public final class Bound {
 
   private enum Kind {
-    /** Before all of this score. */
+    /** Before all elements with this score. */
     SCORE,
-    /** After all of this score. */
+    /** After all elements with this score. */
     AFTER_SCORE,
-    /** Before this member of this score. */
+    /** Before the element with this score and member. */
     ELEMENT,
     /** Before this member. */
     MEMBER,
     /** After this member. */
     AFTER_MEMBER,
-    /** Before all. */
+    /** Before all elements. */
     FIRST,
-    /** After all. */
+    /** After all elements. */
     LAST
   }
 
@@ -72,7 +72,7 @@ public final class Bound {
     return this;
   }
 
-  /** Whether an element lies before this bound. */
+  /** Returns whether this bound is after the given element. */
   public boolean isAfter(double itsScore, View itsMember) {
     return switch (kind) {
       case SCORE -> itsScore < score;
@@ -85,7 +85,10 @@ public final class Bound {
     };
   }
 
-  /** Whether elements of a lower score than {@link #score} lie before it, whatever their member. */
+  /**
+   * Returns whether this bound has a {@link #score}, so that all elements with a lower score
+   * precede it.
+   */
   boolean hasScore() {
     return kind == Kind.SCORE || kind == Kind.AFTER_SCORE || kind == Kind.ELEMENT;
   }
@@ -94,7 +97,7 @@ public final class Bound {
     return score;
   }
 
-  /** Whether this bound is before just that element. */
+  /** Returns whether this bound is defined by exactly the given element. */
   boolean isOf(double itsScore, View itsMember) {
     return kind == Kind.ELEMENT && itsScore == score && itsMember.same(member);
   }

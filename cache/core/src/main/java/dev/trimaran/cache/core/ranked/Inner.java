@@ -6,8 +6,9 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 
 /**
- * Children in their order. For each a lower bound of its elements, which was its first element when
- * it was split off, and how many it holds. The first child's lower bound is not asked for.
+ * An inner node of the tree. For each child, in order, it stores the number of elements and a lower
+ * bound, which was the child's first element when the child was split off. The lower bound of the
+ * first child is never used.
  */
 final class Inner extends Node {
 
@@ -30,7 +31,7 @@ final class Inner extends Node {
     treeBytes.bytes += OWN_BYTES;
   }
 
-  /** Above a node that was split. */
+  /** Creates a new root above the two halves of a split node. */
   Inner(TreeBytes treeBytes, Node left, Node right) {
     this(treeBytes);
     add(0, left);
@@ -45,7 +46,7 @@ final class Inner extends Node {
     return children[index];
   }
 
-  /** How many elements the child of that index holds. */
+  /** Returns the number of elements in the child with the given index. */
   int sizeOf(int index) {
     return sizes[index];
   }
@@ -102,7 +103,7 @@ final class Inner extends Node {
     int index = childOf(bound);
     Node child = children[index];
     if (!child.remove(bound)) {
-      // The element may itself be a lower bound: then it is the first of the child after.
+      // If the element is itself a lower bound, it is the first element of the next child.
       if (index + 1 == count || !children[index + 1].remove(bound)) {
         return false;
       }
@@ -132,7 +133,7 @@ final class Inner extends Node {
     return before + children[index].countBefore(bound);
   }
 
-  /** The last child some elements of which may lie before the bound, or the first child. */
+  /** Returns the last child that may contain elements before the bound, or else the first child. */
   private int childOf(Bound bound) {
     int low = 0;
     int high = count - 1;
@@ -147,7 +148,10 @@ final class Inner extends Node {
     return low;
   }
 
-  /** Whether a child's lower bound is; its member is read only where the scores are equal. */
+  /**
+   * Returns whether a child's lower bound precedes {@code bound}. Reads the member only if the
+   * scores do not decide.
+   */
   private boolean isBefore(int index, Bound bound) {
     double low = lowScores[index];
     return bound.hasScore() && low != bound.score()
@@ -205,7 +209,7 @@ final class Inner extends Node {
     treeBytes.bytes -= OWN_BYTES;
   }
 
-  /** The only child, which takes this node's place. */
+  /** Removes and returns the only child, which replaces this node. */
   Node only() {
     Node child = children[0];
     drop(0);
@@ -238,7 +242,7 @@ final class Inner extends Node {
     count++;
   }
 
-  /** Makes the first element of a child its lower bound. */
+  /** Sets a child's lower bound to its first element. */
   private void setLow(int index) {
     Leaf first = children[index].firstLeaf();
     treeBytes.bytes -= lowMembers[index].length;

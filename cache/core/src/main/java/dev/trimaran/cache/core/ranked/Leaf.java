@@ -6,7 +6,10 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Elements in their order: the scores in one array, the members in another. */
+/**
+ * A leaf of the tree, with its sorted elements in two arrays: one for the scores and one for the
+ * members.
+ */
 final class Leaf extends Node {
 
   static final int MOST_ELEMENTS = 128;
@@ -99,7 +102,7 @@ final class Leaf extends Node {
     return index;
   }
 
-  /** The index of the first element whose score is not lower. */
+  /** Returns the index of the first element whose score is at least {@code score}. */
   private int lowest(double score) {
     int low = 0;
     int high = size();
@@ -114,7 +117,7 @@ final class Leaf extends Node {
     return low;
   }
 
-  /** The index of a member, by looking at all; or -1. */
+  /** Returns the index of a member using a linear search, or -1. */
   int find(View member) {
     int at = 0;
     for (int index = 0; index < size(); index++) {
@@ -167,7 +170,7 @@ final class Leaf extends Node {
     }
   }
 
-  /** Adds those elements of another leaf at the end. */
+  /** Appends a range of elements from another leaf. */
   private void take(Leaf from, int first, int end) {
     long before = bytes();
     int count = size();

@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.ranked;
 
 import dev.trimaran.cache.core.packed.View;
 
-/** A part of the tree. */
+/** A node of the B+ tree. */
 abstract sealed class Node permits Leaf, Inner {
 
   final TreeBytes treeBytes;
@@ -11,43 +11,44 @@ abstract sealed class Node permits Leaf, Inner {
     this.treeBytes = treeBytes;
   }
 
-  /** What it holds in bytes, its children included, by counting. */
+  /** Computes the memory used by this node and its children, in bytes. */
   abstract long bytes();
 
-  /** How many elements. */
+  /** Returns the number of elements in this subtree. */
   abstract int size();
 
-  /** Adds an element that is not there; returns whether it has become the last. */
+  /** Inserts an element that is not present yet. Returns whether it became the last element. */
   abstract boolean insert(double score, View member);
 
-  /** Removes the element that the bound is before; returns whether it was there. */
+  /** Removes the element that defines the bound. Returns whether it was present. */
   abstract boolean remove(Bound bound);
 
-  /** How many elements lie before a bound. */
+  /** Returns the number of elements before a bound. */
   abstract int countBefore(Bound bound);
 
-  /** Whether it is to be split. */
+  /** Returns whether this node must be split. */
   abstract boolean isFull();
 
-  /** Whether it may be joined with the node after it, of the same height. */
+  /** Returns whether this node can be merged with its next sibling. */
   abstract boolean fitsWith(Node next);
 
   /**
-   * Gives the second half of its elements to a new node after it.
+   * Moves the second half of the elements to a new sibling, and returns that sibling.
    *
-   * @param atEnd elements come in ascending order: only the last one moves
+   * @param atEnd true if elements are being inserted in ascending order, in which case only the
+   *     last one moves
    */
   abstract Node split(boolean atEnd);
 
-  /** Takes all elements of the next node, which is dropped afterwards. */
+  /** Takes over all elements of the next sibling, which must then be discarded. */
   abstract void absorb(Node next);
 
-  /** Subtracts its bytes, because it is dropped: it is empty, or was absorbed. */
+  /** Removes this node from the memory accounting after it has been emptied or merged. */
   abstract void release();
 
-  /** The leaf of its first element. */
+  /** Returns the leaf that contains the first element. */
   abstract Leaf firstLeaf();
 
-  /** The leaf of its last element. */
+  /** Returns the leaf that contains the last element. */
   abstract Leaf lastLeaf();
 }

@@ -10,14 +10,15 @@ import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Different members, each with a score that is a number, in the order of scores and then of bytes;
- * ranks are counted from 0. As long as one leaf holds all, there is no table.
+ * A set of distinct members with scores, ordered by score and then by bytes. Scores must not be
+ * NaN, and ranks start at 0. The hash table is created only when the members no longer fit in one
+ * leaf.
  *
- * <p>Views that a call fills are valid until the next change.
+ * <p>Views filled by a method are valid until the next modification.
  */
 public final class RankedMembers {
 
-  /** Meets members with their scores; the view is its own until the call returns. */
+  /** Receives members and their scores. The view is valid until the call returns. */
   @FunctionalInterface
   public interface Visitor {
     void visit(View member, double score);
@@ -34,9 +35,9 @@ public final class RankedMembers {
   private @Nullable PackedTable table;
 
   /**
-   * Empty.
+   * Creates an empty set.
    *
-   * @param seed of the hashes, unknown to those who choose the members
+   * @param seed the hash seed, which must be unknown to clients
    */
   public RankedMembers(long seed) {
     this.seed = seed;
@@ -46,22 +47,22 @@ public final class RankedMembers {
     return root.size();
   }
 
-  /** Bytes held, this object included. */
+  /** Returns the memory used in bytes, including this object. */
   public long bytes() {
     return OWN_BYTES + treeBytes.bytes + (table == null ? 0 : table.bytes());
   }
 
-  /** The bytes of the tree's nodes, as they were tallied; for tests. */
+  /** Returns the running total of the memory used by the tree's nodes, for tests. */
   long treeBytes() {
     return treeBytes.bytes;
   }
 
-  /** The same by counting; for tests. */
+  /** Recomputes the memory used by the tree's nodes from scratch, for tests. */
   long recountTree() {
     return root.bytes();
   }
 
-  /** The score of a member; not a number where there is none. */
+  /** Returns the score of a member, or NaN if the member does not exist. */
   public double score(View member) {
     PackedTable large = table;
     if (large != null) {
@@ -74,17 +75,20 @@ public final class RankedMembers {
     return Double.NaN;
   }
 
-  /** As {@link PackedTable#warm}. */
+  /** Prefetches the given members; see {@link PackedTable#warm}. */
   public int warm(Arguments members) {
     return table == null ? 0 : table.warm(members);
   }
 
-  /** Gives a member a score; returns whether the member is new. */
+  /** Sets the score of a member. Returns whether the member is new. */
   public boolean put(View member, double score) {
     return put(member, score(member), score);
   }
 
-  /** The same for a member whose {@link #score} is known, not a number for one that is new. */
+  /**
+   * Sets the score of a member whose current {@link #score} is known to be {@code before}, which is
+   * NaN for a new member. Returns whether the member is new.
+   */
   public boolean put(View member, double before, double score) {
     Checks.that(!Double.isNaN(score), "a score is never NaN");
     boolean isNew = Double.isNaN(before);
@@ -102,7 +106,7 @@ public final class RankedMembers {
     return isNew;
   }
 
-  /** Removes a member; returns whether it was there. */
+  /** Removes a member. Returns whether it existed. */
   public boolean remove(View member) {
     double score = score(member);
     if (Double.isNaN(score)) {
@@ -145,27 +149,32 @@ public final class RankedMembers {
 
   // Order.
 
-  /** How many lie before a bound: the rank of the first after it. */
+  /**
+   * Returns the number of members before a bound, which is the rank of the first member after it.
+   */
   public int countBefore(Bound place) {
     return root.countBefore(place);
   }
 
-  /** The rank of a member that has this score. */
+  /** Returns the rank of a member that has the given score. */
   public int rank(View member, double score) {
     return root.countBefore(bound.beforeElement(score, member));
   }
 
-  /** From the member of that rank on, towards the last; nothing is changed meanwhile. */
+  /**
+   * Returns a cursor that moves up from the given rank. The set must not be modified while the
+   * cursor is in use.
+   */
   public Cursor ascending(int rank) {
     return new Cursor(rank, false);
   }
 
-  /** From the member of that rank on, towards the first. */
+  /** Returns a cursor that moves down from the given rank. */
   public Cursor descending(int rank) {
     return new Cursor(rank, true);
   }
 
-  /** Goes through members in their order, or against it. */
+  /** Iterates over members in ascending or descending order. */
   public final class Cursor {
     private final boolean reverse;
     private @Nullable Leaf leaf;
@@ -209,7 +218,7 @@ public final class RankedMembers {
       index = reverse ? count - 1 : 0;
     }
 
-    /** Shows the next member; returns whether there is one. */
+    /** Points the view at the next member. Returns false at the end. */
     public boolean next(View member) {
       Leaf here = leaf;
       if (here == null) {
@@ -226,13 +235,13 @@ public final class RankedMembers {
       return true;
     }
 
-    /** The score of the member shown last. */
+    /** Returns the score of the current member. */
     public double score() {
       return score;
     }
   }
 
-  /** Visits all in their order. */
+  /** Visits all members in ascending order. */
   public void forEach(Visitor visitor) {
     Cursor cursor = ascending(0);
     View member = new View();
@@ -241,7 +250,10 @@ public final class RankedMembers {
     }
   }
 
-  /** As {@link PackedTable#scan}; what is in one leaf is met whole. */
+  /**
+   * Scans like {@link PackedTable#scan}. A set that fits in one leaf is visited completely in one
+   * call.
+   */
   public long scan(long cursor, long count, Visitor visitor) {
     PackedTable large = table;
     if (large != null) {
@@ -251,7 +263,9 @@ public final class RankedMembers {
     return 0;
   }
 
-  /** Shows a member, each with the same chance; returns its score. There is one. */
+  /**
+   * Points the view at a uniformly random member and returns its score. The set must not be empty.
+   */
   public double random(Randomness randomness, View member) {
     PackedTable large = table;
     if (large != null) {

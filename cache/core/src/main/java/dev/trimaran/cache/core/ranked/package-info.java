@@ -1,13 +1,13 @@
 /**
- * Byte strings in the order of their scores, those of one score in the order of their bytes: a
- * counted B+ tree of packed leaves, beside a table from member to score.
+ * Byte strings ordered by score, with ties ordered by their bytes. The implementation is a counted
+ * B+ tree with packed leaves, plus a hash table from member to score.
  *
  * <pre>
- *   RankedMembers -- PackedTable: member, score
+ *   RankedMembers -- PackedTable: member to score
  *        |
- *      Inner: for each child its first score and member, and how many it holds
+ *      Inner: for each child, its first score and member, and its element count
  *      /   \
- *   Leaf = Leaf: scores | members, packed
+ *   Leaf = Leaf: scores | packed members
  * </pre>
  */
 @NullMarked

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * The bytes are no value: thrown while they are read, caught by the command that handed them in.
- * Carries no stack.
+ * Thrown while reading a malformed payload, and caught by the command that supplied the payload. It
+ * has no stack trace.
  */
 public final class BadPayloadException extends RuntimeException {
 

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * The compact forms in which Redis keeps small collections in one string: listpack, its predecessor
- * ziplist, and the sorted integers of a set. Read only.
+ * Decoders for the compact encodings in which Redis stores a small collection as one string:
+ * listpack, its predecessor ziplist, and intset.
  */
 public final class CompactEncodings {
 
@@ -22,7 +22,7 @@ public final class CompactEncodings {
     this.at = at;
   }
 
-  /** Hands on the elements of a listpack in their order. */
+  /** Passes the elements of a listpack to the consumer, in order. */
   public static void listpack(byte[] pack, Consumer<byte[]> element) {
     View view = new View();
     for (ListpackReader in = ListpackReader.of(pack); in.hasNext(); ) {
@@ -30,7 +30,7 @@ public final class CompactEncodings {
     }
   }
 
-  /** Hands on the elements of a ziplist in their order. */
+  /** Passes the elements of a ziplist to the consumer, in order. */
   public static void ziplist(byte[] pack, Consumer<byte[]> element) {
     check(pack.length > ZIPLIST_HEAD && RdbInput.little(pack, 0, 4) == pack.length, "ziplist");
     CompactEncodings in = new CompactEncodings(pack, ZIPLIST_HEAD);
@@ -40,7 +40,7 @@ public final class CompactEncodings {
     }
   }
 
-  /** Hands on the members of a set of integers. */
+  /** Passes the members of an intset to the consumer. */
   public static void integers(byte[] pack, Consumer<byte[]> element) {
     check(pack.length >= 8, "integers");
     int width = (int) RdbInput.little(pack, 0, 4);

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * The checksum of a payload: CRC-64 after Jones, polynomial {@code ad93d23594c935a9}, reflected,
- * from 0.
+ * The checksum of a payload: CRC-64/Jones with polynomial {@code ad93d23594c935a9}, reflected, and
+ * an initial value of 0.
  */
 public final class Crc64 {
 
@@ -27,7 +27,7 @@ public final class Crc64 {
     return more(0, array, offset, length);
   }
 
-  /** The checksum of what has the checksum {@code before}, and of these bytes after it. */
+  /** Extends the checksum {@code before} with more bytes. */
   public static long more(long before, byte[] array, int offset, int length) {
     long sum = before;
     for (int i = offset; i < offset + length; i++) {

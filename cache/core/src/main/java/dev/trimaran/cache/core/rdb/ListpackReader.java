@@ -3,35 +3,35 @@ package dev.trimaran.cache.core.rdb;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Reads the elements of a listpack where they lie. An element is an integer or a string, followed
- * by its own length. Bytes that are no element fail with {@link BadPayloadException}.
+ * Reads the elements of a listpack in place. Each element is an integer or a string, followed by
+ * its encoded length. Malformed input throws {@link BadPayloadException}.
  */
 public final class ListpackReader {
 
-  /** The bytes before the first element: the size in four, the number of elements in two. */
+  /** The size of the header: four bytes for the total size and two for the number of elements. */
   public static final int HEAD_BYTES = 6;
 
-  /** The byte behind the last element. */
+  /** The terminator byte after the last element. */
   static final int END = 0xFF;
 
   private final byte[] array;
   private final int end;
   private int at;
 
-  /** Of the element that was read last; its length is negative if it is an integer. */
+  /** The length of the element last read, or a negative value if that element is an integer. */
   private int length;
 
   private int offset;
   private long integer;
 
-  /** Reads the elements from {@code at} to before {@code end}. */
+  /** Creates a reader for the elements in {@code array[at, end)}. */
   public ListpackReader(byte[] array, int at, int end) {
     this.array = array;
     this.at = at;
     this.end = end;
   }
 
-  /** Reads a whole listpack, with its head and its end. */
+  /** Creates a reader for a complete listpack, including its header and terminator. */
   public static ListpackReader of(byte[] pack) {
     check(pack.length > HEAD_BYTES && RdbInput.little(pack, 0, 4) == pack.length);
     check((pack[pack.length - 1] & 0xFF) == END);
@@ -42,7 +42,7 @@ public final class ListpackReader {
     return at < end;
   }
 
-  /** The offset of the next element. */
+  /** Returns the offset of the next element. */
   public int position() {
     return at;
   }
@@ -51,20 +51,20 @@ public final class ListpackReader {
     at = offsetOfElement;
   }
 
-  /** The next element, which must be an integer. */
+  /** Reads the next element, which must be an integer. */
   public long integer() {
     skip();
     check(length < 0);
     return integer;
   }
 
-  /** Lets a view show the next element; an integer as its digits. */
+  /** Points the view at the next element. An integer is converted to its decimal digits. */
   public View string(View view) {
     skip();
     return length < 0 ? view.ofInteger(integer) : view.of(array, offset, length);
   }
 
-  /** Passes over the next element. */
+  /** Skips the next element. */
   public void skip() {
     int from = at;
     int head = (int) unsigned(1);

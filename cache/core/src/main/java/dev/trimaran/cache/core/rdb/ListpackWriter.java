@@ -5,18 +5,21 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 
 /**
- * A growing row of the elements of a listpack, without its head and its end. Each element takes the
- * shortest form, as in Redis, so both count the same bytes for the same elements.
+ * A growable buffer of listpack elements, without the header and terminator. As in Redis, each
+ * element uses its shortest encoding, so the same elements take the same number of bytes in both.
  */
 public final class ListpackWriter {
 
-  /** The most that an element takes beside the bytes of its string. */
+  /** The maximum size of an element, excluding the bytes of its string. */
   private static final int MOST_OVERHEAD = 10;
 
-  /** Room for the short elements that follow a long one, so that they do not copy it. */
+  /**
+   * Spare capacity, so that appending short elements after a long one does not copy the array
+   * again.
+   */
   private static final int SPARE_BYTES = 32;
 
-  /** The head of a listpack has this for any larger number of elements. */
+  /** The element count stored in the header when the real count does not fit. */
   private static final int MANY_ELEMENTS = 0xFFFF;
 
   private byte[] array;
@@ -27,14 +30,17 @@ public final class ListpackWriter {
     this(new byte[0], 0);
   }
 
-  /** Continues behind the elements that fill an array. */
+  /** Creates a writer that appends to an array completely filled with {@code elements} elements. */
   public ListpackWriter(byte[] array, int elements) {
     this.array = array;
     this.length = array.length;
     this.elements = elements;
   }
 
-  /** The elements lie from 0 to {@link #length}; valid until the next is written. */
+  /**
+   * Returns the array with the elements in the first {@link #length} bytes. It is valid until the
+   * next write.
+   */
   public byte[] array() {
     return array;
   }
@@ -47,14 +53,14 @@ public final class ListpackWriter {
     return new ListpackWriter(Arrays.copyOf(array, length), elements);
   }
 
-  /** Frees the room for more elements. */
+  /** Frees the spare capacity. */
   public void shrink() {
     if (array.length - length > SPARE_BYTES + MOST_OVERHEAD) {
       array = Arrays.copyOf(array, length);
     }
   }
 
-  /** Appends a string; one of digits as its integer. */
+  /** Appends a string. A string that represents an integer is encoded as an integer. */
   public void string(View string) {
     if (string.isInteger()) {
       integer(string.integer());
@@ -91,7 +97,7 @@ public final class ListpackWriter {
     end(from);
   }
 
-  /** The bytes of the element for an integer. */
+  /** Returns the encoded size of an integer element. */
   public static int integerBytes(long value) {
     if (value >= 0 && value < 1 << 7) {
       return 2;
@@ -100,7 +106,7 @@ public final class ListpackWriter {
     return bits <= 13 ? 3 : bits <= 16 ? 4 : bits <= 24 ? 5 : bits <= 32 ? 6 : 10;
   }
 
-  /** A whole listpack: these elements, and then those of another. */
+  /** Returns a complete listpack with this writer's elements followed by those of {@code rest}. */
   public byte[] pack(ListpackWriter rest) {
     int size = ListpackReader.HEAD_BYTES + length + rest.length + 1;
     byte[] pack = new byte[size];
@@ -115,8 +121,8 @@ public final class ListpackWriter {
   }
 
   /**
-   * The bytes of the length behind an element, at 7 bits each. Redis takes a byte more for 2^14 -
-   * 1, 2^21 - 1 and 2^28 - 1 than they need.
+   * Returns the size of the length field after an element, at 7 bits per byte. Like Redis, this
+   * uses one byte more than necessary for 2^14 - 1, 2^21 - 1 and 2^28 - 1.
    */
   static int backLengthBytes(int size) {
     return size < 1 << 7 ? 1 : (Integer.SIZE - Integer.numberOfLeadingZeros(size + 1) + 6) / 7;

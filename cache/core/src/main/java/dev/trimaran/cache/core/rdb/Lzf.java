@@ -1,8 +1,9 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * Decompression of LZF, in which Redis keeps strings: a byte below 32 is followed by that many
- * literal bytes and one more; any other holds the upper bits of a distance back, and a length.
+ * Decompresses LZF, which Redis uses for strings. A control byte {@code n} below 32 is followed by
+ * {@code n + 1} literal bytes. Any other control byte starts a back-reference, and holds its length
+ * and the high bits of its distance.
  */
 public final class Lzf {
 
@@ -35,7 +36,7 @@ public final class Lzf {
       int back = to - ((head & (LITERALS - 1)) << 8) - (array[from++] & 0xFF) - 1;
       run += 2;
       check(back >= 0 && to + run <= size);
-      for (int i = 0; i < run; i++) { // byte by byte: what is copied may overlap what is written
+      for (int i = 0; i < run; i++) { // Copy byte by byte, because the ranges may overlap.
         out[to++] = out[back++];
       }
     }

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.rdb;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads a payload; what is none fails with {@link BadPayloadException}. */
+/** Reads a payload. Malformed input throws {@link BadPayloadException}. */
 public final class RdbInput {
 
   private static final int FOOTER = 10;
@@ -16,14 +16,14 @@ public final class RdbInput {
   private final int end;
   private int at;
 
-  /** What lies between its bounds, without its footer. */
+  /** Creates a reader for the payload in the given range. The footer is not read. */
   public RdbInput(byte[] array, int offset, int length) {
     this.array = array;
     at = offset;
     end = offset + length - FOOTER;
   }
 
-  /** Whether version and checksum at the end are right. */
+  /** Returns whether the footer has a supported version and the correct checksum. */
   public static boolean isSound(byte[] array, int offset, int length) {
     if (length < FOOTER) {
       return false;
@@ -38,12 +38,12 @@ public final class RdbInput {
     return one();
   }
 
-  /** Whether all was read. */
+  /** Returns whether the whole payload has been read. */
   public boolean atEnd() {
     return at == end;
   }
 
-  /** A number of elements, or of bytes. */
+  /** Reads a length: a number of elements or bytes. */
   public int length() {
     int first = one();
     switch (first >> 6) {
@@ -62,7 +62,7 @@ public final class RdbInput {
     }
   }
 
-  /** An unsigned length of up to 64 bits. */
+  /** Reads an unsigned length of up to 64 bits. */
   public long longLength() {
     check(at < end, "length");
     int first = array[at] & 0xFF;
@@ -73,17 +73,17 @@ public final class RdbInput {
     return first == 0x80 ? Long.reverseBytes(fixed(4)) >>> Integer.SIZE : bigEndian();
   }
 
-  /** A number in its eight bytes, the highest first. */
+  /** Reads an eight-byte big-endian number. */
   public long bigEndian() {
     return Long.reverseBytes(fixed(8));
   }
 
-  /** A time in its eight bytes. */
+  /** Reads an eight-byte timestamp. */
   public long time() {
     return fixed(8);
   }
 
-  /** A string, in whatever form it is. */
+  /** Reads a string in any of its encodings. */
   public byte[] string() {
     check(at < end, "string");
     if ((array[at] & 0xC0) != 0xC0) {
@@ -108,12 +108,15 @@ public final class RdbInput {
     }
   }
 
-  /** A double in its eight bytes. */
+  /** Reads an eight-byte double. */
   public double number() {
     return Double.longBitsToDouble(fixed(8));
   }
 
-  /** A double in text, its length before it; 253 to 255 stand for no number and the infinities. */
+  /**
+   * Reads a double stored as length-prefixed text. The lengths 253, 254 and 255 mean NaN, positive
+   * infinity and negative infinity.
+   */
   public double numberText() {
     int size = one();
     switch (size) {

@@ -2,10 +2,13 @@ package dev.trimaran.cache.core.rdb;
 
 import java.util.Arrays;
 
-/** Writes a payload: a type, lengths, strings, doubles, and at the end version and checksum. */
+/**
+ * Writes a payload: a type, then lengths, strings and doubles, and finally a footer with the
+ * version and checksum.
+ */
 public final class RdbOutput {
 
-  /** Stands before the code of a library of functions. */
+  /** The opcode that precedes the code of a function library. */
   public static final int LIBRARY = 0xF5;
 
   static final int VERSION = 10;
@@ -22,7 +25,7 @@ public final class RdbOutput {
     return this;
   }
 
-  /** A length of 6, 14 or 32 bits; the two upper bits of its first byte are its kind. */
+  /** Writes a length in 6, 14 or 32 bits. The top two bits of the first byte indicate which. */
   public RdbOutput length(int value) {
     if (value < SIX_BITS) {
       one(value);
@@ -38,7 +41,7 @@ public final class RdbOutput {
     return this;
   }
 
-  /** An unsigned length of up to 64 bits. */
+  /** Writes an unsigned length of up to 64 bits. */
   public RdbOutput longLength(long value) {
     if (value >= 0 && value <= Integer.MAX_VALUE) {
       return length((int) value);
@@ -47,7 +50,7 @@ public final class RdbOutput {
     return bigEndian(value);
   }
 
-  /** A number in its eight bytes, the highest first. */
+  /** Writes an eight-byte big-endian number. */
   public RdbOutput bigEndian(long value) {
     for (int shift = Long.SIZE - 8; shift >= 0; shift -= 8) {
       one((int) (value >> shift));
@@ -55,7 +58,7 @@ public final class RdbOutput {
     return this;
   }
 
-  /** A time in milliseconds, in its eight bytes. */
+  /** Writes an eight-byte timestamp in milliseconds. */
   public RdbOutput time(long ms) {
     little(ms);
     return this;
@@ -69,13 +72,13 @@ public final class RdbOutput {
     return this;
   }
 
-  /** Adds the code of a library of functions. */
+  /** Writes the code of a function library. */
   public RdbOutput library(byte[] code) {
     one(LIBRARY);
     return string(code, 0, code.length);
   }
 
-  /** What is a value already. */
+  /** Writes bytes that are already encoded. */
   public RdbOutput raw(byte[] bytes, int size) {
     reserve(size);
     System.arraycopy(bytes, 0, array, length, size);
@@ -88,7 +91,7 @@ public final class RdbOutput {
     return this;
   }
 
-  /** The payload, with its footer. */
+  /** Appends the footer and returns the payload. */
   public byte[] finish() {
     one(VERSION);
     one(VERSION >> 8);

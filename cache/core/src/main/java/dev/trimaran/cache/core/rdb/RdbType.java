@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.rdb;
 
-/** The forms of values, by the byte that a payload begins with. */
+/** The RDB value types. The first byte of a payload is one of these. */
 public final class RdbType {
 
   public static final int STRING = 0;
@@ -19,16 +19,16 @@ public final class RdbType {
   public static final int SORTED_SET_LISTPACK = 17;
   public static final int LIST_LISTPACKS = 18;
 
-  /** A stream that counts the entries added and read; as Redis 7.0 writes it. */
+  /** A stream with counters of the entries added and read, as written by Redis 7.0. */
   public static final int STREAM_WITH_COUNTS = 19;
 
-  /** As Redis 7.2 writes them. */
+  /** A set stored as a listpack, as written by Redis 7.2. */
   public static final int SET_LISTPACK = 20;
 
-  /** With a second time for each consumer; as Redis 7.2 writes it. */
+  /** A stream that also has an active time for each consumer, as written by Redis 7.2. */
   public static final int STREAM_WITH_ACTIVE_TIMES = 21;
 
-  /** Fields with deadlines; as Redis 7.4 writes them. */
+  /** A hash with field TTLs, as written by Redis 7.4. */
   public static final int HASH_WITH_DEADLINES = 24;
 
   private RdbType() {}

@@ -1,7 +1,8 @@
 /**
- * Values in the bytes that Redis keeps them in: what {@code DUMP} returns and {@code RESTORE} takes
- * (rdb version 10). Written in the plain forms, which every Redis reads; read in the compact forms
- * too, so that a value dumped by a Redis can be restored here.
+ * Redis's serialization format for values (RDB version 10), as returned by {@code DUMP} and
+ * accepted by {@code RESTORE}. Values are written in the plain encodings, which every Redis version
+ * reads. The compact encodings can also be read, so that a value dumped by Redis can be restored
+ * here.
  */
 @NullMarked
 package dev.trimaran.cache.core.rdb;

@@ -7,14 +7,14 @@ import java.util.Arrays;
 import java.util.function.LongPredicate;
 
 /**
- * The replies on one connection: a growing array of bytes, written in the protocol the connection
- * speaks (RESP2 or RESP3, redis.io/docs/reference/protocol-spec). A reply that RESP2 has no form
- * for is written in the form Redis falls back to: a map as a flat array, a set as an array, a
- * double as a bulk string, null as a null bulk string.
+ * The output buffer of one connection: a growable byte array of replies in the connection's
+ * protocol, RESP2 or RESP3 (redis.io/docs/reference/protocol-spec). Types that RESP2 does not have
+ * fall back as in Redis: a map becomes a flat array, a set an array, a double a bulk string, and
+ * null a null bulk string.
  *
- * <p>A command that has changed something must not fail while it writes its reply. So where there
- * is more to write than fits, all is dropped, and what comes after it: its sender finds out by
- * {@link #isSpilled}.
+ * <p>A command that has modified data must not fail while writing its reply. If the output exceeds
+ * the limit, the buffer therefore does not throw, but discards its contents and all further output.
+ * The code that sends the replies detects this overflow with {@link #isSpilled}.
  */
 public final class Reply {
 
@@ -38,20 +38,22 @@ public final class Reply {
   private int longest;
   private boolean resp3;
 
-  /** As long as an array can be. */
+  /** Creates a buffer limited only by the maximum array size. */
   public Reply() {
     this(LARGEST_ARRAY);
   }
 
-  /** So long at most; what is more spills. */
+  /** Creates a buffer that overflows beyond the given size. */
   public Reply(long mostBytes) {
     this(mostBytes, _ -> true);
   }
 
   /**
-   * @param mostBytes that it holds; what is more spills
-   * @param hasRoom whether there is memory for an array of so many bytes, else it spills; only
-   *     large ones are asked for
+   * Creates a buffer that overflows beyond the given size, or when memory is short.
+   *
+   * @param mostBytes the maximum size of the buffer
+   * @param hasRoom tests whether there is enough memory for an array of the given size; called only
+   *     for large arrays
    */
   public Reply(long mostBytes, LongPredicate hasRoom) {
     this.mostBytes = (int) Math.min(mostBytes, LARGEST_ARRAY);
@@ -62,7 +64,7 @@ public final class Reply {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** From now on RESP3, or RESP2 again. */
+  /** Selects RESP3 or RESP2 for subsequent replies. */
   public void resp3(boolean on) {
     resp3 = on;
   }
@@ -71,7 +73,9 @@ public final class Reply {
     return resp3;
   }
 
-  /** The bytes written since {@link #clear}, from 0 to {@link #length}. */
+  /**
+   * Returns the array whose first {@link #length} bytes were written since the last {@link #clear}.
+   */
   public byte[] array() {
     return array;
   }
@@ -80,12 +84,14 @@ public final class Reply {
     return length;
   }
 
-  /** Whether more was written than fits, and all is lost until {@link #clear}. */
+  /**
+   * Returns whether the buffer has overflowed. If so, all output is discarded until {@link #clear}.
+   */
   public boolean isSpilled() {
     return spilled;
   }
 
-  /** Removes all replies, and frees the array of a large one. */
+  /** Removes all replies, and frees the array if it has grown large. */
   public void clear() {
     longest = Math.max(longest, length);
     length = 0;
@@ -103,7 +109,7 @@ public final class Reply {
     longest = 0;
   }
 
-  /** Forgets what was written after {@code mark}, a {@link #length} of before. */
+  /** Discards everything written after {@code mark}, an earlier value of {@link #length}. */
   public void rewind(int mark) {
     length = spilled ? 0 : mark;
   }
@@ -116,12 +122,14 @@ public final class Reply {
     raw(QUEUED);
   }
 
-  /** A simple string of ASCII without line ends. */
+  /** Writes a simple string, which must be ASCII without line breaks. */
   public void simple(String text) {
     line((byte) '+', text);
   }
 
-  /** An error: its prefix and text; a line end in it becomes a space. */
+  /**
+   * Writes an error. The text must include the error code. Line breaks are replaced with spaces.
+   */
   public void error(String text) {
     line((byte) '-', text.replace('\r', ' ').replace('\n', ' '));
   }
@@ -134,12 +142,12 @@ public final class Reply {
     header((byte) ':', value);
   }
 
-  /** Null where a bulk string was asked for. */
+  /** Writes null in place of a bulk string. */
   public void nil() {
     raw(resp3 ? NULL : NULL_BULK);
   }
 
-  /** Null where an array was asked for. */
+  /** Writes null in place of an array. */
   public void nilArray() {
     raw(resp3 ? NULL : NULL_ARRAY);
   }
@@ -154,12 +162,12 @@ public final class Reply {
     end();
   }
 
-  /** A bulk string of a text in UTF-8. */
+  /** Writes text as a UTF-8 bulk string. */
   public void bulk(String text) {
     bulk(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A bulk string of a number's digits. */
+  /** Writes the decimal digits of a number as a bulk string. */
   public void bulkInteger(long value) {
     header((byte) '$', Numbers.digits(value));
     reserve(Numbers.MAX_DIGITS + 2);
@@ -167,9 +175,7 @@ public final class Reply {
     end();
   }
 
-  /**
-   * A double: a RESP3 double, or a bulk string; 17 significant digits, as Redis 7.0 writes them.
-   */
+  /** Writes a double with 17 significant digits, like Redis 7.0. In RESP2 it is a bulk string. */
   public void number(double value) {
     if (!resp3 && value == (long) value && value != 0 && Math.abs(value) < MOST_WHOLE) {
       bulkInteger((long) value);
@@ -186,7 +192,7 @@ public final class Reply {
     }
   }
 
-  /** A boolean, or the integer 1 or 0. */
+  /** Writes a boolean. In RESP2 it is the integer 1 or 0. */
   public void bool(boolean value) {
     if (resp3) {
       raw(value ? TRUE : FALSE);
@@ -195,7 +201,7 @@ public final class Reply {
     }
   }
 
-  /** A verbatim string of plain text, or a bulk string. */
+  /** Writes plain text as a verbatim string. In RESP2 it is a bulk string. */
   public void verbatim(String text) {
     if (!resp3) {
       bulk(text);
@@ -208,24 +214,24 @@ public final class Reply {
     end();
   }
 
-  /** The head of an array; its elements follow. */
+  /** Writes an array header. The caller then writes the elements. */
   public void array(int elements) {
     header((byte) '*', elements);
   }
 
-  /** The head of a map; keys and values follow in turn. */
+  /** Writes a map header. The caller then writes alternating keys and values. */
   public void map(int entries) {
     header((byte) (resp3 ? '%' : '*'), resp3 ? entries : 2L * entries);
   }
 
-  /** Puts the head of an array before the elements that were written since {@code mark}. */
+  /** Inserts an array header before the elements written since {@code mark}. */
   public void arrayFrom(int mark, int elements) {
     int end = length;
     array(elements);
     moveHead(mark, end);
   }
 
-  /** Puts the head of a map before the keys and values that were written since {@code mark}. */
+  /** Inserts a map header before the keys and values written since {@code mark}. */
   public void mapFrom(int mark, int entries) {
     int end = length;
     map(entries);
@@ -240,17 +246,17 @@ public final class Reply {
     }
   }
 
-  /** The head of a set; its members follow. */
+  /** Writes a set header. The caller then writes the members. */
   public void set(int members) {
     header((byte) (resp3 ? '~' : '*'), members);
   }
 
-  /** The head of a message the client did not ask for, or of an array in RESP2. */
+  /** Writes the header of a push message. In RESP2 it is an array header. */
   public void push(int elements) {
     header((byte) (resp3 ? '>' : '*'), elements);
   }
 
-  /** Bytes that are a reply already. */
+  /** Writes bytes that are already encoded as RESP. */
   public void raw(byte[] bytes) {
     raw(bytes, 0, bytes.length);
   }
@@ -262,7 +268,9 @@ public final class Reply {
     }
   }
 
-  /** Appends the content of another; if that has spilled, this spills too. */
+  /**
+   * Appends the contents of another buffer. If that buffer has overflowed, this one overflows too.
+   */
   public void append(Reply other) {
     if (other.spilled) {
       spill();
@@ -292,14 +300,14 @@ public final class Reply {
     array[length++] = '\n';
   }
 
-  /** Room for a few bytes; where all is dropped they are written over those before. */
+  /** Makes room for a few bytes. After an overflow, they overwrite the start of the array. */
   private void reserve(int more) {
     if (!fits(more)) {
       length = 0;
     }
   }
 
-  /** Makes room for so many bytes more, unless all is dropped. */
+  /** Makes room for {@code more} bytes. Returns false if the buffer has overflowed. */
   private boolean fits(int more) {
     if (spilled || more > mostBytes - length) {
       spill();

@@ -3,10 +3,11 @@ package dev.trimaran.cache.core.resp;
 import dev.trimaran.cache.core.model.Arguments;
 
 /**
- * The words of an inline command, quoted as in a shell: {@code "..."} with the escapes {@code \n \r
- * \t \b \a \xHH} and a backslash before any other byte, {@code '...'} with {@code \'} alone. A
- * quote may open inside a word, and must be followed by a space or the end when it closes. A zero
- * byte ends the line. As Redis's {@code sdssplitargs} has it.
+ * Splits an inline command into words, with the shell-like quoting of Redis's {@code sdssplitargs}.
+ * Double quotes support the escapes {@code \n \r \t \b \a \xHH}, and a backslash before any other
+ * byte yields that byte. Single quotes support only {@code \'}. A quote may open in the middle of a
+ * word, but a closing quote must be followed by a space or the end of the line. A zero byte ends
+ * the line.
  */
 public final class InlineCommand {
 
@@ -22,8 +23,9 @@ public final class InlineCommand {
   }
 
   /**
-   * Adds the words in {@code array[start, end)} to {@code words}. Escapes are undone in place: a
-   * word is never longer than what it was written as. Returns false where quotes do not balance.
+   * Adds the words in {@code array[start, end)} to {@code words}. Escapes are decoded in place,
+   * which works because decoding never makes a word longer. Returns false if the quotes are
+   * unbalanced.
    */
   public static boolean split(byte[] array, int start, int end, Arguments words) {
     return new InlineCommand(array, start, end).all(words);
@@ -46,7 +48,7 @@ public final class InlineCommand {
     }
   }
 
-  /** The byte at hand; 0 at the end. */
+  /** Returns the current byte, or 0 at the end. */
   private int peek() {
     return at < end ? array[at] : 0;
   }
@@ -110,7 +112,7 @@ public final class InlineCommand {
     }
   }
 
-  /** Behind a closing quote comes a space or nothing. */
+  /** Consumes a closing quote, and returns whether a space or the end of the line follows. */
   private boolean closed() {
     at++;
     return peek() == 0 || isSpace(peek());

@@ -3,9 +3,9 @@ package dev.trimaran.cache.core.resp;
 import dev.trimaran.base.Checks;
 
 /**
- * The bytes of one connection that no request has consumed yet: {@code array[start, end)}. Bytes
- * are added behind the end and consumed at the start; making room moves them to the front or to a
- * larger array, which doubles, so that a byte is moved a bounded number of times on average.
+ * The input buffer of one connection. The unconsumed bytes are {@code array[start, end)}. Bytes are
+ * appended at the end and consumed from the start. To make room, they are moved to the front or to
+ * an array twice as large, so each byte is moved a constant number of times on average.
  */
 public final class Input {
 
@@ -21,17 +21,17 @@ public final class Input {
     return array;
   }
 
-  /** Where the first byte lies that is not consumed. */
+  /** Returns the offset of the first unconsumed byte. */
   public int start() {
     return start;
   }
 
-  /** Behind the last byte. */
+  /** Returns the offset after the last byte. */
   public int end() {
     return end;
   }
 
-  /** Bytes that are there. */
+  /** Returns the number of unconsumed bytes. */
   public int length() {
     return end - start;
   }
@@ -40,23 +40,25 @@ public final class Input {
     return start == end;
   }
 
-  /** Bytes of the array, those not in use included. */
+  /** Returns the size of the array, including unused space. */
   public int capacity() {
     return array.length;
   }
 
   /**
-   * Makes room for {@code bytes} more behind the end. What was there keeps its distance from {@link
-   * #start}, nothing else.
+   * Makes room to append {@code bytes} bytes. Existing bytes may move, so only offsets relative to
+   * {@link #start} remain valid.
    */
   public void reserve(int bytes) {
     reserve(bytes, MAX_BYTES);
   }
 
   /**
-   * The same, for a request whose greater part is one long argument.
+   * Makes room to append {@code bytes} bytes of a request that consists mostly of one long
+   * argument.
    *
-   * @param whole bytes that are needed until that is there: no more room is made for it
+   * @param whole the total size needed to complete that argument, which caps the doubling of the
+   *     array
    */
   public void reserve(int bytes, int whole) {
     if (array.length - end >= bytes) {
@@ -73,7 +75,9 @@ public final class Input {
     end = length;
   }
 
-  /** How large the array will be when room was made for {@code bytes} more. */
+  /**
+   * Returns the capacity that the array would have after making room for {@code bytes} more bytes.
+   */
   public int capacityWith(int bytes, int whole) {
     long needed = (long) length() + bytes;
     return needed <= array.length
@@ -81,21 +85,21 @@ public final class Input {
         : (int) Math.min(MAX_BYTES, Math.max(needed, Math.min(whole, 2L * array.length)));
   }
 
-  /** So many bytes were written behind the end, where room was made for them. */
+  /** Records that {@code bytes} bytes were written into the reserved space at the end. */
   public void added(int bytes) {
     Checks.that(
         bytes >= 0 && bytes <= array.length - end, "the added bytes fit in the reserved space");
     end += bytes;
   }
 
-  /** Adds a copy of these bytes. */
+  /** Appends a copy of the given bytes. */
   public void add(byte[] bytes, int offset, int length) {
     reserve(length);
     System.arraycopy(bytes, offset, array, end, length);
     end += length;
   }
 
-  /** The first bytes are done with. */
+  /** Discards {@code bytes} bytes from the start. */
   public void consume(int bytes) {
     Checks.that(bytes >= 0 && bytes <= end - start, "only buffered bytes are consumed");
     start += bytes;
@@ -105,7 +109,7 @@ public final class Input {
     }
   }
 
-  /** Forgets all bytes, and an array that a large request has left behind. */
+  /** Discards all bytes, and frees the array if a large request has grown it. */
   public void reset() {
     start = 0;
     end = 0;

@@ -4,10 +4,10 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
 
 /**
- * Finds the keys of the requests that wait in an input, or the members if all are about one key, so
- * that the store can prefetch them together. It does not parse the requests completely, and stops
- * at anything unusual. That costs only speed, because {@link RequestParser} alone decides what a
- * request is.
+ * Finds the keys of the pipelined requests in an input buffer, so that the store can prefetch them
+ * together. If all requests use the same key, it finds their members instead. It parses requests
+ * only partially and stops at anything unusual. A wrong guess affects only speed, because the
+ * requests that actually run come from {@link RequestParser}.
  */
 public final class Lookahead {
 
@@ -24,20 +24,23 @@ public final class Lookahead {
   private int end;
   private int kind;
 
-  /** The first arguments of the requests that were met, which are mostly keys. */
+  /** Returns the first argument of each request found, which is usually a key. */
   public Arguments keys() {
     return keys;
   }
 
-  /** Where all requests are about one key, which then stands alone: the members they may name. */
+  /**
+   * Returns the likely members if all requests use the same key. In that case {@link #keys}
+   * contains only that key.
+   */
   public Arguments members() {
     return members;
   }
 
   /**
-   * Looks at the complete requests at the input's start.
+   * Scans the complete requests at the start of the input.
    *
-   * @return after how many requests to look again, 1 or more
+   * @return the number of requests to run before scanning again, at least 1
    */
   public int glance(Input input) {
     array = input.array();
@@ -61,13 +64,14 @@ public final class Lookahead {
   }
 
   /**
-   * Whether the request met last is, by its name's first letter, of a hash, a set or a sorted set.
+   * Guesses from the first letter of the last command whether it operates on a hash, set or sorted
+   * set.
    */
   private boolean namesMembers() {
     return kind == 'h' || kind == 's' || kind == SORTED_SET;
   }
 
-  /** Leaves only the first key. */
+  /** Keeps only the first key. */
   private void one() {
     int offset = keys.offset(0);
     int length = keys.length(0);
@@ -75,7 +79,7 @@ public final class Lookahead {
     keys.add(offset, length);
   }
 
-  /** Adds the next request's key and member; returns false where there is none. */
+  /** Adds the key and member of the next request. Returns false if there is no suitable request. */
   private boolean request() {
     int count = number('*');
     int name = number('$');
@@ -106,7 +110,10 @@ public final class Lookahead {
     return true;
   }
 
-  /** Passes a bulk string of that length, if it is one and it is complete. */
+  /**
+   * Skips a bulk string of the given length. Returns false if the length is invalid or the string
+   * is incomplete.
+   */
   private boolean pass(int length) {
     if (length < 0 || end - at < length + 2) {
       return false;
@@ -115,7 +122,9 @@ public final class Lookahead {
     return true;
   }
 
-  /** The short number on a line that begins with {@code kind}; -1 where there is none. */
+  /**
+   * Parses the short number on a line that starts with {@code kind}. Returns -1 if there is none.
+   */
   private int number(char kind) {
     if (at >= end || array[at] != kind) {
       return -1;
@@ -133,7 +142,10 @@ public final class Lookahead {
     return number;
   }
 
-  /** Whether a key is the same as the one before: one collection that is worked on. */
+  /**
+   * Returns whether a key equals the previous key, which suggests repeated access to one
+   * collection.
+   */
   private boolean repeats(int index) {
     if (index >= keys.count()) {
       return false;

@@ -1,13 +1,16 @@
 package dev.trimaran.cache.core.resp;
 
 /**
- * What a request may hold; more is a protocol error, found before anything is allocated.
+ * The size limits for a request. Exceeding one is a protocol error, which is detected before any
+ * memory is allocated.
  *
- * @param bulkBytes of one argument ({@code proto-max-bulk-len}); Redis's default is 512 MiB
- * @param arguments of one request, the command's name included
- * @param lineBytes of an inline command, and of any line that announces a length
- * @param unauthenticatedArguments of a request before the client is authenticated, where it must be
- * @param unauthenticatedBulkBytes of its arguments
+ * @param bulkBytes the maximum size of one argument ({@code proto-max-bulk-len}); Redis's default
+ *     is 512 MiB
+ * @param arguments the maximum number of arguments, including the command name
+ * @param lineBytes the maximum size of an inline command, and of a line that declares a length
+ * @param unauthenticatedArguments the maximum number of arguments from a client that must still
+ *     authenticate
+ * @param unauthenticatedBulkBytes the maximum size of one argument from such a client
  */
 public record RequestLimits(
     int bulkBytes,
@@ -16,7 +19,7 @@ public record RequestLimits(
     int unauthenticatedArguments,
     int unauthenticatedBulkBytes) {
 
-  /** Redis's. */
+  /** Redis's default limits. */
   public static final RequestLimits DEFAULT =
       new RequestLimits(512 * 1024 * 1024, 1024 * 1024, 64 * 1024, 10, 16 * 1024);
 }

@@ -4,31 +4,32 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.text.Numbers;
 
 /**
- * Reads requests of one connection as their bytes arrive. A request is either an array of bulk
- * strings, {@code *2\r\n$4\r\nECHO\r\n$2\r\nhi\r\n}, or a line, {@code ECHO hi\r\n}. The arguments
- * are views into the input. An incomplete request is taken up again where its bytes ended, so that
- * all its pieces together cost no more than the whole; it never reads the content of a bulk string.
+ * Parses the requests of one connection incrementally. A request is either an array of bulk
+ * strings, such as {@code *2\r\n$4\r\nECHO\r\n$2\r\nhi\r\n}, or an inline command, such as {@code
+ * ECHO hi\r\n}. The arguments are views into the input. Parsing of an incomplete request resumes
+ * where it stopped, so a request that arrives in pieces costs no more than one that arrives whole.
+ * The contents of bulk strings are never read.
  *
- * <p>As Redis 7.0 does, the two bytes behind a bulk string are skipped unread, and an array without
- * elements is no request. After {@link Outcome#BROKEN} the stream has lost its frame: the
- * connection gets {@link #error} and is closed.
+ * <p>As in Redis 7.0, the two bytes after a bulk string are skipped without being checked, and an
+ * empty array is ignored. After {@link Outcome#BROKEN}, the request boundaries are unknown, so the
+ * caller must send {@link #error} and close the connection.
  */
 public final class RequestParser {
 
-  /** What there is after a step. */
+  /** The result of a parsing step. */
   public enum Outcome {
-    /** One request: its arguments are valid until the next step. */
+    /** A complete request was parsed. Its arguments are valid until the next step. */
     REQUEST,
     /** More bytes are needed. */
     INCOMPLETE,
-    /** This is not the protocol, or beyond a limit. */
+    /** The input violates the protocol or exceeds a limit. */
     BROKEN
   }
 
   private static final int UNKNOWN = -1;
   private static final int MANY_ARGUMENTS = 1024;
 
-  /** {@code $1234\r\n}. */
+  /** The length of a line such as {@code $1234\r\n}. */
   private static final int SHORT_LINE = 7;
 
   private final RequestLimits limits;
@@ -36,7 +37,7 @@ public final class RequestParser {
   private boolean unauthenticated;
   private String error = "";
 
-  // Of an incomplete request; offsets count from the input's start.
+  // State of an incomplete request. Offsets are relative to the start of the input.
   private int position;
   private int searched;
   private int missing;
@@ -47,29 +48,29 @@ public final class RequestParser {
     this.limits = limits;
   }
 
-  /** Whether the client must authenticate and has not: tighter limits hold. */
+  /** Sets whether the client still has to authenticate, in which case stricter limits apply. */
   public void unauthenticated(boolean is) {
     unauthenticated = is;
   }
 
-  /** The arguments of the request that was found. */
+  /** Returns the arguments of the last parsed request. */
   public Arguments arguments() {
     return arguments;
   }
 
-  /** What is wrong, in Redis's words, with its prefix. */
+  /** Returns Redis's error reply for the protocol violation, including the error code. */
   public String error() {
     return "ERR Protocol error: " + error;
   }
 
-  /** Whether a request has begun and is not complete. */
+  /** Returns whether a request has been partially received. */
   public boolean halfway(Input input) {
     return missing > 0 || !input.isEmpty();
   }
 
   /**
-   * How many bytes there must be from the first one on until a long argument is complete that is
-   * the greater part of its request; else more than there can be.
+   * Returns the input length needed to complete the current argument, if that argument makes up
+   * most of its request. Otherwise returns {@link Integer#MAX_VALUE}.
    */
   public int expected() {
     boolean isLong = missing > 0 && bulk != UNKNOWN && bulk > position;
@@ -78,7 +79,7 @@ public final class RequestParser {
         : Integer.MAX_VALUE;
   }
 
-  /** Reads the next request, which is consumed from the input with all its bytes. */
+  /** Parses the next request. A complete request is consumed from the input. */
   public Outcome next(Input input) {
     while (true) {
       if (missing > 0) {
@@ -129,7 +130,9 @@ public final class RequestParser {
     return expect((int) count, end + 2 - input.start(), input);
   }
 
-  /** So many arguments follow after a line of that size. */
+  /**
+   * Starts a request with {@code count} arguments, which follow a header line of the given size.
+   */
   private Outcome expect(int count, int lineSize, Input input) {
     begin(input.array());
     searched = 0;
@@ -146,7 +149,7 @@ public final class RequestParser {
     arguments.begin(array);
   }
 
-  /** The input may have been moved since. */
+  /** Rebases the arguments if the input was moved since the last step. */
   private void resume(Input input) {
     if (arguments.array() != input.array() || origin != input.start()) {
       arguments.moved(input.array(), input.start() - origin);
@@ -189,7 +192,10 @@ public final class RequestParser {
     return Outcome.REQUEST;
   }
 
-  /** The line of a bulk string of up to 9,999 bytes, where it is all there; it is passed then. */
+  /**
+   * The fast path for the header line of a bulk string of up to 9,999 bytes. If the line is
+   * complete, consumes it and returns the length.
+   */
   private int bulkLengthAtOnce(byte[] array, int at, int end) {
     int length = shortNumber(array, at, end, '$');
     if (length == UNKNOWN || unauthenticated || length > limits.bulkBytes()) {
@@ -205,8 +211,8 @@ public final class RequestParser {
   }
 
   /**
-   * The number on a line like {@code $64}, of up to four digits, where the line is there and its
-   * number written as usual; whatever else there may be is not judged here.
+   * Parses a complete, canonical line such as {@code $64} with up to four digits. Returns {@code
+   * UNKNOWN} for anything else, which the general path then validates.
    */
   private static int shortNumber(byte[] array, int at, int end, char kind) {
     if (end - at < SHORT_LINE || array[at] != kind) {
@@ -249,8 +255,8 @@ public final class RequestParser {
   }
 
   /**
-   * Where the line that begins at {@code from} has its {@code \r}, once the byte behind it is there
-   * too; -1 while it is not.
+   * Returns the offset of the {@code \r} that ends the line starting at {@code from}, or -1 until
+   * the byte after it has also arrived.
    */
   private int lineEnd(Input input, int from) {
     byte[] array = input.array();
@@ -270,7 +276,7 @@ public final class RequestParser {
     return Outcome.INCOMPLETE;
   }
 
-  /** A whole line is a request; one without words is consumed and none. */
+  /** Parses an inline command. A blank line is consumed and yields no arguments. */
   private Outcome line(Input input) {
     byte[] array = input.array();
     int start = input.start();

@@ -1,6 +1,6 @@
 /**
- * Requests in the Redis protocol, read from bytes as they arrive: arrays of bulk strings (RESP2 and
- * RESP3 clients send the same) and inline commands.
+ * Incremental parsing of requests in the Redis protocol. A request is either an array of bulk
+ * strings, which is the same in RESP2 and RESP3, or an inline command.
  *
  * <pre>
  *   socket -> Input (bytes not yet consumed) -> RequestParser -> Arguments (views into the input)

@@ -3,10 +3,10 @@ package dev.trimaran.cache.core.scan;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Patterns as {@code KEYS} and {@code SCAN} understand them: {@code *}, {@code ?}, {@code [a-z]},
- * {@code [^a]}, and a backslash before what is meant as it is; on bytes. A star takes as little as
- * it can and is asked for more when the rest fails; only the last star is, so that the time is at
- * most the product of both lengths.
+ * Glob-style matching on bytes, as used by {@code KEYS} and {@code SCAN}. Supports {@code *},
+ * {@code ?}, {@code [a-z]}, {@code [^a]}, and backslash escapes. A star first matches as few bytes
+ * as possible and is extended when the rest of the pattern fails. Only the most recent star is
+ * extended, so the time is bounded by the product of the pattern and text lengths.
  */
 public final class Pattern {
 
@@ -20,7 +20,10 @@ public final class Pattern {
     end = at + pattern.length();
   }
 
-  /** Whether the pattern matches the whole text; an empty pattern matches only an empty text. */
+  /**
+   * Returns whether the pattern matches the whole text. An empty pattern matches only an empty
+   * text.
+   */
   public static boolean matches(View pattern, View text) {
     if (text.length() == 0) {
       return pattern.length() == 0;
@@ -53,7 +56,10 @@ public final class Pattern {
     return at == end;
   }
 
-  /** Whether the next element of the pattern, which is no star, accepts a byte; steps behind it. */
+  /**
+   * Consumes the next pattern element, which must not be a star, and returns whether it matches the
+   * byte.
+   */
   private boolean accepts(byte letter) {
     byte first = pattern[at];
     if (first == '[') {

@@ -7,10 +7,10 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.packed.PackedTable;
 import dev.trimaran.cache.core.packed.View;
 
-/** How many elements a command like {@code SRANDMEMBER} wants, and drawing them. */
+/** Count parsing and random sampling for commands such as {@code SRANDMEMBER}. */
 public final class Sample {
 
-  /** The longest reply of elements drawn with repetition, estimated; in bytes. */
+  /** The maximum estimated size in bytes of a reply that samples with replacement. */
   private static final long MOST_BYTES = 1L << 30;
 
   private static final CommandException OUT_OF_RANGE =
@@ -25,7 +25,7 @@ public final class Sample {
 
   private Sample() {}
 
-  /** The count in an argument: negative for so many draws with repetition. */
+  /** Parses a count argument. A negative count requests sampling with replacement. */
   public static long count(Call call, int index) {
     long count = call.integer(index);
     if (count == Long.MIN_VALUE) {
@@ -34,14 +34,17 @@ public final class Sample {
     return count;
   }
 
-  /** Refuses a count whose double is none. */
+  /** Rejects a count that would overflow when doubled. */
   public static void checkPairs(long count) {
     if (count < -(Long.MAX_VALUE / 2) || count > Long.MAX_VALUE / 2) {
       throw OUT_OF_RANGE;
     }
   }
 
-  /** How many draws with repetition a negative count is; refused where the reply would be huge. */
+  /**
+   * Converts a negative count to the number of samples. Throws the error reply if the reply would
+   * be too large.
+   */
   public static int draws(long count, CollectionValue collection) {
     long each = collection.bytes() / collection.size() + 1;
     if (-count > MOST_BYTES / each) {
@@ -50,7 +53,10 @@ public final class Sample {
     return (int) -count;
   }
 
-  /** Visits {@code wanted} different elements, all where there are not more. */
+  /**
+   * Visits {@code wanted} distinct random elements, or all elements if the collection is not larger
+   * than that.
+   */
   public static void distinct(
       Sampleable from, long wanted, Randomness randomness, PackedTable.Visitor visitor) {
     int size = from.size();

@@ -4,14 +4,16 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.packed.PackedTable;
 import dev.trimaran.cache.core.packed.View;
 
-/** A collection whose elements can be drawn at random. */
+/** A collection whose elements can be sampled at random. */
 public interface Sampleable {
 
   int size();
 
-  /** Shows an element and its value, each with the same chance. The collection is not empty. */
+  /**
+   * Points the views at a uniformly random element and its value. The collection must not be empty.
+   */
   void random(Randomness randomness, View element, View value);
 
-  /** Visits all; the collection is not changed meanwhile. */
+  /** Visits all elements. The visitor must not modify the collection. */
   void forEach(PackedTable.Visitor visitor);
 }

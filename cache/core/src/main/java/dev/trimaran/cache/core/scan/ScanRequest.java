@@ -11,8 +11,8 @@ import dev.trimaran.cache.core.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments after the key of a command like {@code HSCAN}, and the reply to it; reused from
- * call to call.
+ * Parses the options of a command such as {@code HSCAN} and collects its reply. Instances are
+ * reused from call to call.
  */
 public final class ScanRequest {
 
@@ -29,7 +29,7 @@ public final class ScanRequest {
   private long count;
   private int elements;
 
-  /** The cursor in an argument: an unsigned number of 64 bits, as {@code strtoul} reads it. */
+  /** Parses a cursor argument as an unsigned 64-bit number, like {@code strtoul}. */
   public static long cursor(Call call, int index) {
     Arguments arguments = call.arguments();
     byte[] array = arguments.array();
@@ -52,12 +52,12 @@ public final class ScanRequest {
     return negative ? -value : value;
   }
 
-  /** Reads the options from argument {@code first} on. */
+  /** Parses the options, starting at argument {@code first}. */
   public ScanRequest read(Call call, int first) {
     return read(call, first, false);
   }
 
-  /** As {@link #read(Call, int)}, with the option {@code TYPE}. */
+  /** Parses the options like {@link #read(Call, int)}, and also accepts {@code TYPE}. */
   public ScanRequest readTyped(Call call, int first) {
     return read(call, first, true);
   }
@@ -88,17 +88,17 @@ public final class ScanRequest {
     return this;
   }
 
-  /** About how many elements to visit. */
+  /** Returns the approximate number of elements to visit. */
   public long count() {
     return count;
   }
 
-  /** Whether an element is asked for. */
+  /** Returns whether an element passes the {@code MATCH} filter. */
   public boolean accepts(View element) {
     return !hasPattern || Pattern.matches(pattern, element);
   }
 
-  /** Whether keys of a type are asked for; a type that does not exist is no key's. */
+  /** Returns whether a type passes the {@code TYPE} filter. An unknown type name matches no key. */
   public boolean accepts(ValueType of) {
     return type == null || of.text().equalsIgnoreCase(type);
   }
@@ -109,7 +109,7 @@ public final class ScanRequest {
     elements++;
   }
 
-  /** Writes the reply: the cursor to go on with, and all that was found. */
+  /** Writes the reply: the next cursor and the collected elements. */
   public void answer(Reply reply, long cursor) {
     reply.array(2);
     reply.bulk(Long.toUnsignedString(cursor));
@@ -117,7 +117,7 @@ public final class ScanRequest {
     reply.append(found);
   }
 
-  /** The reply for a key that does not exist. */
+  /** Writes the reply for a key that does not exist. */
   public static void answerNothing(Reply reply) {
     reply.array(2);
     reply.bulk("0");

@@ -1,4 +1,7 @@
-/** What {@code SCAN}, {@code HSCAN}, {@code SSCAN} and {@code ZSCAN} share: arguments, patterns. */
+/**
+ * Argument parsing and pattern matching shared by {@code SCAN}, {@code HSCAN}, {@code SSCAN} and
+ * {@code ZSCAN}, and random sampling of collections.
+ */
 @NullMarked
 package dev.trimaran.cache.core.scan;
 

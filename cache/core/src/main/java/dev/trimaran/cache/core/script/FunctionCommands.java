@@ -94,7 +94,8 @@ final class FunctionCommands {
       }
     }
     byte[] code = call.arguments().copy(last);
-    // A client of Redis Cluster loads a library on each node, and the first has it for all.
+    // Redis Cluster clients load a library on every node, but the first load already reached all
+    // nodes.
     boolean isRepeated =
         call.session().port() == Session.Port.CLUSTER
             && libraries.all().stream().anyMatch(library -> Arrays.equals(library.code(), code));

@@ -6,10 +6,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** The port to the language of scripts. Code that it refuses is a {@link CommandException}. */
+/** The port to the scripting language. Invalid code causes a {@link CommandException}. */
 public interface Interpreter {
 
-  /** Refuses all code. */
+  /** An interpreter that rejects all code. */
   Interpreter NONE =
       new Interpreter() {
         @Override
@@ -27,38 +27,39 @@ public interface Interpreter {
   interface Routine {
 
     /**
-     * Runs it, and writes its result or its error as one reply.
+     * Runs the code and writes its result or error as one reply.
      *
-     * @param request {@code EVAL} or {@code FCALL}: keys begin at index 3, the arguments follow
-     * @param keys how many keys there are
+     * @param request the {@code EVAL} or {@code FCALL} request; the keys start at index 3 and are
+     *     followed by the arguments
+     * @param keys the number of keys
      */
     void run(ScriptHost host, Arguments request, int keys, Reply reply);
 
-    /** Frees it; it does not run again. */
+    /** Frees the compiled code. It must not be run afterward. */
     void close();
   }
 
-  /** Compiles the body of a script, which has no shebang; errors repeat the name. */
+  /** Compiles the body of a script, without its shebang. The name appears in error messages. */
   Routine compile(String name, byte[] body);
 
   /**
-   * Runs the code of a library, which has no shebang, and returns the functions that it registers.
+   * Runs the code of a library, without its shebang, and returns the functions that it registers.
    *
-   * @param goesOn asked from time to time; false ends the code with an error
+   * @param goesOn polled periodically; if it returns false, loading fails with an error
    */
   List<Script> load(byte[] code, BooleanSupplier goesOn);
 
-  /** Bytes that the code and the values of scripts take. */
+  /** Returns the memory used by the code and values of scripts, in bytes. */
   default long scriptBytes() {
     return 0;
   }
 
-  /** Bytes that the code and the values of functions take. */
+  /** Returns the memory used by the code and values of functions, in bytes. */
   default long functionBytes() {
     return 0;
   }
 
-  /** Sets the most bytes of both together. */
+  /** Sets the combined memory limit for scripts and functions, in bytes. */
   default void maxBytes(long bytes) {}
 
   /** Frees the memory of the routines that were closed. */

@@ -15,18 +15,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The libraries of functions. They are data: the journal and snapshots keep them. The name of a
- * function stands once in all of them, in whatever case.
+ * The function libraries. They are part of the data set, so they are journaled and stored in
+ * snapshots. Function names are unique across all libraries, ignoring case.
  */
 public final class Libraries {
 
-  /** What happens to the libraries that are there when others come. */
+  /** What happens to the existing libraries when new libraries are loaded. */
   enum Policy {
-    /** They stay, and a new one must not have the name of one of them. */
+    /** Keeps the existing libraries. A name conflict is an error. */
     APPEND,
-    /** They stay, unless a new one has their name. */
+    /** Keeps the existing libraries, but replaces any with the same name. */
     REPLACE,
-    /** They go. */
+    /** Deletes all existing libraries. */
     FLUSH
   }
 
@@ -38,7 +38,7 @@ public final class Libraries {
     this.interpreter = interpreter;
   }
 
-  /** All, by their names. */
+  /** Returns all libraries, sorted by name. */
   public Collection<Library> all() {
     return Collections.unmodifiableCollection(byName.values());
   }
@@ -51,7 +51,7 @@ public final class Libraries {
     return functions.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /** Loads libraries from their code: all of them, or none. */
+  /** Loads libraries from their code atomically: if one fails, none is added. */
   void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) {
     Map<String, Library> next = new TreeMap<>(policy == Policy.FLUSH ? Map.of() : byName);
     List<Library> made = new ArrayList<>();
@@ -74,7 +74,10 @@ public final class Libraries {
     byName = next;
   }
 
-  /** The new libraries come last, so that an error spells a name as they do. */
+  /**
+   * Indexes the functions by name. New libraries are processed last, so that a conflict error uses
+   * their spelling.
+   */
   private static Map<String, Script> functionsOf(Collection<Library> all, List<Library> made) {
     Map<String, Script> found = new HashMap<>();
     for (Library library : all.stream().sorted(Comparator.comparing(made::contains)).toList()) {
@@ -88,7 +91,8 @@ public final class Libraries {
   }
 
   /**
-   * Removes libraries, and loads code that another node has accepted: it has no time limit here.
+   * Removes the named libraries and loads code that another node has already accepted. No time
+   * limit applies.
    */
   public void replace(List<String> names, List<byte[]> codes) {
     names.stream().filter(byName::containsKey).forEach(this::remove);

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Functions that were loaded together.
+ * A library of functions that were loaded together.
  *
- * @param code as it was given, with its shebang
+ * @param code the source code as the client sent it, including the shebang
  */
 public record Library(String name, byte[] code, List<Script> functions) {
 
   private static final String NAME = "name=";
   private static final String INVALID = "ERR Invalid library metadata";
 
-  /** The name that the shebang of some code gives to its library. */
+  /** Returns the library name declared in the code's shebang. */
   static String nameOf(byte[] code) {
     if (!Shebang.begins(code)) {
       throw new CommandException("ERR Missing library metadata");

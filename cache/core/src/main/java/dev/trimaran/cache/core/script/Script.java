@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A script or a function.
  *
- * @param name the SHA-1 of a script, the name of a function
- * @param flags what its author has declared
- * @param description of a function, for {@code FUNCTION LIST}
+ * @param name the SHA-1 digest of a script, or the name of a function
+ * @param flags the declared flags
+ * @param description a function's description for {@code FUNCTION LIST}
  */
 public record Script(
     String name,
@@ -17,13 +17,15 @@ public record Script(
     @Nullable String description,
     Interpreter.Routine routine) {
 
-  /** How the code came. */
+  /** How the code was declared. */
   public enum Kind {
-    /** Without a shebang: nobody knows whether it writes, until it does. */
+    /** A script without a shebang. Whether it writes is not known in advance. */
     PLAIN,
-    /** With a shebang: it counts as a write unless its flags deny that. */
+    /**
+     * A script with a shebang. It is treated as a write unless it has the {@code no-writes} flag.
+     */
     DECLARED,
-    /** From a library; its flags count as those of a shebang. */
+    /** A library function. Its flags have the same meaning as in a shebang. */
     FUNCTION
   }
 
@@ -31,7 +33,7 @@ public record Script(
     return flags.contains(flag);
   }
 
-  /** Whether a text may be the name of a function or of a library. */
+  /** Returns whether the text is a valid function or library name. */
   public static boolean isName(String text) {
     return text.matches("[A-Za-z0-9_]+");
   }

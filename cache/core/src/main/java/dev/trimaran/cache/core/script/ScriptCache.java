@@ -14,13 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compiled scripts, by their SHA-1. Those that only {@code EVAL} has brought are forgotten when
- * there are too many, the least recently used first: programs that put values into the text of a
- * script would fill the memory otherwise.
+ * The compiled scripts, by SHA-1 digest. Scripts that were added only by {@code EVAL} are evicted
+ * in least recently used order when there are too many. Otherwise, applications that embed values
+ * in the script text would fill the memory.
  */
 public final class ScriptCache {
 
-  /** The most scripts that are kept without {@code SCRIPT LOAD}. */
+  /** The maximum number of cached scripts that were not added by {@code SCRIPT LOAD}. */
   public static final int MOST_EVALUATED = 10_000;
 
   private static final String FLAGS = "flags=";
@@ -38,13 +38,13 @@ public final class ScriptCache {
     return loaded.size() + evaluated.size();
   }
 
-  /** The script of a digest in lower case, or null. */
+  /** Returns the script with the given lowercase digest, or null. */
   @Nullable Script find(String name) {
     Script script = loaded.get(name);
     return script == null ? evaluated.get(name) : script;
   }
 
-  /** The script whose text is an argument, compiled if it is new. */
+  /** Returns the script whose source is the given argument, compiling it if necessary. */
   Script evaluate(Arguments request, int index) {
     String name = sha1.hex(request.array(), request.offset(index), request.length(index));
     Script script = find(name);
@@ -58,7 +58,7 @@ public final class ScriptCache {
     return script;
   }
 
-  /** The same, and it stays until {@link #flush}. */
+  /** Compiles a script if necessary, and keeps it until {@link #flush}. */
   Script load(Arguments request, int index) {
     Script script = evaluate(request, index);
     evaluated.remove(script.name());
@@ -87,7 +87,10 @@ public final class ScriptCache {
         interpreter.compile(name, shebang.rest()));
   }
 
-  /** Whether code begins with a valid shebang that has a flag; the code is not compiled. */
+  /**
+   * Returns whether the code starts with a valid shebang that declares the flag. Does not compile
+   * the code.
+   */
   static boolean declares(byte[] code, ScriptFlag flag) {
     try {
       return Shebang.begins(code) && flags(shebang(code)).contains(flag);

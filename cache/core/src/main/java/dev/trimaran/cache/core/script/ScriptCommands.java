@@ -45,7 +45,7 @@ public final class ScriptCommands {
     this.runner = runner;
   }
 
-  /** Adds these commands, and {@code FUNCTION}. */
+  /** Registers these commands and {@code FUNCTION}. */
   public static void register(
       CommandTable table, ScriptCache cache, Libraries libraries, ScriptRunner runner) {
     ScriptCommands all = new ScriptCommands(cache, libraries, runner);
@@ -69,7 +69,9 @@ public final class ScriptCommands {
     table.add(new FunctionCommands(libraries, runner).container());
   }
 
-  /** Whether a request runs a script or a function that has the flag {@code no-writes}. */
+  /**
+   * Returns whether a request runs a script or function that declares the {@code no-writes} flag.
+   */
   public static boolean declaresNoWrites(
       CommandSpec spec, Arguments request, ScriptCache cache, Libraries libraries) {
     Script script;
@@ -179,7 +181,7 @@ public final class ScriptCommands {
     call.reply().ok();
   }
 
-  /** Whether the option of a {@code FLUSH} is a known one, if there is one. */
+  /** Returns whether the mode argument of a {@code FLUSH} is absent or valid. */
   static boolean hasFlushMode(Call call) {
     return call.count() == 2 || call.arguments().is(2, SYNC) || call.arguments().is(2, ASYNC);
   }

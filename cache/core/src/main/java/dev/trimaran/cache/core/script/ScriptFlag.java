@@ -3,7 +3,9 @@ package dev.trimaran.cache.core.script;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a script declares in its shebang, or a function when it is registered. */
+/**
+ * A flag that a script declares in its shebang, or that a function declares when it is registered.
+ */
 public enum ScriptFlag {
   NO_WRITES,
   ALLOW_OOM,
@@ -11,12 +13,12 @@ public enum ScriptFlag {
   NO_CLUSTER,
   ALLOW_CROSS_SLOT_KEYS;
 
-  /** As authors write it: {@code no-writes}. */
+  /** Returns the name used in source code, such as {@code no-writes}. */
   public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The flag that is written so, or null. */
+  /** Returns the flag with the given name, or null. */
   public static @Nullable ScriptFlag named(String text) {
     for (ScriptFlag flag : values()) {
       if (flag.text().equals(text)) {

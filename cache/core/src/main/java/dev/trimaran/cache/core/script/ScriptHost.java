@@ -3,27 +3,28 @@ package dev.trimaran.cache.core.script;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.reply.Reply;
 
-/** What a running script can ask of the cache. */
+/** The cache operations available to a running script. */
 public interface ScriptHost {
 
-  /** Runs a request; returns its reply or its error, valid until the next call. */
+  /** Runs a request and returns its reply or error, which is valid until the next call. */
   Reply call(Arguments request);
 
-  /** Sets the protocol of those replies; RESP2 at first. */
+  /** Selects the protocol for the replies of {@link #call}. The default is RESP2. */
   void resp3(boolean on);
 
   boolean resp3();
 
   /**
-   * Whether the client's user may make a request.
+   * Returns whether the client's user may send the request.
    *
-   * @throws dev.trimaran.cache.core.model.CommandException where there is no such command
+   * @throws dev.trimaran.cache.core.model.CommandException if the command does not exist
    */
   boolean permits(Arguments request);
 
   /**
-   * Whether the script may go on; false once it was killed. The interpreter asks about every
-   * millisecond. A script that has run too long waits here while other clients get their answers.
+   * Returns whether the script may continue, or false once it has been killed. The interpreter
+   * calls this about once per millisecond. If the script has run too long, this call also serves
+   * other clients.
    */
   boolean goesOn();
 }

@@ -5,24 +5,27 @@ import dev.trimaran.cache.core.model.Arguments;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs scripts, one at a time; the engine implements it. */
+/** Runs scripts one at a time. Implemented by the engine. */
 public interface ScriptRunner {
 
-  /** A script that has not ended, the request that began it, and how long it has run. */
+  /** A running script, the request that started it, and its elapsed time. */
   record Running(Script script, Arguments request, long milliseconds) {}
 
   /**
-   * Runs a script for a call whose number of keys was checked.
+   * Runs a script for a call whose key count has been validated.
    *
-   * @param keys how many keys the call names
+   * @param keys the number of key arguments
    */
   void run(Call call, Script script, int keys, boolean readOnly);
 
   @Nullable Running running();
 
-  /** Ends the running function, or the running script; refused once it has written. */
+  /** Kills the running function or script. Throws the error reply if it has already written. */
   void kill(boolean function);
 
-  /** Whether the code of a library, which begins now, may go on. */
+  /**
+   * Starts the timer for loading a library. The returned supplier reports whether loading may
+   * continue.
+   */
   BooleanSupplier loadTimer();
 }

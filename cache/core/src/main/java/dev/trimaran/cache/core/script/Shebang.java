@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The first line of code that begins with {@code #!}.
+ * The shebang: a first line of code that starts with {@code #!}.
  *
- * @param words the engine with its {@code #!}, then the options
- * @param rest the code from the line's end on, so that its lines keep their numbers
+ * @param words the engine name including {@code #!}, followed by the options
+ * @param rest the remaining code, starting with the line break so that line numbers are preserved
  */
 record Shebang(List<String> words, byte[] rest) {
 
@@ -20,8 +20,10 @@ record Shebang(List<String> words, byte[] rest) {
   }
 
   /**
-   * @param noEnd the error for code of a single line
-   * @param unbalanced the error for a quote without its end
+   * Parses the shebang of the code.
+   *
+   * @param noEnd the error text if the code has only one line
+   * @param unbalanced the error text if a quote is not closed
    */
   static Shebang of(byte[] code, String noEnd, String unbalanced) {
     int end = 0;

@@ -1,18 +1,19 @@
 /**
  * Scripts and functions: the commands {@code EVAL}, {@code SCRIPT}, {@code FCALL} and {@code
- * FUNCTION}, and the code that they keep.
+ * FUNCTION}, and the code that they store.
  *
  * <pre>{@code
  * EVAL, FCALL -> Script -> ScriptRunner -> Interpreter.Routine      in the shell
  *                               ^                 |
- *                               +-- ScriptHost <--+   redis.call, and "may I go on?"
+ *                               +-- ScriptHost <--+   redis.call, and periodic kill checks
  * }</pre>
  *
- * <p>The core knows no language. The shell fills the port {@link
- * dev.trimaran.cache.core.script.Interpreter}, and the engine runs each request of a script as it
- * runs one of a transaction. So the journal gets the effects of a script, never the script.
+ * <p>The core does not depend on a scripting language. The shell implements the port {@link
+ * dev.trimaran.cache.core.script.Interpreter}, and the engine runs each request from a script like
+ * a request in a transaction. The journal therefore records the effects of a script, never the
+ * script itself.
  *
- * <p>More in docs/internals/cache.md, section "Scripts".
+ * <p>See docs/internals/cache.md.
  */
 @NullMarked
 package dev.trimaran.cache.core.script;

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** {@code COMMAND}. */
+/** The {@code COMMAND} command and its subcommands. */
 final class CommandCommands {
 
   private final CommandTable table;
@@ -77,7 +77,7 @@ final class CommandCommands {
     return ServerCommands.spec("command|" + name, arity, "2.8.13", LOADING, STALE);
   }
 
-  /** The command or {@code container|subcommand} of that name. */
+  /** Returns the command or {@code container|subcommand} with the given name, or null. */
   private @Nullable CommandSpec named(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     byte[] first = lower.split("\\|", 2)[0].getBytes(StandardCharsets.UTF_8);

@@ -76,7 +76,10 @@ final class CommandDocs {
     reply.integer(spec.at());
   }
 
-  /** Begins a step of the search for keys; so many names and values follow. */
+  /**
+   * Writes the header of a key search step. The caller then writes {@code entries} name-value
+   * pairs.
+   */
   private static void search(String type, int entries, Reply reply) {
     reply.map(2);
     reply.bulk("type");

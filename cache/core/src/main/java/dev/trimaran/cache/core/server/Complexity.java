@@ -5,10 +5,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the time of each command grows at most: with {@code k} what the request names (keys, fields,
- * members, commands), {@code r} what is answered or removed, {@code n} and {@code m} the elements
- * or bytes of the values, {@code N} the keys of all databases, {@code c} the clients that are
- * connected or listen. Below the limits of compact encodings {@code n} is bounded, and counts as 1.
+ * The worst-case time complexity of each command. The variables are:
+ *
+ * <ul>
+ *   <li>{@code k}: the number of keys, fields, members or commands named in the request
+ *   <li>{@code r}: the number of elements returned or removed
+ *   <li>{@code n} and {@code m}: the number of elements or bytes in the values
+ *   <li>{@code N}: the number of keys in all databases
+ *   <li>{@code c}: the number of connected or subscribed clients
+ * </ul>
+ *
+ * <p>Within the limits of the compact encodings, {@code n} is bounded and counts as 1.
  */
 final class Complexity {
 
@@ -96,7 +103,7 @@ final class Complexity {
     return all;
   }
 
-  /** Null for a command that has others inside. */
+  /** Returns the complexity of a command, or null for a container command. */
   static @Nullable String of(String command) {
     return command.endsWith("|help") ? "O(1)" : OF.get(command);
   }

@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code CONFIG}. */
+/** The {@code CONFIG} command and its subcommands. */
 final class ConfigCommands {
 
   private static final CommandException NO_FILE =

@@ -35,42 +35,42 @@ public final class Counters {
     }
   }
 
-  /** A key expired so long after its deadline. */
+  /** Records that a key was removed {@code lateMs} milliseconds after its expiry time. */
   public void expired(long lateMs) {
     lags.add(lateMs);
   }
 
-  /** Milliseconds that so many of a hundred keys did not expire later than. */
+  /** Returns the given percentile of the expiry lag, in milliseconds. */
   public long expiryLag(double percent) {
     return lags.percentile(percent);
   }
 
-  /** Milliseconds that the latest key expired after its deadline. */
+  /** Returns the maximum expiry lag, in milliseconds. */
   public long longestExpiryLag() {
     return lags.longest();
   }
 
-  /** A field of {@code INFO}'s section {@code trimaran} that is counted elsewhere. */
+  /** Adds a field from another component to the {@code trimaran} section of {@code INFO}. */
   public void info(String field, LongSupplier source) {
     extra.put(field, source);
   }
 
-  /** A section of {@code INFO} that is written elsewhere: its lines' fields and values. */
+  /** Adds an {@code INFO} section whose fields and values another component supplies. */
   public void section(String name, Supplier<Map<String, String>> lines) {
     sections.put(name, lines);
   }
 
-  /** The sections that are written elsewhere, by name. */
+  /** Returns the sections added by other components, by name. */
   Map<String, Supplier<Map<String, String>>> sections() {
     return sections;
   }
 
-  /** Runs at {@link #reset} too. */
+  /** Adds an action to run on each {@link #reset}. */
   public void onReset(Runnable also) {
     resets.add(also);
   }
 
-  /** What is counted elsewhere, in the order in which it was named. */
+  /** Returns the fields added by other components, in registration order. */
   Map<String, LongSupplier> extra() {
     return extra;
   }

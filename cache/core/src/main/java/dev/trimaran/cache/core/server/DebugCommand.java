@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The part of {@code DEBUG} that tests of clients and tools use; {@code enable-debug-command}
- * allows it.
+ * The subset of {@code DEBUG} that the test suites of clients and tools use. It must be enabled
+ * with {@code enable-debug-command}.
  */
 final class DebugCommand {
 
-  /** The whole server sleeps: no longer than that. */
+  /** The limit for {@code DEBUG SLEEP}, which blocks the whole server. */
   private static final double MOST_SECONDS = 60;
 
   private static final long MOST_PACKED = 1L << 32;
@@ -119,7 +119,10 @@ final class DebugCommand {
     }
   }
 
-  /** Not allowed in a transaction, because half of it would reach the disk. */
+  /**
+   * Runs {@code DEBUG LOADAOF}. It is not allowed in a transaction, because part of the transaction
+   * would be written to disk.
+   */
   private void load(Call call) {
     if (!call.mayBlock()) {
       throw INSIDE;
@@ -136,7 +139,7 @@ final class DebugCommand {
     }
   }
 
-  /** An argument that is not a number is 0, as for {@code strtod}. */
+  /** Runs {@code DEBUG SLEEP}. As with {@code strtod}, a non-numeric argument is treated as 0. */
   private void sleep(Call call) {
     double seconds;
     try {

@@ -3,8 +3,9 @@ package dev.trimaran.cache.core.server;
 import java.util.Arrays;
 
 /**
- * How long after their deadlines keys expired, in milliseconds: a histogram whose classes are exact
- * below 16 and no wider than an eighth of their value from there on, and the longest as it is.
+ * A histogram of expiry lag: the milliseconds between a key's expiry time and its removal. Buckets
+ * are exact below 16 ms. Above that, a bucket's width is at most an eighth of its value. The
+ * maximum is tracked exactly.
  */
 final class ExpiryLagHistogram {
 
@@ -27,13 +28,13 @@ final class ExpiryLagHistogram {
     return exponent * SUBS + (int) (lag >>> exponent);
   }
 
-  /** The greatest value of a class. */
+  /** Returns the largest value in a bucket. */
   private static long last(int number) {
     int exponent = Math.max(0, number / SUBS - 1);
     return ((number - (long) exponent * SUBS + 1) << exponent) - 1;
   }
 
-  /** Milliseconds that so many of a hundred keys did not expire later than; 0 without any. */
+  /** Returns the given percentile in milliseconds, or 0 if the histogram is empty. */
   long percentile(double percent) {
     long wanted = Math.max(1, (long) Math.ceil(count * percent / 100));
     long seen = 0;

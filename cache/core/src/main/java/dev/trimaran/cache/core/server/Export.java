@@ -20,8 +20,8 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.script.Libraries;
 
 /**
- * All keys as a file that Redis reads ({@code redis-cli --rdb}): a client asks for it by {@code
- * REPLCONF} and {@code SYNC}. There are no replicas.
+ * Exports all keys as an RDB file for {@code redis-cli --rdb}, which requests it with {@code
+ * REPLCONF} and {@code SYNC}. Redis replication itself is not supported.
  */
 final class Export {
 
@@ -37,14 +37,17 @@ final class Export {
   private static final int DEADLINE = 0xFC;
   private static final int END = 0xFF;
 
-  /** Version and checksum of a payload, which a file has only once. */
+  /**
+   * The size of a payload's version and checksum, which are stripped because a file stores them
+   * only once.
+   */
   private static final int FOOTER = 10;
 
   private static final int AT_ONCE = 1024;
 
   /**
-   * The file may take one part in {@value} of the memory for entries, because it is held twice for
-   * a moment.
+   * The file may use at most 1/{@value} of the memory for entries, because two copies of it exist
+   * briefly.
    */
   private static final int PARTS = 6;
 

@@ -4,26 +4,32 @@ import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.model.CommandException;
 import org.jspecify.annotations.Nullable;
 
-/** The process around the engine: figures, files and actions that the engine cannot have itself. */
+/**
+ * The process that hosts the engine. It provides the statistics, files and actions that the engine
+ * cannot access itself.
+ */
 public interface HostProcess {
 
-  /** A process without any figures, files or actions. */
+  /** A host without statistics, files or actions. */
   HostProcess NONE = new HostProcess() {};
 
-  /** The value of a field of {@code INFO}, such as {@code process_id}; null: the engine's own. */
+  /**
+   * Returns the value of an {@code INFO} field such as {@code process_id}, or null to use the
+   * engine's value.
+   */
   default @Nullable String info(String field) {
     return null;
   }
 
-  /** Bytes of memory the process holds. */
+  /** Returns the resident memory of the process, in bytes. */
   default long residentBytes() {
     return 0;
   }
 
   /**
-   * Microseconds since the epoch.
+   * Returns the time in microseconds since the epoch.
    *
-   * @param nowMs the time of the command, in milliseconds
+   * @param nowMs the time of the current command, in milliseconds
    */
   default long micros(long nowMs) {
     return nowMs * 1000;
@@ -32,14 +38,14 @@ public interface HostProcess {
   /** Sets the counters to 0 ({@code CONFIG RESETSTAT}). */
   default void resetCounters() {}
 
-  /** The reasons why changes that are made now could be lost. */
+  /** A persistence problem that could cause new writes to be lost. */
   enum Danger {
     NONE,
-    /** There are save points, and the last snapshot has failed. */
+    /** Save points are configured, and the last snapshot failed. */
     SNAPSHOT_FAILED,
-    /** The disk of the append log has so little room that it may soon have none. */
+    /** The disk that holds the append-only log is almost full. */
     LITTLE_ROOM,
-    /** The disk is full, and the append log could not be written. */
+    /** The disk is full, and the append-only log could not be written. */
     NO_ROOM
   }
 
@@ -48,34 +54,38 @@ public interface HostProcess {
   }
 
   /**
-   * A script has run for too long: lets the engine answer the requests that wait, and does nothing
-   * else with it. Returns false where the script must end, because the process does.
+   * Called while a script is running too long. Passes the waiting requests to the engine, but must
+   * not use the engine in any other way. Returns false if the script must be killed because the
+   * process is shutting down.
    */
   default boolean serveOthers() {
     return true;
   }
 
-  /** The script has ended for which {@link #serveOthers} was called. */
+  /** Called when the script for which {@link #serveOthers} was called has finished. */
   default void scriptEnded() {}
 
-  /** Whether the process is about to end. */
+  /** Returns whether the process is shutting down. */
   default boolean isEnding() {
     return false;
   }
 
-  /** Whether the requests come from the disk: what was accepted once has no time limit then. */
+  /**
+   * Returns whether requests are being replayed from disk. Time limits do not apply to them,
+   * because they were already accepted once.
+   */
   default boolean isReplaying() {
     return false;
   }
 
-  /** Stops the whole server for a while ({@code DEBUG SLEEP}). */
+  /** Blocks the whole server for the given time ({@code DEBUG SLEEP}). */
   default void sleep(long micros) {}
 
   /**
-   * Replays the append log from the disk, with all changes so far, into databases of its own. All
-   * clients wait meanwhile.
+   * Replays the append-only log, including all changes so far, into a separate set of databases.
+   * All clients are blocked in the meantime.
    *
-   * @throws CommandException where there is no log, or it cannot be read
+   * @throws CommandException if the log is disabled or cannot be read
    */
   default Databases loadLog() {
     throw new CommandException(
@@ -84,36 +94,36 @@ public interface HostProcess {
   }
 
   /**
-   * Ends the process, after a last snapshot if one is needed. Returns the error that prevents it,
-   * or an empty text.
+   * Shuts the process down, after writing a final snapshot if necessary. Returns the error that
+   * prevented the shutdown, or an empty string.
    */
   default String shutdown(Shutdown how) {
     return "ERR Errors trying to SHUTDOWN. Check logs.";
   }
 
-  /** Takes {@link #shutdown} back; false where it was not asked for. */
+  /** Cancels a pending {@link #shutdown}. Returns false if none is pending. */
   default boolean abortShutdown() {
     return false;
   }
 
-  /** Whether the process has a directory for texts. */
+  /** Returns whether the process has a data directory for text files. */
   default boolean hasDirectory() {
     return false;
   }
 
   /**
-   * The text that was kept under a name; null where there is none.
+   * Returns the contents of the named text file, or null if it does not exist.
    *
-   * @throws CommandException where it cannot be read
+   * @throws CommandException if the file cannot be read
    */
   default @Nullable String readText(String name) {
     return null;
   }
 
   /**
-   * Keeps a text durably, in place of the one before.
+   * Durably replaces the contents of the named text file.
    *
-   * @throws CommandException where that fails: the one before is still there
+   * @throws CommandException if writing fails, in which case the previous contents remain
    */
   default void writeText(String name, String text) {
     throw new CommandException("ERR this cache has no data directory to save to");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** {@code INFO}: chooses the sections. */
+/** The {@code INFO} command, which selects the sections to write. */
 final class InfoCommand {
 
   private static final List<String> USUAL =

@@ -11,7 +11,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The sections of {@code INFO} that show what has been counted. */
+/** The sections of {@code INFO} that report counters. */
 final class InfoCounts {
 
   private final ServerContext server;

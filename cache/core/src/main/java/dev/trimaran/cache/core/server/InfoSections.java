@@ -14,7 +14,7 @@ final class InfoSections {
     this.server = server;
   }
 
-  /** Writes a section; returns whether it is one of these. */
+  /** Writes a section. Returns false if this class does not handle that section. */
   boolean write(String section, InfoText text, Call call) {
     switch (section) {
       case "server" -> server(text, call);

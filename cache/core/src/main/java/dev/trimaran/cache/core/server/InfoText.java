@@ -3,7 +3,10 @@ package dev.trimaran.cache.core.server;
 import dev.trimaran.cache.core.settings.MemorySize;
 import java.util.Locale;
 
-/** The lines of {@code INFO}; where the process has a value for a field, that one is shown. */
+/**
+ * Builds the text of an {@code INFO} reply. A value supplied by the host process overrides the
+ * engine's value for the same field.
+ */
 final class InfoText {
 
   private final StringBuilder text = new StringBuilder();
@@ -31,7 +34,7 @@ final class InfoText {
     return line(field, Long.toString(value));
   }
 
-  /** Those of these fields that the process around the engine knows. */
+  /** Writes each of the given fields for which the host process has a value. */
   InfoText known(String... fields) {
     for (String field : fields) {
       String value = process.info(field);

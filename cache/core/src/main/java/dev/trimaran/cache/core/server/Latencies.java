@@ -5,15 +5,18 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Delays by the kind of event that caused them ({@code LATENCY}), one for each second at most. */
+/**
+ * The latency monitor ({@code LATENCY}), which records latency spikes by event type, with at most
+ * one sample per second.
+ */
 public final class Latencies {
 
   private static final int MOST_SAMPLES = 160;
 
-  /** One delay: when, in seconds, and how long. */
+  /** One latency spike: its time in seconds since the epoch, and its duration in milliseconds. */
   record Sample(long atSeconds, long ms) {}
 
-  /** The delays of one kind. */
+  /** The latency spikes of one event type. */
   static final class History {
     final Deque<Sample> samples = new ArrayDeque<>();
     long longestMs;
@@ -22,7 +25,7 @@ public final class Latencies {
   private final Map<String, History> byEvent = new TreeMap<>();
   private long thresholdMs;
 
-  /** From how many milliseconds on a delay is kept; 0: none is. */
+  /** Sets the minimum duration in milliseconds of a recorded spike. 0 disables the monitor. */
   public void threshold(long ms) {
     thresholdMs = ms;
   }
@@ -31,7 +34,7 @@ public final class Latencies {
     return thresholdMs > 0;
   }
 
-  /** Notes a delay, if it is long enough. */
+  /** Records a duration if it reaches the threshold. */
   public void note(String event, long micros, long nowMs) {
     long ms = micros / 1000;
     if (thresholdMs == 0 || ms < thresholdMs) {

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Delays as columns of characters, the newest at the right, each with its age ({@code LATENCY}).
+ * Draws latency spikes as an ASCII bar chart for {@code LATENCY GRAPH}. Each column is labeled with
+ * its age, and the newest is on the right.
  */
 final class LatencyGraph {
 
@@ -42,7 +43,7 @@ final class LatencyGraph {
     return high == low ? 1 : 1 + (int) ((ms - low) * (ROWS - 1) / (high - low));
   }
 
-  /** The age of each column, written downwards: 12s, 3m, 4h, 5d. */
+  /** Formats the age of each column vertically, such as 12s, 3m, 4h or 5d. */
   private static String ages(List<Latencies.Sample> samples, long nowSeconds) {
     List<String> ages =
         samples.stream().map(sample -> age(Math.max(0, nowSeconds - sample.atSeconds()))).toList();

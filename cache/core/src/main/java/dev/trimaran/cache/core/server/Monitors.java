@@ -22,7 +22,9 @@ public final class Monitors {
   private @Nullable Session asking;
 
   /**
-   * @param micros the time in microseconds, given that of a request in milliseconds
+   * Creates an empty set of monitors.
+   *
+   * @param micros returns the time in microseconds, given a request's time in milliseconds
    */
   public Monitors(LongUnaryOperator micros) {
     this.micros = micros;
@@ -44,8 +46,8 @@ public final class Monitors {
   }
 
   /**
-   * Sends a request to the clients, without its {@link Secrets}; requests of administration are not
-   * shown.
+   * Sends a request to the monitors, unless it is an administrative command. Its {@link Secrets}
+   * must already be redacted.
    */
   public void send(Session from, CommandSpec spec, Arguments request) {
     if (!spec.is(Flag.ADMIN) && !spec.is(Flag.SKIP_MONITOR)) {
@@ -53,7 +55,7 @@ public final class Monitors {
     }
   }
 
-  /** Sends a request to the clients, whatever it is. */
+  /** Sends a request to the monitors regardless of its command flags. */
   public void show(Session from, Arguments request) {
     if (sessions.isEmpty()) {
       return;
@@ -73,7 +75,7 @@ public final class Monitors {
     }
     for (Session session : sessions) {
       if (session.closing()) {
-        continue; // it was answered for the last time
+        continue; // The client has received its final reply.
       }
       if (session == from) {
         asking = from;
@@ -89,7 +91,10 @@ public final class Monitors {
     session.outbox().wrote();
   }
 
-  /** Ends a request: its own client gets the line after the reply. */
+  /**
+   * Completes a request. If its client is itself a monitor, sends the request's line now, after the
+   * reply.
+   */
   public void answered() {
     Session session = asking;
     if (session != null) {

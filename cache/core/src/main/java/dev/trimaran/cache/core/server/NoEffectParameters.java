@@ -5,9 +5,9 @@ import dev.trimaran.cache.core.settings.Settings;
 import java.util.List;
 
 /**
- * Parameters that tools and clients set, and that have nothing to tune here: no value of theirs
- * would change an answer or lose a byte. They are checked and kept, and {@code CONFIG GET} returns
- * them.
+ * Redis parameters that tools and clients set but that have no effect in Trimaran. None of them
+ * could change a reply or cause data loss. Their values are validated and stored, and {@code CONFIG
+ * GET} returns them.
  */
 final class NoEffectParameters {
 

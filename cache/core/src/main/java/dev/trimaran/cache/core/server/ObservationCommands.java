@@ -44,7 +44,7 @@ public final class ObservationCommands {
               if (!call.mayBlock()) {
                 throw NOT_INSIDE;
               }
-              if (!call.session().monitor()) { // Redis answers it once.
+              if (!call.session().monitor()) { // Like Redis, do not reply to a repeated MONITOR.
                 monitors.add(call.session());
                 call.session().outbox().listening(true);
                 call.reply().ok();

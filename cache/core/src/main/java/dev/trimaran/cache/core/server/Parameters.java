@@ -13,12 +13,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The parameters by their names in Redis 7.0: those that mean something here, and those that
- * clients read. The shell adds those of its own.
+ * Registers configuration parameters under their Redis 7.0 names, both those that have an effect in
+ * Trimaran and those that clients only read. The shell adds further parameters.
  */
 public final class Parameters {
 
-  /** Where {@code CONFIG REWRITE} keeps what was changed. */
+  /** The file in which {@code CONFIG REWRITE} saves the changed parameters. */
   public static final String FILE = "parameters.conf";
 
   private final Settings settings;
@@ -27,7 +27,7 @@ public final class Parameters {
     this.settings = settings;
   }
 
-  /** Adds all, with Redis's defaults. */
+  /** Registers all parameters with Redis's defaults. */
   public static void register(Settings settings, Databases databases, ValueLimits limits) {
     Parameters all = new Parameters(settings);
     all.memory(databases);
@@ -126,7 +126,7 @@ public final class Parameters {
     kept("auto-aof-rewrite-min-size", ParameterType.memory(0), "67108864");
   }
 
-  /** Parameters that clients can read and not change. */
+  /** Registers the read-only parameters. */
   private void fixed(Databases databases) {
     settings.fixed("databases", Integer.toString(databases.count()));
     settings.fixed("save", "");

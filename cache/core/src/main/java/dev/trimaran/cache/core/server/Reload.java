@@ -24,9 +24,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * {@code DEBUG RELOAD}: writes every value as in a snapshot, and reads it again in its place.
- * Nothing touches the disk, and no more memory is taken than one value needs. {@code DEBUG
- * LOADAOF}: replaces all keys by those of the log in the same way.
+ * {@code DEBUG RELOAD} and {@code DEBUG LOADAOF}. {@code RELOAD} serializes each value in the
+ * snapshot format and replaces it with the deserialized copy. It does not use the disk, and needs
+ * extra memory for only one value at a time. {@code LOADAOF} uses the same method to replace all
+ * keys with those from the append-only log.
  */
 final class Reload {
 
@@ -52,8 +53,8 @@ final class Reload {
   }
 
   /**
-   * Reports the change as a flush: transactions that watch a key fail, and clients drop their
-   * copies.
+   * Runs {@code DEBUG RELOAD}. It is reported as a flush, so transactions that watch a key fail and
+   * tracking clients drop their cached values.
    */
   static void run(Call call, CommandTable table) {
     for (int i = 2; i < call.count(); i++) {
@@ -64,7 +65,10 @@ final class Reload {
     from(call.databases(), call, table);
   }
 
-  /** Replaces all entries by those of other databases, or by copies of themselves. */
+  /**
+   * Replaces all entries with copies of the entries in {@code others}, which may be the same
+   * databases.
+   */
   static void from(Databases others, Call call, CommandTable table) {
     Reload reload = new Reload(call, table);
     for (int number = 0; number < call.databases().count(); number++) {
@@ -102,7 +106,7 @@ final class Reload {
   private void entry(Keyspace source, Keyspace keys, byte[] key) {
     long place = source.find(key, 0, key.length, Access.PEEK);
     if (place == Keyspace.ABSENT) {
-      return; // Its deadline has passed.
+      return; // The key has expired.
     }
     long soft = source.soft().get(place);
     byte[] deadline = Long.toString(Math.max(0, source.deadline(place))).getBytes(US_ASCII);
@@ -116,8 +120,8 @@ final class Reload {
   }
 
   /**
-   * Reports no event for a restored value, except to tasks that act on it later, such as the expiry
-   * of fields.
+   * Suppresses the events for restored values, except that periodic tasks such as field expiry
+   * still receive them.
    */
   private record Silence(CommandTable table) implements Effects {
     @Override

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Hides the parts of a request that {@code MONITOR} and the slow log must not show: names and
- * passwords of users.
+ * Redacts the user names and passwords in a request before {@code MONITOR} or the slow log shows
+ * it.
  */
 public final class Secrets {
 
@@ -28,7 +28,9 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /** The request as it may be shown; itself where it has no secrets. */
+  /**
+   * Returns a redacted copy of the request, or the request itself if its command has no secrets.
+   */
   public static Arguments hidden(CommandSpec spec, Arguments request) {
     BitSet secret = new BitSet();
     switch (spec.name()) {
@@ -61,7 +63,7 @@ public final class Secrets {
         secret.set(i + 1, i + 3);
         i += 2;
       } else if (request.is(i, SETNAME)) {
-        i++; // a name may be any word
+        i++; // Skip the client name, which could itself be "AUTH".
       }
     }
   }
