@@ -36,7 +36,7 @@ public final class ServerCommands {
   private static final Word NO = Word.of("NO");
   private static final Word ONE = Word.of("ONE");
   private static final CommandException NO_DISK =
-      new CommandException("ERR this cache has no directory to save to");
+      new CommandException("ERR this cache has no data directory to save to");
   private static final CommandException NO_SHUTDOWN =
       new CommandException("ERR No shutdown in progress.");
   private static final CommandException BAD_PORT = new CommandException("ERR Invalid master port");
@@ -92,11 +92,11 @@ public final class ServerCommands {
             }));
     table.add(
         spec("swapdb", 3, "4.0.0", WRITE, FAST)
-            .does("Exchanges two databases.", "index1 index2")
+            .does("Swaps two databases.", "index1 index2")
             .runs(this::swap));
     table.add(
         spec("time", 1, "2.6.0", LOADING, STALE, FAST)
-            .does("Returns the time: seconds, and microseconds of the second.", "")
+            .does("Returns the server time as Unix seconds and microseconds.", "")
             .runs(call -> {
               long micros = server.process().micros(call.now());
               call.reply().array(2);
@@ -162,7 +162,7 @@ public final class ServerCommands {
     for (String name : new String[] {"replicaof", "slaveof"}) {
       table.add(
           spec(name, 3, "5.0.0", ADMIN, NOSCRIPT, STALE)
-              .does("Is refused, but for NO ONE.", "host port")
+              .does("Accepts only NO ONE, because Redis replication is not supported.", "host port")
               .runs(ServerCommands::replicaOf));
     }
     table.add(
@@ -170,7 +170,10 @@ public final class ServerCommands {
             .arity(3)
             .flags(NOSCRIPT)
             .group(Group.GENERIC, "3.0.0")
-            .does("Counts the replicas that have the client's writes: none.", "numreplicas timeout")
+            .does(
+                "Returns the number of replicas that have this client's writes. Always 0 outside a"
+                    + " cluster.",
+                "numreplicas timeout")
             .runs(call -> {
               call.integer(1);
               if (call.integer(
@@ -185,21 +188,23 @@ public final class ServerCommands {
   private void process(CommandTable table) {
     table.add(
         spec("shutdown", -1, "1.0.0", ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
-            .does("Ends the server.", "[NOSAVE|SAVE] [NOW] [FORCE] [ABORT]")
+            .does("Shuts down the server.", "[NOSAVE|SAVE] [NOW] [FORCE] [ABORT]")
             .runs(this::shutdown));
     table.add(
         spec("lolwut", -1, "5.0.0", READONLY, FAST)
-            .does("Shows the three hulls.", "[VERSION version]")
+            .does("Shows a drawing of a trimaran and the Redis version.", "[VERSION version]")
             .runs(call ->
                 call.reply()
                     .verbatim(
-                        "   |\\      |\\      |\\\n __|_\\_____|_\\_____|_\\__\n \\_________________"
-                            + "_____/\n\nTrimaran, in the words of Redis ver. 7.0.15\n")));
+                        "   |\\      |\\      |\\\n"
+                            + " __|_\\_____|_\\_____|_\\__\n"
+                            + " \\______________________/\n\n"
+                            + "Trimaran, compatible with Redis ver. 7.0.15\n")));
     for (String name : new String[] {"save", "bgsave", "bgrewriteaof", "lastsave"}) {
       if (!table.has(name)) {
         table.add(
             spec(name, -1, "1.0.0", ADMIN, NOSCRIPT)
-                .does("Is refused: nothing is kept on disk.", "")
+                .does("Not available, because this cache has no data directory.", "")
                 .runs(_ -> {
                   throw NO_DISK;
                 }));

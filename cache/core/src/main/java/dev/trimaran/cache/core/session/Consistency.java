@@ -23,6 +23,6 @@ public record Consistency(Level write, Level read) {
   public static final Consistency USUAL = new Consistency(Level.QUORUM, Level.ONE);
 
   public Consistency {
-    Checks.argument(read != Level.ALL, "the level of reads is ONE or QUORUM");
+    Checks.argument(read != Level.ALL, "the read consistency level must be ONE or QUORUM");
   }
 }

@@ -44,7 +44,8 @@ public final class SetCommands {
     table.add(
         spec("srem", -3, "1.0.0", WRITE, FAST)
             .key(KeyUse.DELETE)
-            .does("Removes members, and the set with the last.", "key member [member ...]")
+            .does(
+                "Removes members. Deletes the set if no members remain.", "key member [member ...]")
             .runs(members::remove));
     table.add(
         spec("smove", 4, "1.0.0", WRITE, FAST)
@@ -54,16 +55,16 @@ public final class SetCommands {
     table.add(
         spec("sismember", 3, "1.0.0", READONLY, FAST)
             .key(KeyUse.ABOUT)
-            .does("Returns whether something is a member.", "key member")
+            .does("Returns whether a value is a member of the set.", "key member")
             .runs(members::has));
     table.add(
         spec("smismember", -3, "6.2.0", READONLY, FAST)
-            .does("Returns for each of several whether it is a member.", "key member [member ...]")
+            .does("Returns whether each value is a member of the set.", "key member [member ...]")
             .runs(members::hasMany));
     table.add(
         spec("scard", 2, "1.0.0", READONLY, FAST)
             .key(KeyUse.ABOUT)
-            .does("Returns how many members there are.", "key")
+            .does("Returns the number of members.", "key")
             .runs(members::size));
     table.add(
         spec("smembers", 2, "1.0.0", READONLY)
@@ -75,16 +76,16 @@ public final class SetCommands {
     table.add(
         spec("spop", -2, "1.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes members drawn at random and returns them.", "key [count]")
+            .does("Removes and returns random members.", "key [count]")
             .runs(samples::pop));
     table.add(
         spec("srandmember", -2, "1.0.0", READONLY)
-            .does("Returns members drawn at random.", "key [count]")
+            .does("Returns random members.", "key [count]")
             .runs(samples::random));
     table.add(
         spec("sscan", -3, "2.8.0", READONLY)
             .does(
-                "Goes through the members, some at a time.",
+                "Iterates incrementally over the members.",
                 "key cursor [MATCH pattern] [COUNT count]")
             .runs(samples::scan));
   }
@@ -93,40 +94,42 @@ public final class SetCommands {
     table.add(
         spec("sinter", -2, "1.0.0", READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does("Returns the members that all sets have.", "key [key ...]")
+            .does("Returns the intersection of sets.", "key [key ...]")
             .runs(algebra::intersect));
     table.add(
         spec("sunion", -2, "1.0.0", READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does("Returns the members that any set has.", "key [key ...]")
+            .does("Returns the union of sets.", "key [key ...]")
             .runs(algebra::unite));
     table.add(
         spec("sdiff", -2, "1.0.0", READONLY)
             .keys(KeySpec.range(1, -1, 1, KeyUse.READ))
-            .does("Returns the members of the first set that no other has.", "key [key ...]")
+            .does(
+                "Returns the members of the first set that are in none of the others.",
+                "key [key ...]")
             .runs(algebra::subtract));
     table.add(
         spec("sinterstore", -3, "1.0.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.UPDATE), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does("Stores the members that all sets have.", "destination key [key ...]")
+            .does("Stores the intersection of sets.", "destination key [key ...]")
             .runs(algebra::storeIntersection));
     table.add(
         spec("sunionstore", -3, "1.0.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.range(2, -1, 1, KeyUse.READ))
-            .does("Stores the members that any set has.", "destination key [key ...]")
+            .does("Stores the union of sets.", "destination key [key ...]")
             .runs(algebra::storeUnion));
     table.add(
         spec("sdiffstore", -3, "1.0.0", WRITE, DENYOOM)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.range(2, -1, 1, KeyUse.READ))
             .does(
-                "Stores the members of the first set that no other has.",
+                "Stores the members of the first set that are in none of the others.",
                 "destination key [key ...]")
             .runs(algebra::storeDifference));
     table.add(
         spec("sintercard", -3, "7.0.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
             .does(
-                "Counts the members that all sets have, up to a limit.",
+                "Returns the size of the intersection of sets, up to a limit.",
                 "numkeys key [key ...] [LIMIT limit]")
             .runs(algebra::countIntersection));
   }

@@ -69,7 +69,7 @@ public final class SetValue implements CollectionValue, Sampleable {
   }
 
   private PackedTable table() {
-    return Objects.requireNonNull(table, "a set is integers, a list or a table");
+    return Objects.requireNonNull(table, "the set has no integer array, list or table");
   }
 
   @Override
@@ -223,7 +223,7 @@ public final class SetValue implements CollectionValue, Sampleable {
 
   @Override
   public void random(Randomness randomness, View member, View value) {
-    Checks.that(size() > 0, "a member is drawn from a set that has one");
+    Checks.that(size() > 0, "a random member is requested only from a non-empty set");
     if (integers != null) {
       member.ofInteger(integers.get(randomness.nextInt(integers.size())));
     } else if (list != null) {

@@ -85,7 +85,7 @@ public final class Settings {
 
   private Parameter parameter(String name) {
     Parameter parameter = byName.get(name.toLowerCase(Locale.ROOT));
-    Checks.argument(parameter != null, "no parameter by the name " + name);
+    Checks.argument(parameter != null, "unknown parameter " + name);
     return java.util.Objects.requireNonNull(parameter);
   }
 

@@ -29,7 +29,10 @@ public final class SortCommands {
                 KeySpec.anywhere(KeyUse.READ),
                 KeySpec.anywhere(KeyUse.OVERWRITE))
             .group(Group.GENERIC, "1.0.0")
-            .does("Returns or stores elements in an order.", SYNTAX + " [STORE destination]")
+            .does(
+                "Sorts the elements of a list, set or sorted set, and optionally stores the"
+                    + " result.",
+                SYNTAX + " [STORE destination]")
             .runs(call -> Sort.run(call, true)));
     table.add(
         CommandSpec.named("sort_ro")
@@ -37,7 +40,7 @@ public final class SortCommands {
             .flags(READONLY, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.READ), KeySpec.anywhere(KeyUse.READ))
             .group(Group.GENERIC, "7.0.0")
-            .does("Returns elements in an order.", SYNTAX)
+            .does("Returns the sorted elements of a list, set or sorted set.", SYNTAX)
             .runs(call -> Sort.run(call, false)));
   }
 }

@@ -53,12 +53,14 @@ public final class SortedSetCommands {
             .runs(writes::add));
     table.add(
         spec("zincrby", 4, "1.2.0", WRITE, DENYOOM, FAST)
-            .does("Adds to the score of a member.", "key increment member")
+            .does("Increments the score of a member.", "key increment member")
             .runs(writes::increment));
     table.add(
         spec("zrem", -3, "1.2.0", WRITE, FAST)
             .key(KeyUse.DELETE)
-            .does("Removes members, and the sorted set with the last.", "key member [member ...]")
+            .does(
+                "Removes members. Deletes the sorted set if no members remain.",
+                "key member [member ...]")
             .runs(writes::remove));
   }
 
@@ -74,7 +76,7 @@ public final class SortedSetCommands {
     table.add(
         spec("zcard", 2, "1.2.0", READONLY, FAST)
             .key(KeyUse.ABOUT)
-            .does("Returns how many members there are.", "key")
+            .does("Returns the number of members.", "key")
             .runs(reads::size));
     table.add(
         spec("zcount", 4, "2.0.0", READONLY, FAST)
@@ -82,25 +84,25 @@ public final class SortedSetCommands {
             .runs(reads::countScores));
     table.add(
         spec("zlexcount", 4, "2.8.9", READONLY, FAST)
-            .does("Counts the members in a range of their bytes.", "key min max")
+            .does("Counts the members in a lexicographic range.", "key min max")
             .runs(reads::countMembers));
     table.add(
         spec("zrank", 3, "2.0.0", READONLY, FAST)
-            .does("Returns the rank of a member, from the lowest score up.", "key member")
+            .does("Returns the rank of a member in ascending score order.", "key member")
             .runs(reads::rank));
     table.add(
         spec("zrevrank", 3, "2.0.0", READONLY, FAST)
-            .does("Returns the rank of a member, from the highest score down.", "key member")
+            .does("Returns the rank of a member in descending score order.", "key member")
             .runs(reads::reverseRank));
     table.add(
         spec("zscan", -3, "2.8.0", READONLY)
             .does(
-                "Goes through members and scores, some at a time.",
+                "Iterates incrementally over members and scores.",
                 "key cursor [MATCH pattern] [COUNT count]")
             .runs(reads::scan));
     table.add(
         spec("zrandmember", -2, "6.2.0", READONLY)
-            .does("Returns members drawn at random.", "key [count [WITHSCORES]]")
+            .does("Returns random members.", "key [count [WITHSCORES]]")
             .runs(reads::random));
   }
 
@@ -108,7 +110,7 @@ public final class SortedSetCommands {
     table.add(
         spec("zrange", -4, "1.2.0", READONLY)
             .does(
-                "Returns the members in a range of ranks, scores or bytes.",
+                "Returns the members in a range by rank, by score or lexicographically.",
                 "key start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]")
             .runs(ranges::range));
     table.add(
@@ -121,7 +123,7 @@ public final class SortedSetCommands {
     table.add(
         spec("zrevrange", -4, "1.2.0", READONLY)
             .does(
-                "Returns the members in a range of ranks, from the highest score down.",
+                "Returns the members in a range of ranks, in descending order.",
                 "key start stop [WITHSCORES]")
             .runs(ranges::reverse));
     table.add(
@@ -133,19 +135,18 @@ public final class SortedSetCommands {
     table.add(
         spec("zrevrangebyscore", -4, "2.2.0", READONLY)
             .does(
-                "Returns the members in a range of scores, from the highest down.",
+                "Returns the members in a range of scores, in descending order.",
                 "key max min [WITHSCORES] [LIMIT offset count]")
             .runs(ranges::reverseByScore));
     table.add(
         spec("zrangebylex", -4, "2.8.9", READONLY)
             .does(
-                "Returns the members in a range of their bytes.",
-                "key min max [LIMIT offset count]")
+                "Returns the members in a lexicographic range.", "key min max [LIMIT offset count]")
             .runs(ranges::byLex));
     table.add(
         spec("zrevrangebylex", -4, "2.8.9", READONLY)
             .does(
-                "Returns the members in a range of their bytes, from the last back.",
+                "Returns the members in a lexicographic range, in descending order.",
                 "key max min [LIMIT offset count]")
             .runs(ranges::reverseByLex));
   }
@@ -164,7 +165,7 @@ public final class SortedSetCommands {
     table.add(
         spec("zremrangebylex", 4, "2.8.9", WRITE)
             .key(KeyUse.DELETE)
-            .does("Removes the members in a range of their bytes.", "key min max")
+            .does("Removes the members in a lexicographic range.", "key min max")
             .runs(ranges::removeByLex));
   }
 
@@ -172,39 +173,39 @@ public final class SortedSetCommands {
     table.add(
         spec("zpopmin", -2, "5.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Takes the members with the lowest scores away.", "key [count]")
+            .does("Removes and returns the members with the lowest scores.", "key [count]")
             .runs(pops::popMin));
     table.add(
         spec("zpopmax", -2, "5.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Takes the members with the highest scores away.", "key [count]")
+            .does("Removes and returns the members with the highest scores.", "key [count]")
             .runs(pops::popMax));
     table.add(
         spec("bzpopmin", -3, "5.0.0", WRITE, NOSCRIPT, BLOCKING, FAST)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes the member with the lowest score away, waiting for one.",
+                "Pops the member with the lowest score, blocking until one is available.",
                 "key [key ...] timeout")
             .runs(pops::awaitMin));
     table.add(
         spec("bzpopmax", -3, "5.0.0", WRITE, NOSCRIPT, BLOCKING, FAST)
             .keys(KeySpec.range(1, -2, 1, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes the member with the highest score away, waiting for one.",
+                "Pops the member with the highest score, blocking until one is available.",
                 "key [key ...] timeout")
             .runs(pops::awaitMax));
     table.add(
         spec("zmpop", -4, "7.0.0", WRITE, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes members away from the first of several keys.",
+                "Pops members from the first non-empty sorted set.",
                 "numkeys key [key ...] MIN|MAX [COUNT count]")
             .runs(pops::popMany));
     table.add(
         spec("bzmpop", -5, "7.0.0", WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.counted(2, KeyUse.READ_AND_DELETE))
             .does(
-                "Takes members away from the first of several keys, waiting for one.",
+                "Like ZMPOP, but blocks until a member is available.",
                 "timeout numkeys key [key ...] MIN|MAX [COUNT count]")
             .runs(pops::awaitMany));
   }
@@ -214,7 +215,7 @@ public final class SortedSetCommands {
         spec("zunion", -3, "6.2.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
             .does(
-                "Returns the members that any sorted set has.",
+                "Returns the union of sorted sets.",
                 "numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX] [WITHSCORES]")
             .runs(algebra::unite));
@@ -222,7 +223,7 @@ public final class SortedSetCommands {
         spec("zinter", -3, "6.2.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
             .does(
-                "Returns the members that all sorted sets have.",
+                "Returns the intersection of sorted sets.",
                 "numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX] [WITHSCORES]")
             .runs(algebra::intersect));
@@ -230,14 +231,14 @@ public final class SortedSetCommands {
         spec("zdiff", -3, "6.2.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
             .does(
-                "Returns the members of the first sorted set that no other has.",
+                "Returns the members of the first sorted set that are in none of the others.",
                 "numkeys key [key ...] [WITHSCORES]")
             .runs(algebra::subtract));
     table.add(
         spec("zintercard", -3, "7.0.0", READONLY, MOVABLEKEYS)
             .keys(KeySpec.counted(1, KeyUse.READ))
             .does(
-                "Counts the members that all sorted sets have, up to a limit.",
+                "Returns the size of the intersection of sorted sets, up to a limit.",
                 "numkeys key [key ...] [LIMIT limit]")
             .runs(algebra::countIntersection));
   }
@@ -247,7 +248,7 @@ public final class SortedSetCommands {
         spec("zunionstore", -4, "2.0.0", WRITE, DENYOOM, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.counted(2, KeyUse.READ))
             .does(
-                "Stores the members that any sorted set has.",
+                "Stores the union of sorted sets.",
                 "destination numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX]")
             .runs(algebra::storeUnion));
@@ -255,7 +256,7 @@ public final class SortedSetCommands {
         spec("zinterstore", -4, "2.0.0", WRITE, DENYOOM, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.counted(2, KeyUse.READ))
             .does(
-                "Stores the members that all sorted sets have.",
+                "Stores the intersection of sorted sets.",
                 "destination numkeys key [key ...] [WEIGHTS weight [weight ...]]"
                     + " [AGGREGATE SUM|MIN|MAX]")
             .runs(algebra::storeIntersection));
@@ -263,7 +264,7 @@ public final class SortedSetCommands {
         spec("zdiffstore", -4, "6.2.0", WRITE, DENYOOM, MOVABLEKEYS)
             .keys(KeySpec.at(1, KeyUse.OVERWRITE), KeySpec.counted(2, KeyUse.READ))
             .does(
-                "Stores the members of the first sorted set that no other has.",
+                "Stores the members of the first sorted set that are in none of the others.",
                 "destination numkeys key [key ...]")
             .runs(algebra::storeDifference));
   }

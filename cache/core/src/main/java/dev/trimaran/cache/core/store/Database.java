@@ -269,7 +269,7 @@ final class Database implements Keyspace {
   public CollectionValue collection(long place) {
     CollectionValue collection = records.overflow(place).collection;
     if (collection == null) {
-      throw new InvariantViolation("the entry holds a collection");
+      throw new InvariantViolation("an entry accessed as a collection holds a collection");
     }
     return collection;
   }

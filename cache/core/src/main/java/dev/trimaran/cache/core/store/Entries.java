@@ -215,7 +215,7 @@ final class Entries {
   private void check() {
     Checks.that(
         ownedCount >= 0 && volatileCount >= 0 && Math.max(ownedCount, volatileCount) <= count,
-        "the indexes have every owned entry and every entry with a deadline",
+        "the owned entries and the entries with a TTL are subsets of all entries",
         ownedCount,
         volatileCount);
   }

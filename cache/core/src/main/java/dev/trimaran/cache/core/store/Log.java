@@ -209,7 +209,8 @@ final class Log {
 
   /** Checks the counters, once for each slab. */
   private void check() {
-    Checks.that(live >= 0 && live <= filled, "live records are records", live, filled);
-    Checks.that(filled <= bytes, "records lie in slabs", filled, bytes);
+    Checks.that(
+        live >= 0 && live <= filled, "live bytes are between 0 and the filled bytes", live, filled);
+    Checks.that(filled <= bytes, "filled bytes do not exceed the size of the slabs", filled, bytes);
   }
 }

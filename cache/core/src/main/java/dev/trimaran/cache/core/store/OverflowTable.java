@@ -26,7 +26,7 @@ final class OverflowTable {
   OverflowValue get(int handle) {
     OverflowValue overflow = chunks[handle >> CHUNK_BITS][handle & (CHUNK - 1)];
     if (overflow == null) {
-      throw new InvariantViolation("a handle in a record is in use");
+      throw new InvariantViolation("a record's overflow ID refers to a value");
     }
     return overflow;
   }

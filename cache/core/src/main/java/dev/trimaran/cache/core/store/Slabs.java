@@ -40,7 +40,7 @@ final class Slabs {
   Slab at(int number) {
     Slab slab = slabs[number];
     if (slab == null) {
-      throw new InvariantViolation("a slab in use has its number");
+      throw new InvariantViolation("a slab number in use refers to a slab");
     }
     return slab;
   }

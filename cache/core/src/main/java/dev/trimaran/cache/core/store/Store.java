@@ -132,7 +132,7 @@ public final class Store implements MaintainedDatabases {
   /** Sets the limit; 0 is none. */
   @Override
   public void maxBytes(long bytes) {
-    Checks.argument(bytes >= 0, "maxBytes: 0 for none or more, not " + bytes);
+    Checks.argument(bytes >= 0, "maxBytes must be positive, or 0 for no limit, but is " + bytes);
     state.maxBytes = bytes;
     evictor.reconfigured();
   }
@@ -161,7 +161,8 @@ public final class Store implements MaintainedDatabases {
   /** Sets how many entries a sampling policy compares for each eviction, 1 to 64. */
   @Override
   public void samples(int samples) {
-    Checks.argument(samples >= 1 && samples <= 64, "samples: 1 to 64, not " + samples);
+    Checks.argument(
+        samples >= 1 && samples <= 64, "samples must be between 1 and 64, but is " + samples);
     state.samples = samples;
   }
 
@@ -177,7 +178,7 @@ public final class Store implements MaintainedDatabases {
 
   @Override
   public void memory(long bytes, long unit) {
-    Checks.argument(bytes > 0, "memory: more than 0, not " + bytes);
+    Checks.argument(bytes > 0, "memory must be positive, but is " + bytes);
     state.memory = bytes;
     state.ledger.unit(unit);
   }

@@ -30,9 +30,11 @@ public record StoreConfig(
   public StoreConfig {
     Checks.argument(
         databases >= 1 && databases <= MOST_DATABASES,
-        "databases: 1 to " + MOST_DATABASES + ", not " + databases);
-    Checks.argument(maxBytes >= 0, "maxBytes: 0 for none or more, not " + maxBytes);
-    Checks.argument(samples >= 1 && samples <= 64, "samples: 1 to 64, not " + samples);
+        "databases must be between 1 and " + MOST_DATABASES + ", but is " + databases);
+    Checks.argument(
+        maxBytes >= 0, "maxBytes must be positive, or 0 for no limit, but is " + maxBytes);
+    Checks.argument(
+        samples >= 1 && samples <= 64, "samples must be between 1 and 64, but is " + samples);
   }
 
   /** 16 databases, no limit, S3-FIFO once there is one, 5 samples, no cluster. */
