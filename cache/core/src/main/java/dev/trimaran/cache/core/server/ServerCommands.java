@@ -22,8 +22,8 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.reply.Reply;
 
 /**
- * The commands on whole databases, on the time, and on Redis's replicas, which the cache does not
- * have.
+ * The commands for whole databases, the server time and shutdown, and stubs for Redis replication,
+ * which the cache does not support.
  */
 public final class ServerCommands {
 

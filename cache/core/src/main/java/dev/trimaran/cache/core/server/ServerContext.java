@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.tracking.Tracking;
 /**
  * The dependencies of the server commands.
  *
- * @param counters and what has been counted
+ * @param counters the engine's statistics
  */
 public record ServerContext(
     Databases databases,
@@ -26,6 +26,6 @@ public record ServerContext(
     HostProcess process,
     Scripts scripts) {
 
-  /** The code that clients have brought, and the interpreter that holds it. */
+  /** The scripts and functions that clients have loaded, and the interpreter that runs them. */
   public record Scripts(ScriptCache cache, Libraries libraries, Interpreter interpreter) {}
 }

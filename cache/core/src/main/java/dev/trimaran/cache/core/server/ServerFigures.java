@@ -11,20 +11,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The numbers of {@code INFO} that monitoring wants, at one moment, for other threads. Asking
- * {@code INFO} itself would count as a client and a command, and in a cluster asks all nodes.
+ * A snapshot of the {@code INFO} statistics that monitoring needs, for use by other threads.
+ * Monitoring does not run {@code INFO} itself, because that would count as a client and a command,
+ * and in a cluster it would query all nodes.
  *
- * @param fields by their names in {@code INFO}; a status is 1 when it is ok
- * @param commands those that clients have sent
- * @param databases the first, and all others that have keys
+ * @param fields the values by {@code INFO} field name; a status field is 1 for {@code ok}
+ * @param commands the commands that clients have sent
+ * @param databases database 0, and every other database that has keys
  */
 public record ServerFigures(
     Map<String, Long> fields, List<OfCommand> commands, List<OfDatabase> databases) {
 
-  /** Of a node that has just begun. */
+  /** The statistics of a node that has just started. */
   public static final ServerFigures NONE = new ServerFigures(Map.of(), List.of(), List.of());
 
-  /** The fields that only the process around the engine knows. */
+  /** The fields that only the host process can supply. */
   private static final List<String> OF_PROCESS =
       List.of(
           "uptime_in_seconds",
@@ -45,7 +46,7 @@ public record ServerFigures(
   /** A line of {@code INFO keyspace}. */
   public record OfDatabase(int number, long keys, long expiring) {}
 
-  /** Takes the numbers. */
+  /** Takes a snapshot of the current statistics. */
   public static ServerFigures of(ServerContext server) {
     List<OfCommand> commands = new ArrayList<>();
     InfoCounts.commands(server, spec -> commands.add(command(spec)));

@@ -7,21 +7,23 @@ import dev.trimaran.cache.core.model.Word;
 /**
  * The options of {@code SHUTDOWN}.
  *
- * @param force whether to end even if the snapshot fails
+ * @param force whether to shut down even if the snapshot fails
  */
 public record Shutdown(Save save, boolean force) {
 
-  /** When to write a last snapshot. */
+  /** When to write a final snapshot. */
   public enum Save {
-    /** If changes would be lost that save points or the log should keep. */
+    /**
+     * Only if changes that the save points or the log are meant to persist would otherwise be lost.
+     */
     IF_DUE,
-    /** If there are any changes. */
+    /** Whenever there are unsaved changes. */
     ALWAYS,
-    /** Never: the changes are lost. */
+    /** Never. Unsaved changes are lost. */
     NEVER
   }
 
-  /** The options after a signal. */
+  /** The options for a shutdown triggered by a signal. */
   public static final Shutdown USUAL = new Shutdown(Save.IF_DUE, false);
 
   private static final Word SAVE = Word.of("SAVE");
@@ -30,19 +32,19 @@ public record Shutdown(Save save, boolean force) {
   private static final Word FORCE = Word.of("FORCE");
   private static final Word ABORT = Word.of("ABORT");
 
-  /** Whether a request is {@code SHUTDOWN ABORT}. */
+  /** Returns whether the request is {@code SHUTDOWN ABORT}. */
   static boolean isAbort(Arguments request) {
     return request.count() == 2 && request.is(1, ABORT);
   }
 
-  /** Whether a request is {@code SHUTDOWN NOSAVE}. */
+  /** Returns whether the request is {@code SHUTDOWN NOSAVE}. */
   public static boolean isWithoutSave(Arguments request) {
     return !isAbort(request) && of(request).save() == Save.NEVER;
   }
 
   /**
-   * Reads the options of a request. {@code NOW} changes nothing, because there are no replicas to
-   * wait for.
+   * Parses the options of a request. {@code NOW} has no effect, because there are no Redis replicas
+   * to wait for.
    */
   static Shutdown of(Arguments request) {
     Save save = Save.IF_DUE;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Locale;
 
-/** The last requests that took long, the newest first ({@code SLOWLOG}). */
+/** The log of recent slow requests ({@code SLOWLOG}), newest first. */
 public final class Slowlog {
 
   private static final int MOST_ARGUMENTS = 32;
@@ -23,23 +23,26 @@ public final class Slowlog {
   private long thresholdMicros = 10_000;
   private int most = 128;
 
-  /** From how many microseconds on a request is long; negative: none is. */
+  /**
+   * Sets the minimum duration of a logged request, in microseconds. A negative value disables the
+   * log.
+   */
   public void threshold(long micros) {
     thresholdMicros = micros;
   }
 
-  /** How many are kept. */
+  /** Sets the maximum number of entries. */
   public void length(int kept) {
     most = kept;
     trim();
   }
 
-  /** Whether a request that took so long is kept. */
+  /** Returns whether a request with this duration should be logged. */
   public boolean takes(long micros) {
     return thresholdMicros >= 0 && micros >= thresholdMicros && most > 0;
   }
 
-  /** Keeps a request, its {@link Secrets} hidden. */
+  /** Adds a request, whose {@link Secrets} must already be redacted. */
   public void add(Session session, Arguments request, long micros) {
     int count = Math.min(request.count(), MOST_ARGUMENTS);
     byte[][] arguments = new byte[count][];

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The arguments of a command, read from its syntax as {@code key [EX seconds|PX milliseconds] [key
- * ...]}: words in brackets may be left out, a bar separates alternatives, words in capitals are
- * meant as they are, and what is repeated before {@code ...} may come several times.
+ * One argument of a command, parsed from a syntax string such as {@code key [EX seconds|PX
+ * milliseconds] [key ...]}. Brackets mark optional parts, a bar separates alternatives, uppercase
+ * words are literal tokens, and {@code ...} marks the preceding part as repeatable.
  *
- * @param name of the argument
- * @param type as {@code COMMAND DOCS} names it
- * @param token the word in capitals before it, or itself; empty for none
- * @param optional whether it may be left out
- * @param multiple whether it may come several times
- * @param parts of a block, or alternatives
+ * @param name the name of the argument
+ * @param type the argument type in {@code COMMAND DOCS}
+ * @param token the literal token that precedes or constitutes the argument; empty if there is none
+ * @param optional whether the argument may be omitted
+ * @param multiple whether the argument may be repeated
+ * @param parts the arguments of a block, or the alternatives of a choice
  */
 record Syntax(
     String name,
@@ -24,7 +24,7 @@ record Syntax(
     boolean multiple,
     List<Syntax> parts) {
 
-  /** The arguments in their order. */
+  /** Parses a syntax string into its arguments, in order. */
   static List<Syntax> parse(String text) {
     List<Syntax> all = new ArrayList<>();
     List<String> words = split(text.strip(), ' ');
@@ -55,7 +55,7 @@ record Syntax(
         && words.subList(words.size() - with.size(), words.size()).equals(with);
   }
 
-  /** The last {@code length} arguments become one that comes several times. */
+  /** Replaces the last {@code length} arguments with one repeatable argument. */
   private static void repeat(List<Syntax> all, int length) {
     int from = Math.max(0, all.size() - length);
     List<Syntax> parts = new ArrayList<>(all.subList(from, all.size()));

@@ -9,52 +9,55 @@ public interface ClientState {
   /** The state of a session without a client. */
   ClientState NONE = new ClientState() {};
 
-  /** Channels it has subscribed to. */
+  /** Returns the number of subscribed channels. */
   default int channels() {
     return 0;
   }
 
-  /** Patterns it has subscribed to. */
+  /** Returns the number of subscribed patterns. */
   default int patterns() {
     return 0;
   }
 
-  /** Shard channels it has subscribed to. */
+  /** Returns the number of subscribed shard channels. */
   default int shards() {
     return 0;
   }
 
-  /** Requests in its transaction; -1 outside one. */
+  /** Returns the number of requests queued in the transaction, or -1 outside a transaction. */
   default int queued() {
     return -1;
   }
 
-  /** Bytes of those requests. */
+  /** Returns the size of the queued requests, in bytes. */
   default long queuedBytes() {
     return 0;
   }
 
-  /** Whether a key that it watched has changed, so that its transaction will fail. */
+  /** Returns whether a watched key has changed, so that the transaction will fail. */
   default boolean overtaken() {
     return false;
   }
 
-  /** Whether its last request waits. */
+  /** Returns whether the client's last request is blocked. */
   default boolean blocked() {
     return false;
   }
 
-  /** Whether its last request waits and has a timeout. */
+  /** Returns whether the client's last request is blocked with a timeout. */
   default boolean timesOut() {
     return false;
   }
 
-  /** The client that gets its invalidation messages: 0 for itself, -1 when tracking is off. */
+  /**
+   * Returns the ID of the client that receives this client's invalidation messages: 0 if they are
+   * not redirected, or -1 if tracking is off.
+   */
   default long redirection() {
     return -1;
   }
 
-  /** The letters of {@code flags} in {@code CLIENT LIST} for tracking. */
+  /** Returns the tracking letters for the {@code flags} field of {@code CLIENT LIST}. */
   default String trackingFlags() {
     return "";
   }

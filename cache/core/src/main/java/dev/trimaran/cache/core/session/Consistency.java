@@ -3,23 +3,27 @@ package dev.trimaran.cache.core.session;
 import dev.trimaran.base.Checks;
 
 /**
- * How many nodes a reply waits for in a cluster ({@code CLIENT CONSISTENCY}).
+ * The consistency levels, which determine how many nodes a reply waits for in a cluster ({@code
+ * CLIENT CONSISTENCY}).
  *
  * @param read {@link Level#ONE} or {@link Level#QUORUM}
  */
 public record Consistency(Level write, Level read) {
 
-  /** Of the in-sync set of a virtual node. */
+  /** How many of a virtual node's in-sync replicas must respond. */
   public enum Level {
-    /** The primary alone. */
+    /** Only the primary. */
     ONE,
-    /** A majority. */
+    /** A majority of the in-sync replicas. */
     QUORUM,
-    /** Each member. */
+    /** All in-sync replicas. */
     ALL
   }
 
-  /** An acknowledged write outlives the death of a node; the primary answers reads alone. */
+  /**
+   * The default levels. An acknowledged write survives the failure of one node, and the primary
+   * serves reads without contacting replicas.
+   */
   public static final Consistency USUAL = new Consistency(Level.QUORUM, Level.ONE);
 
   public Consistency {

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.core.session;
 
-/** The user as which a connection acts. */
+/** The user that a connection acts as. */
 public interface Identity {
 
-  /** May do everything: the default user of a server without passwords. */
+  /** The default user of a server without passwords, who has all permissions. */
   Identity ANYBODY =
       new Identity() {
         @Override
@@ -22,15 +22,15 @@ public interface Identity {
         }
       };
 
-  /** The user's name. */
+  /** Returns the user name. */
   String name();
 
-  /** Whether everything is allowed, so that nothing has to be checked. */
+  /** Returns whether the user has all permissions, so that checks can be skipped. */
   boolean unlimited();
 
   /**
-   * Whether that command may read every key. Only then may values name the keys that it reads
-   * ({@code SORT BY}).
+   * Returns whether the user may read every key with the given command. This is required when
+   * stored values determine the keys to read, as in {@code SORT BY}.
    */
   boolean readsAllKeys(String command);
 }

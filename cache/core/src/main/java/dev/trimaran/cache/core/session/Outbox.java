@@ -3,61 +3,65 @@ package dev.trimaran.cache.core.session;
 import dev.trimaran.cache.core.reply.Reply;
 
 /**
- * The way to a client outside of its requests: for pushed messages and for late replies. The shell
- * implements it, and also reports the connection's addresses and buffers here.
+ * The channel for writing to a client outside its requests, used for pushed messages and deferred
+ * replies. The shell implements it, and also uses it to report the connection's addresses and
+ * buffer sizes.
  */
 public interface Outbox {
 
-  /** Where to write; {@link #wrote} is called afterwards. */
+  /** Returns the buffer to write to. {@link #wrote} must be called after writing. */
   Reply reply();
 
-  /** Something was written outside a request of this client. */
+  /** Signals that output was written outside a request of this client. */
   void wrote();
 
-  /** The reply that the client waited for is written: its next request may run. */
+  /** Signals that the blocked request has been answered, so the client's next request may run. */
   void unblocked();
 
-  /** The connection is to be closed once what was written is sent. */
+  /** Closes the connection after the pending output has been sent. */
   void close();
 
-  /** {@code CLIENT UNBLOCK} of a request that waits on another node; false where none does. */
+  /**
+   * Applies {@code CLIENT UNBLOCK} to a request that is blocked on another node. Returns false if
+   * there is none.
+   */
   default boolean unblockElsewhere(boolean asError) {
     return false;
   }
 
-  /** Address and port of the client, as {@code CLIENT LIST} shows them. */
+  /** Returns the client's address and TCP port, as shown by {@code CLIENT LIST}. */
   default String remoteAddress() {
     return "127.0.0.1:0";
   }
 
-  /** Address and port that the client connected to. */
+  /** Returns the address and TCP port that the client connected to. */
   default String localAddress() {
     return "127.0.0.1:0";
   }
 
-  /** Bytes received and not executed. */
+  /** Returns the number of bytes received but not yet executed. */
   default long queryBytes() {
     return 0;
   }
 
-  /** Bytes of replies that the client has not taken. */
+  /** Returns the number of reply bytes that the client has not read yet. */
   default long outputBytes() {
     return 0;
   }
 
-  /** Memory held for its requests and its replies. */
+  /** Returns the memory used by the connection's requests and replies, in bytes. */
   default long heldBytes() {
     return queryBytes() + outputBytes() - reply().length() + reply().array().length;
   }
 
-  /** The number of writes that wait for the client to take them. */
+  /** Returns the number of pending socket writes. */
   default int outputWrites() {
     return 0;
   }
 
-  /** Sets whether the client has subscribed to channels: other limits hold for it then. */
+  /** Sets whether the client has subscriptions, in which case different limits apply. */
   default void listening(boolean is) {}
 
-  /** Sets whether the client has yet to log in: smaller limits hold for it until then. */
+  /** Sets whether the client still has to authenticate, in which case stricter limits apply. */
   default void unauthenticated(boolean is) {}
 }

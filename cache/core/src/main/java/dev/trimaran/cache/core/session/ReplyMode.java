@@ -4,8 +4,8 @@ package dev.trimaran.cache.core.session;
 public enum ReplyMode {
   ON,
   OFF,
-  /** The reply of this request, {@code CLIENT REPLY SKIP} itself, is left out. */
+  /** The reply to the current request is suppressed. */
   SKIPPING,
-  /** The reply of the next request is left out. */
+  /** Set by {@code CLIENT REPLY SKIP}. The reply to the next request will be suppressed. */
   SKIP_NEXT
 }

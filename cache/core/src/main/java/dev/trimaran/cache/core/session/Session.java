@@ -4,17 +4,18 @@ import dev.trimaran.cache.core.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection as the commands see it: its number, name, user, protocol and selected database.
+ * The state of one connection that commands can access, such as its ID, name, user and selected
+ * database.
  */
 public final class Session {
 
-  /** Where a client has connected. */
+  /** The kind of TCP port that a client connected to. */
   public enum Port {
-    /** To a node that is in no cluster. */
+    /** The port of a standalone node. */
     ALONE,
-    /** To the port on which a cluster looks like one server. */
+    /** The port on which a cluster behaves like a single server. */
     PLAIN,
-    /** To the port for clients of Redis Cluster. */
+    /** The port for Redis Cluster clients. */
     CLUSTER
   }
 
@@ -40,7 +41,7 @@ public final class Session {
   private long heardMs;
   private String lastCommand = "NULL";
 
-  /** A session without a client; its messages are dropped. */
+  /** Creates a session without a client. Messages to it are discarded. */
   public Session(long id) {
     this(id, ClientState.NONE, new Silence());
   }
@@ -51,7 +52,7 @@ public final class Session {
     this.outbox = outbox;
   }
 
-  /** The number of the connection, never used for another ({@code CLIENT ID}). */
+  /** Returns the connection's ID ({@code CLIENT ID}). IDs are never reused. */
   public long id() {
     return id;
   }
@@ -60,7 +61,7 @@ public final class Session {
     return clientState;
   }
 
-  /** Memory held for its requests, those of its transaction too, and its replies. */
+  /** Returns the memory used by the session's requests, transaction queue and replies, in bytes. */
   public long heldBytes() {
     return outbox.heldBytes() + clientState.queuedBytes();
   }
@@ -69,7 +70,7 @@ public final class Session {
     return outbox;
   }
 
-  /** Whether it has subscribed to channels, patterns or shard channels. */
+  /** Returns whether the session is subscribed to any channel, pattern or shard channel. */
   public boolean listens() {
     return clientState.channels() + clientState.patterns() + clientState.shards() > 0;
   }
@@ -90,7 +91,7 @@ public final class Session {
     this.name = name;
   }
 
-  /** Whether it wants all keys as a file ({@code REPLCONF RDB-ONLY}). */
+  /** Returns whether the client has requested an RDB export ({@code REPLCONF RDB-ONLY}). */
   public boolean copies() {
     return copies;
   }
@@ -99,7 +100,7 @@ public final class Session {
     copies = is;
   }
 
-  /** The client library ({@code CLIENT SETINFO}); empty if unknown. */
+  /** Returns the name of the client library ({@code CLIENT SETINFO}), or an empty string. */
   public String library() {
     return library;
   }
@@ -116,7 +117,7 @@ public final class Session {
     libraryVersion = version;
   }
 
-  /** The user as which it acts, once {@link #authenticated}. */
+  /** Returns the user that the session acts as once it is {@link #authenticated}. */
   public Identity identity() {
     return identity;
   }
@@ -142,7 +143,10 @@ public final class Session {
     replyMode = mode;
   }
 
-  /** Whether it is spared when clients are disconnected for memory ({@code CLIENT NO-EVICT}). */
+  /**
+   * Returns whether the client is exempt from being disconnected to free memory ({@code CLIENT
+   * NO-EVICT}).
+   */
   public boolean noEvict() {
     return noEvict;
   }
@@ -159,7 +163,7 @@ public final class Session {
     port = where;
   }
 
-  /** The levels that it has asked for; null for those of the configuration. */
+  /** Returns the consistency levels set by the client, or null if the configured defaults apply. */
   public @Nullable Consistency consistency() {
     return consistency;
   }
@@ -168,7 +172,10 @@ public final class Session {
     consistency = levels;
   }
 
-  /** Whether its requests do not count as uses of their keys ({@code CLIENT NO-TOUCH}). */
+  /**
+   * Returns whether requests leave the access statistics of keys unchanged ({@code CLIENT
+   * NO-TOUCH}).
+   */
   public boolean noTouch() {
     return noTouch;
   }
@@ -177,7 +184,7 @@ public final class Session {
     noTouch = is;
   }
 
-  /** Whether its requests come from a script that it has begun. */
+  /** Returns whether the current requests come from a script that this client started. */
   public boolean inScript() {
     return inScript;
   }
@@ -186,7 +193,7 @@ public final class Session {
     inScript = is;
   }
 
-  /** Whether it gets a line for every request ({@code MONITOR}). */
+  /** Returns whether the client is in {@code MONITOR} mode. */
   public boolean monitor() {
     return monitor;
   }
@@ -195,18 +202,18 @@ public final class Session {
     monitor = is;
   }
 
-  /** Whether it is closed once its replies are sent. */
+  /** Returns whether the connection will be closed after its pending replies have been sent. */
   public boolean closing() {
     return closing;
   }
 
-  /** Closes it once its replies are sent. */
+  /** Closes the connection after its pending replies have been sent. */
   public void close() {
     closing = true;
     outbox.close();
   }
 
-  /** When it came, in milliseconds since the epoch. */
+  /** Returns the time at which the client connected, in milliseconds since the epoch. */
   public long sinceMs() {
     return sinceMs;
   }
@@ -216,12 +223,12 @@ public final class Session {
     heardMs = nowMs;
   }
 
-  /** When its last request came. */
+  /** Returns the time of the client's last request. */
   public long heardMs() {
     return heardMs;
   }
 
-  /** Its name of a request that is about to be run, as {@code CLIENT LIST} shows it. */
+  /** Returns the name of the current or last command, as shown by {@code CLIENT LIST}. */
   public String lastCommand() {
     return lastCommand;
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions that are open, in the order in which they came. */
+/** The open sessions, in the order in which they connected. */
 public final class Sessions {
 
   private final Map<Long, Session> byId = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ public final class Sessions {
     return new ArrayList<>(byId.values());
   }
 
-  /** Those of one user. */
+  /** Returns the sessions of one user. */
   public List<Session> of(String user) {
     return byId.values().stream()
         .filter(session -> session.identity().name().equals(user))
@@ -40,7 +40,7 @@ public final class Sessions {
     return byId.size();
   }
 
-  /** How many there have been since the start. */
+  /** Returns the number of sessions opened since startup or the last reset. */
   public long opened() {
     return opened;
   }

@@ -1,4 +1,7 @@
-/** Sessions: what the commands know of one connection, and the way to write to it. */
+/**
+ * Sessions: the per-connection state that commands use, and the interface for writing to a
+ * connection.
+ */
 @NullMarked
 package dev.trimaran.cache.core.session;
 

@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.packed.Bytes;
 import java.util.Arrays;
 
 /**
- * Different integers in ascending order in one array, each in as many bytes as the widest of them
- * ever needed: 2, 4 or 8.
+ * A sorted array of distinct integers. All elements have the same width of 2, 4 or 8 bytes, which
+ * is the largest width that any element has needed so far.
  */
 final class IntegerSet {
 
@@ -58,7 +58,7 @@ final class IntegerSet {
     return true;
   }
 
-  /** Removes a value; returns whether it was there. */
+  /** Removes a value. Returns whether it was present. */
   boolean remove(long value) {
     int index = search(value);
     if (index < 0) {
@@ -81,7 +81,7 @@ final class IntegerSet {
     return made;
   }
 
-  /** The index of a value; or minus the index it would have, minus one. */
+  /** Returns the index of a value, or {@code -(insertion point) - 1} if it is not present. */
   private int search(long value) {
     int low = 0;
     int high = size - 1;

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Intersections, unions and differences. */
+/** The commands for intersections, unions and differences of sets. */
 final class SetAlgebra {
 
   private static final CommandException MANY_KEYS =
@@ -75,7 +75,7 @@ final class SetAlgebra {
     call.reply().integer(count(sets(call, 2, end), limit == 0 ? Long.MAX_VALUE : limit));
   }
 
-  /** The sets of the keys in these arguments, null for those that do not exist. */
+  /** Returns the sets at the given range of key arguments, with null for each missing key. */
   private static List<@Nullable SetValue> sets(Call call, int first, int end) {
     List<@Nullable SetValue> sets = new ArrayList<>(end - first);
     for (int i = first; i < end; i++) {
@@ -105,12 +105,15 @@ final class SetAlgebra {
     return count[0];
   }
 
-  /** Visits members until it returns false. */
+  /** Receives members. Returning false stops the iteration. */
   private interface Taker {
     boolean take(View member);
   }
 
-  /** Goes through the smallest set and looks for each member in the others. */
+  /**
+   * Visits the members common to all sets, by iterating over the smallest set and probing the
+   * others.
+   */
   private static void forCommon(List<@Nullable SetValue> sets, Taker taker) {
     List<SetValue> present = new ArrayList<>();
     for (SetValue set : sets) {

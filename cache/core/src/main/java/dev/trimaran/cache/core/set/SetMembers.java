@@ -10,7 +10,7 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that ask for members, add and remove them. */
+/** The commands that query, add and remove set members. */
 final class SetMembers {
 
   private final ValueLimits limits;
@@ -20,7 +20,7 @@ final class SetMembers {
     this.limits = limits;
   }
 
-  /** The set of a key, null where there is none. */
+  /** Returns the set at a key, or null if the key does not exist. */
   static @Nullable SetValue set(Call call, int key, Access access) {
     long place = call.find(key, access, ValueType.SET);
     return place == Keyspace.ABSENT ? null : (SetValue) call.keys().collection(place);
@@ -133,7 +133,7 @@ final class SetMembers {
     }
   }
 
-  /** Writes all members, as a set. */
+  /** Writes all members as a set reply. */
   static void answer(Reply reply, SetValue set) {
     reply.set(set.size());
     set.forEach((member, none) -> reply.bulk(member.array(), member.offset(), member.length()));

@@ -15,10 +15,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Different byte strings. As long as all are integers, and not many, they are kept as integers, in
- * their order; any others in a list while they are few, in a table from then on.
+ * The value of a set. A small set that contains only integers is stored as a sorted integer array.
+ * Any other set is a packed list while it is small, and a hash table after that.
  *
- * <p>Views that a call fills are valid until the next change.
+ * <p>Views filled by a method are valid until the next modification.
  */
 public final class SetValue implements CollectionValue, Sampleable {
 
@@ -34,9 +34,9 @@ public final class SetValue implements CollectionValue, Sampleable {
   private @Nullable PackedTable table;
 
   /**
-   * Empty, to be filled before it is stored.
+   * Creates an empty set, which must be filled before it is stored.
    *
-   * @param seed unknown to those who choose the members
+   * @param seed the hash seed, which must be unknown to clients
    */
   public SetValue(long seed) {
     this.seed = seed;
@@ -134,7 +134,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     return made.put(member, NOTHING);
   }
 
-  /** Removes a member; returns whether it was there. */
+  /** Removes a member. Returns whether it was present. */
   public boolean remove(View member) {
     if (integers != null) {
       return member.isInteger() && integers.remove(member.integer());
@@ -164,20 +164,23 @@ public final class SetValue implements CollectionValue, Sampleable {
     integers = null;
   }
 
-  // Going through.
+  // Iteration.
 
-  /** From the first member; the set is not changed meanwhile. */
+  /**
+   * Returns a cursor before the first member. The set must not be modified while the cursor is in
+   * use.
+   */
   public Cursor cursor() {
     return new Cursor();
   }
 
-  /** Goes through all members: integers in their order. */
+  /** Iterates over all members. An integer array is visited in ascending order. */
   public final class Cursor {
     private final PackedTable.@Nullable Cursor inner = table == null ? null : table.cursor();
     private final View nothing = new View();
     private int at;
 
-    /** Shows the next member; returns whether there is one. */
+    /** Points the view at the next member. Returns false at the end. */
     public boolean next(View member) {
       if (inner != null) {
         return inner.next(member, nothing);
@@ -207,7 +210,10 @@ public final class SetValue implements CollectionValue, Sampleable {
     }
   }
 
-  /** As {@link PackedTable#scan}; integers and lists are met whole. */
+  /**
+   * Scans like {@link PackedTable#scan}. An integer array or a list is visited completely in one
+   * call.
+   */
   public long scan(long cursor, long count, PackedTable.Visitor visitor) {
     if (table != null) {
       return table.scan(cursor, count, visitor);
@@ -216,7 +222,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     return 0;
   }
 
-  /** Shows a member, each with the same chance. The set is not empty. */
+  /** Points the view at a uniformly random member. The set must not be empty. */
   public void random(Randomness randomness, View member) {
     random(randomness, member, new View());
   }

@@ -1,4 +1,4 @@
-/** Sets of byte strings, and the commands on them. */
+/** The set type and its commands. */
 @NullMarked
 package dev.trimaran.cache.core.set;
 

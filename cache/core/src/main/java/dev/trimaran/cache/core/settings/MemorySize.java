@@ -3,7 +3,10 @@ package dev.trimaran.cache.core.settings;
 import java.util.Locale;
 import java.util.Map;
 
-/** Sizes in bytes as Redis writes them: {@code 1k} is 1,000, {@code 1kb} is 1,024. */
+/**
+ * Parses and formats memory sizes in Redis's notation, where {@code 1k} is 1,000 bytes and {@code
+ * 1kb} is 1,024.
+ */
 public final class MemorySize {
 
   private static final Map<String, Long> UNITS =
@@ -20,9 +23,9 @@ public final class MemorySize {
   private MemorySize() {}
 
   /**
-   * Bytes.
+   * Parses a size and returns it in bytes.
    *
-   * @throws IllegalArgumentException when the text is no size
+   * @throws IllegalArgumentException if the text is not a valid size
    */
   public static long parse(String text) {
     int digits = 0;
@@ -40,7 +43,7 @@ public final class MemorySize {
     return number * unit;
   }
 
-  /** For people, as {@code INFO} writes it: {@code 1.50M}. */
+  /** Formats a size in the human-readable form of {@code INFO}, such as {@code 1.50M}. */
   public static String human(long bytes) {
     if (bytes < 1024) {
       return bytes + "B";

@@ -6,12 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of {@code client-output-buffer-limit}: for each class of clients a hard limit and a
- * soft one in bytes, and for how many seconds the soft one may be exceeded.
+ * Parses {@code client-output-buffer-limit}. For each client class, it gives a hard limit and a
+ * soft limit in bytes, and the number of seconds for which the soft limit may be exceeded.
  */
 public final class OutputLimits {
 
-  /** Redis's. */
+  /** Redis's default value. */
   public static final String USUAL =
       "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60";
 
@@ -21,10 +21,10 @@ public final class OutputLimits {
   private OutputLimits() {}
 
   /**
-   * Changes the classes that are named, and leaves the others.
+   * Updates the limits of the classes named in {@code change}, and keeps the others.
    *
-   * @param current in its normal form, as this returns it
-   * @throws IllegalArgumentException when {@code change} is none; the message is Redis's
+   * @param current the current value, in the normalized form that this method returns
+   * @throws IllegalArgumentException with Redis's error message if {@code change} is invalid
    */
   public static String merge(String current, String change) {
     Map<String, String> limits = new LinkedHashMap<>();

@@ -7,22 +7,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** The values that a parameter takes, and their normal form. */
+/** Validates and normalizes the values of a parameter. */
 public interface ParameterType {
 
   /**
-   * The value in its normal form, as {@code CONFIG GET} returns it.
+   * Returns the normalized form of a value, as {@code CONFIG GET} reports it.
    *
-   * @throws IllegalArgumentException when it is none; the message is that of {@code CONFIG SET}
+   * @throws IllegalArgumentException if the value is invalid; {@code CONFIG SET} returns the
+   *     message
    */
   String normal(String text);
 
-  /** Anything. */
+  /** Accepts any text. */
   static ParameterType text() {
     return text -> text;
   }
 
-  /** {@code yes} or {@code no}. */
+  /** Accepts {@code yes} or {@code no}. */
   static ParameterType flag() {
     return text -> {
       String lower = text.toLowerCase(Locale.ROOT);
@@ -33,7 +34,7 @@ public interface ParameterType {
     };
   }
 
-  /** An integer from {@code least} to {@code most}. */
+  /** Accepts an integer from {@code least} to {@code most}, inclusive. */
   static ParameterType integer(long least, long most) {
     return text -> {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -52,12 +53,12 @@ public interface ParameterType {
     return Long.toString(value);
   }
 
-  /** Bytes, with a unit or without: {@code 100mb}. */
+  /** Accepts a size in bytes with an optional unit, such as {@code 100mb}. */
   static ParameterType memory(long least) {
     return text -> within(MemorySize.parse(text), least, Long.MAX_VALUE);
   }
 
-  /** Bytes as {@link #memory}, or a part of something: {@code 5%}. */
+  /** Accepts a size as for {@link #memory}, or a percentage such as {@code 5%}. */
   static ParameterType memoryOrPercent() {
     return text -> {
       String number = text.endsWith("%") ? text.substring(0, text.length() - 1) : "";
@@ -78,7 +79,7 @@ public interface ParameterType {
     };
   }
 
-  /** One of some words. */
+  /** Accepts one of the given words. */
   static ParameterType oneOf(String... words) {
     List<String> all = Arrays.asList(words);
     return text -> {
@@ -91,7 +92,7 @@ public interface ParameterType {
     };
   }
 
-  /** What a function of its own accepts. */
+  /** Validates and normalizes values with a custom function. */
   static ParameterType special(UnaryOperator<String> normal) {
     return normal::apply;
   }

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.settings;
 import java.math.BigDecimal;
 import java.util.StringJoiner;
 
-/** The value of {@code latency-tracking-info-percentiles}: numbers from 0 to 100. */
+/** Parses {@code latency-tracking-info-percentiles}, a list of numbers from 0 to 100. */
 public final class Percentiles {
 
   private static final String NAME = "latency-tracking-info-percentiles";
@@ -12,9 +12,9 @@ public final class Percentiles {
   private Percentiles() {}
 
   /**
-   * The numbers in their shortest form, a space between them.
+   * Returns the numbers in their shortest form, separated by spaces.
    *
-   * @throws IllegalArgumentException when they are none; the message is Redis's
+   * @throws IllegalArgumentException with Redis's error message if the list is invalid
    */
   public static String normal(String text) {
     StringJoiner normal = new StringJoiner(" ");
@@ -31,7 +31,7 @@ public final class Percentiles {
     return normal.toString();
   }
 
-  /** Each as it was written. */
+  /** Returns the configured percentiles as strings. */
   public static String[] of(Settings settings) {
     return words(settings.text(NAME));
   }

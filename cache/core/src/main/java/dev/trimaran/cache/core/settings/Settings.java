@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a running cache by their names ({@code CONFIG GET}, {@code CONFIG SET}). Some
- * have their value here, others read it from the part that they configure. A change calls the code
- * that depends on the parameter. Of several changes in one request all are made or none.
+ * The parameters of a running cache by name ({@code CONFIG GET}, {@code CONFIG SET}). Some values
+ * are stored here, and others are read from the component that they configure. Changing a parameter
+ * calls its listeners. A request that changes several parameters is applied atomically.
  */
 public final class Settings {
 
@@ -50,13 +50,14 @@ public final class Settings {
   private final Set<String> changed = new TreeSet<>();
 
   /**
-   * Adds a parameter that can be changed; {@code onChange} gets the new value in its normal form.
+   * Adds a mutable parameter whose value is stored here. {@code onChange} receives each new value
+   * in normalized form.
    */
   public void add(String name, ParameterType kind, String value, Consumer<String> onChange) {
     put(name, new Parameter(kind, value, onChange, null));
   }
 
-  /** One that can be changed and is read where it lives. */
+  /** Adds a mutable parameter whose current value is read from {@code source}. */
   public void live(
       String name, ParameterType kind, Supplier<String> source, Consumer<String> onChange) {
     put(name, new Parameter(kind, "", onChange, source));
@@ -78,7 +79,7 @@ public final class Settings {
     byName.put(name, parameter);
   }
 
-  /** Another name for a parameter. */
+  /** Adds {@code other} as an alias for a parameter. */
   public void alias(String other, String name) {
     byName.put(other, parameter(name));
   }
@@ -89,14 +90,14 @@ public final class Settings {
     return java.util.Objects.requireNonNull(parameter);
   }
 
-  /** Calls the watcher with the value now, and after each change. */
+  /** Calls the watcher with the current value, and again after each change. */
   public void watch(String name, Consumer<String> watcher) {
     Parameter parameter = parameter(name);
     parameter.onChange = parameter.onChange.andThen(watcher);
     watcher.accept(parameter.value());
   }
 
-  /** All names, in their order. */
+  /** Returns all parameter names in alphabetical order. */
   public List<String> names() {
     return List.copyOf(byName.keySet());
   }
@@ -114,9 +115,9 @@ public final class Settings {
   }
 
   /**
-   * Changes one, even one that clients cannot change: the configuration of the shell.
+   * Sets a parameter from the shell's configuration, even if clients may not change it.
    *
-   * @throws IllegalArgumentException when the value is none for it
+   * @throws IllegalArgumentException if the value is invalid
    */
   public void set(String name, String value) {
     Parameter parameter = parameter(name);
@@ -124,7 +125,7 @@ public final class Settings {
     parameter.onChange.accept(parameter.value);
   }
 
-  /** Changes some for a client, all or none. */
+  /** Changes several parameters atomically on behalf of a client. */
   public void change(Map<String, String> values) {
     Map<Parameter, String> normal = new LinkedHashMap<>();
     List<String> names = new ArrayList<>();
@@ -153,7 +154,10 @@ public final class Settings {
     names.forEach(name -> changed.add(name.toLowerCase(Locale.ROOT)));
   }
 
-  /** What was changed for clients, a line a parameter: its name and its value in quotes. */
+  /**
+   * Returns the parameters that clients have changed, one per line, as the name followed by the
+   * quoted value.
+   */
   public String changes() {
     StringBuilder lines = new StringBuilder();
     for (String name : changed) {

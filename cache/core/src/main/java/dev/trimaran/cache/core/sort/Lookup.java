@@ -9,9 +9,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pattern of {@code BY} or {@code GET} finds for an element: {@code #} the element itself,
- * {@code w_*} the string at the key in which the star is the element, {@code w_*->field} that field
- * of the hash there.
+ * Resolves a {@code BY} or {@code GET} pattern for an element. {@code #} yields the element itself.
+ * {@code w_*} yields the string at the key formed by replacing the star with the element. {@code
+ * w_*->field} yields a field of the hash at that key.
  */
 final class Lookup {
 
@@ -42,7 +42,10 @@ final class Lookup {
     return arrow < 0 ? string(place) : field(place, pattern, arrow + 2);
   }
 
-  /** Where the arrow to a field begins; one that nothing follows is part of the key. */
+  /**
+   * Returns the index of the {@code ->} before a field name, or -1. A trailing arrow is part of the
+   * key.
+   */
   private static int arrowAfter(byte[] pattern, int star) {
     for (int i = star + 1; i + 2 < pattern.length; i++) {
       if (pattern[i] == '-' && pattern[i + 1] == '>') {

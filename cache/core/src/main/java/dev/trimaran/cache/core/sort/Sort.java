@@ -47,7 +47,7 @@ final class Sort {
     long place = call.find(1, Access.READ);
     ValueType type = place == Keyspace.ABSENT ? ValueType.LIST : call.keys().type(place);
     List<byte[]> elements = place == Keyspace.ABSENT ? new ArrayList<>() : elements(place, type);
-    // A set has no order of its own: stored as a list it gets one, so that every copy is the same.
+    // Sets are unordered, so sort before storing to get the same list on every replica.
     boolean bytesOfSet = request.unsorted() && type == ValueType.SET && request.storeArgument() > 0;
     if (bytesOfSet) {
       elements = sorted(elements, true, null);
@@ -101,7 +101,7 @@ final class Sort {
     return elements.subList((int) from, (int) to);
   }
 
-  /** The reply: each element, or what each pattern finds for it. */
+  /** Returns the elements themselves, or the value of each {@code GET} pattern for each element. */
   private List<byte @Nullable []> results(List<byte[]> elements) {
     List<byte @Nullable []> results = new ArrayList<>();
     for (byte[] element : elements) {
@@ -146,7 +146,7 @@ final class Sort {
     call.reply().integer(results.size());
   }
 
-  /** An effect reads no keys but those that it names, so this one is the result. */
+  /** Journals the resulting list, because an effect must not read keys that it does not name. */
   private void journal(List<byte @Nullable []> results, byte[] key) {
     List<byte[]> words = new ArrayList<>(List.of(RPUSH, key));
     results.forEach(each -> words.add(each == null ? NOTHING : each));

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of {@code SORT}.
  *
- * @param by the pattern of the keys that hold the weights; null: the elements are the weights
- * @param unsorted the pattern names no element's key: the order is left as it is
- * @param get what to return for each element; empty: the element itself
- * @param offset how many to leave out at the start
- * @param limit how many to return at most; negative: all
- * @param descending the greatest first
- * @param alpha by bytes, not as numbers
- * @param storeArgument the argument that names the key for the result; 0: it is the reply
+ * @param by the pattern of the keys that hold the weights, or null to sort by the elements
+ * @param unsorted whether sorting is skipped because the {@code BY} pattern has no star
+ * @param get the patterns to return for each element, or an empty list to return the element
+ * @param offset the number of elements to skip
+ * @param limit the maximum number of elements to return, or a negative value for all
+ * @param descending whether to sort in descending order
+ * @param alpha whether to compare bytes rather than numbers
+ * @param storeArgument the index of the destination key argument, or 0 to reply with the result
  */
 record SortRequest(
     byte @Nullable [] by,
@@ -43,7 +43,7 @@ record SortRequest(
     return new Reading(call, mayStore).read();
   }
 
-  /** The options as they are met. */
+  /** Accumulates the options during parsing. */
   private static final class Reading {
     private final Call call;
     private final boolean mayStore;
@@ -70,7 +70,7 @@ record SortRequest(
           by, unsorted, List.copyOf(get), offset, limit, descending, alpha, storeArgument);
     }
 
-    /** Reads one option; returns how many arguments it took. */
+    /** Parses one option, and returns the number of arguments consumed. */
     private int option(int at) {
       Arguments all = call.arguments();
       int left = call.count() - at - 1;
@@ -102,7 +102,7 @@ record SortRequest(
       throw CommandErrors.SYNTAX;
     }
 
-    /** The elements name the keys that are read, so this needs the right to read all keys. */
+    /** A pattern can read any key, so it requires permission to read all keys. */
     private void mayFollow(boolean pattern, String option) {
       if (pattern && !call.session().identity().readsAllKeys(mayStore ? "sort" : "sort_ro")) {
         throw new CommandException(

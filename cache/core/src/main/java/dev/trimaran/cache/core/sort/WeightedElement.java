@@ -7,27 +7,33 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An element and what it is sorted by.
+ * An element with its sort weight.
  *
- * @param number the weight of a numeric order
- * @param text the weight of an order by bytes; null where the pattern found nothing, before all
- *     else
+ * @param number the weight for a numeric sort
+ * @param text the weight for a lexicographic sort; null, which sorts first, if the pattern found
+ *     nothing
  */
 record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
 
   private static final CommandException NO_NUMBER =
       new CommandException("ERR One or more scores can't be converted into double");
 
-  /** By number, elements of the same number by their bytes, so that the order is one. */
+  /**
+   * Orders by numeric weight. Ties are broken by the elements' bytes, so that the order is
+   * deterministic.
+   */
   static final Comparator<WeightedElement> BY_NUMBER =
       Comparator.comparingDouble(WeightedElement::number)
           .thenComparing(WeightedElement::element, Arrays::compareUnsigned);
 
-  /** By the bytes of the weight. */
+  /** Orders by the bytes of the weight. */
   static final Comparator<WeightedElement> BY_TEXT =
       Comparator.comparing(WeightedElement::text, Comparator.nullsFirst(Arrays::compareUnsigned));
 
-  /** An element with its weight, of which a numeric order takes the number: none counts as 0. */
+  /**
+   * Pairs an element with its weight. For a numeric sort, the weight is parsed, and a missing
+   * weight counts as 0.
+   */
   static WeightedElement of(byte[] element, byte @Nullable [] weight, boolean alpha) {
     if (alpha || weight == null) {
       return new WeightedElement(element, 0, weight);
@@ -36,8 +42,8 @@ record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
   }
 
   /**
-   * As C's {@code strtod} reads a text up to its first zero byte: blanks may come first, and
-   * nothing at all is 0.
+   * Parses a weight like C's {@code strtod}: leading whitespace is skipped, a zero byte ends the
+   * text, and empty text is 0.
    */
   private static double parsed(byte[] weight) {
     int end = SortRequest.indexOf(weight, (byte) 0);
@@ -53,7 +59,7 @@ record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
     if (number == null) {
       throw NO_NUMBER;
     }
-    return number + 0.0; // -0 is 0, and of two equal numbers the elements decide
+    return number + 0.0; // Turns -0 into 0, so that the two compare as equal.
   }
 
   private static boolean isBlank(byte one) {

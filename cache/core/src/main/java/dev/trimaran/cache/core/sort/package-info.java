@@ -1,4 +1,4 @@
-/** {@code SORT}: the elements of a list, a set or a sorted set in an order of their own. */
+/** {@code SORT}, which sorts the elements of a list, set or sorted set. */
 @NullMarked
 package dev.trimaran.cache.core.sort;
 

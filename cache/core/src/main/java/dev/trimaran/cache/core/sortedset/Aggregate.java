@@ -4,7 +4,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Word;
 
-/** How the scores of a member in several sources become one. */
+/** The function that combines a member's scores from several sources. */
 enum Aggregate {
   SUM {
     @Override
@@ -30,7 +30,7 @@ enum Aggregate {
 
   abstract double of(double one, double other);
 
-  /** The aggregate that an argument names. */
+  /** Parses the aggregate named by an argument. */
   static Aggregate of(Arguments arguments, int index) {
     for (Aggregate each : values()) {
       if (arguments.is(index, each.word)) {

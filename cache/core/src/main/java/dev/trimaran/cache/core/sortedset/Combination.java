@@ -3,8 +3,8 @@ package dev.trimaran.cache.core.sortedset;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
 /**
- * Sources put together into one sorted set. As Redis does it, the smallest source is taken first:
- * with floats the order of additions can be seen.
+ * Combines sources into one sorted set. As in Redis, sources are processed from smallest to
+ * largest, because the order of floating-point additions affects the result.
  */
 record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limits) {
 

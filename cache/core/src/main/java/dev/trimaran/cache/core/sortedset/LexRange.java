@@ -8,12 +8,12 @@ import dev.trimaran.cache.core.ranked.Bound;
 import dev.trimaran.cache.core.ranked.RankedMembers;
 
 /**
- * From one member to another, by their bytes. It makes sense where all scores are equal. Where they
- * are not, a small sorted set is walked, so that it answers as Redis does: up to the first member
+ * A lexicographic range of members. It is meaningful only if all scores are equal. To match Redis's
+ * replies even when they are not, a small sorted set is scanned linearly up to the first member
  * that is out of range.
  *
- * @param min before the members that are high enough
- * @param max after those that are low enough
+ * @param min the bound before the first member in the range
+ * @param max the bound after the last member in the range
  */
 record LexRange(Bound min, Bound max) implements Range {
 
@@ -58,7 +58,7 @@ record LexRange(Bound min, Bound max) implements Range {
     return reverse ? walkBack(members) : walk(members);
   }
 
-  /** Whether the first member is too high, or the last one too low. */
+  /** Returns whether the first member is above the range or the last member is below it. */
   private boolean isBeyond(RankedMembers members) {
     View member = new View();
     RankedMembers.Cursor first = members.ascending(0);

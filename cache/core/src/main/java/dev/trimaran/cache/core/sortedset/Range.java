@@ -2,14 +2,13 @@ package dev.trimaran.cache.core.sortedset;
 
 import dev.trimaran.cache.core.ranked.RankedMembers;
 
-/** A range of members, independent of the sorted set. */
+/** A range of members, specified independently of any sorted set. */
 sealed interface Range permits RankRange, ScoreRange, LexRange {
 
   /**
-   * The members it means.
+   * Returns the ranks of the members in this range.
    *
-   * @param reverse they are wanted from the highest down, which matters only where members of
-   *     different scores are asked for by their bytes
+   * @param reverse whether the members are requested from highest to lowest
    */
   Span in(RankedMembers members, boolean reverse);
 }

@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.command.Call;
 import dev.trimaran.cache.core.ranked.RankedMembers;
 
 /**
- * From one rank to another, both included; negative ones count from the end, and where members are
- * wanted in reverse all do.
+ * An inclusive range of ranks. Negative ranks count from the end. In a reverse query, ranks refer
+ * to the reversed order.
  */
 record RankRange(long from, long to) implements Range {
 

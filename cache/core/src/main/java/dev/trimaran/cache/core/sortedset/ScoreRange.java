@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.ranked.Bound;
 import dev.trimaran.cache.core.ranked.RankedMembers;
 import dev.trimaran.cache.core.text.Doubles;
 
-/** From one score to another; an open end leaves its own score out. */
+/** A range of scores. An open bound is exclusive. */
 record ScoreRange(double min, boolean minOpen, double max, boolean maxOpen) implements Range {
 
   private static final CommandException NOT_A_FLOAT =
@@ -26,8 +26,8 @@ record ScoreRange(double min, boolean minOpen, double max, boolean maxOpen) impl
   }
 
   /**
-   * As {@code strtod} reads a string of C: space before the number is skipped, a zero byte ends it,
-   * and nothing is zero.
+   * Parses a bound like C's {@code strtod}: leading whitespace is skipped, a zero byte ends the
+   * text, and empty text is 0.
    */
   private static double limit(Call call, int index, boolean open) {
     Arguments arguments = call.arguments();

@@ -10,7 +10,10 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.ranked.RankedMembers;
 import dev.trimaran.cache.core.reply.Reply;
 
-/** The commands on unions, intersections and differences of sorted sets, and of sets. */
+/**
+ * The commands for unions, intersections and differences of sorted sets. Plain sets are accepted as
+ * sources too.
+ */
 final class SortedSetAlgebra {
 
   private static final CommandException WEIGHT =
@@ -115,7 +118,7 @@ final class SortedSetAlgebra {
     return result;
   }
 
-  /** Reads one option; returns where the next is, 0 where there is none such. */
+  /** Parses one option. Returns the index of the next argument, or 0 if the option is invalid. */
   private int option(Call call, boolean weighs, int at, Source[] sources) {
     Arguments arguments = call.arguments();
     int left = call.count() - at;
@@ -136,7 +139,7 @@ final class SortedSetAlgebra {
     return 0;
   }
 
-  /** The sources that follow the argument with their number. */
+  /** Returns the sources that follow the key count at argument {@code numkeys}. */
   private static Source[] sources(Call call, int numkeys, String name) {
     long keys = call.integer(numkeys);
     if (keys < 1) {

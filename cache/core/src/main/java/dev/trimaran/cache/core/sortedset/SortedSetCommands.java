@@ -16,17 +16,17 @@ import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** The commands on sorted sets. */
+/** Registers the sorted set commands. */
 public final class SortedSetCommands {
 
   private SortedSetCommands() {}
 
-  /** Adds them, with Redis's default limits for compact encodings. */
+  /** Registers the commands with Redis's default limits for compact encodings. */
   public static void register(CommandTable table) {
     register(table, new ValueLimits());
   }
 
-  /** Adds them; what they write follows {@code limits} from then on. */
+  /** Registers the commands with the given limits for compact encodings. */
   public static void register(CommandTable table, ValueLimits limits) {
     writes(table, new SortedSetWrites(limits));
     reads(table, new SortedSetReads());

@@ -14,7 +14,9 @@ import dev.trimaran.cache.core.ranked.RankedMembers;
 import dev.trimaran.cache.core.reply.Reply;
 import java.nio.charset.StandardCharsets;
 
-/** The commands that take the lowest or the highest members away, waiting for them or not. */
+/**
+ * The blocking and non-blocking commands that pop the members with the lowest or highest scores.
+ */
 final class SortedSetPops {
 
   private static final Word MIN = Word.of("MIN");
@@ -54,7 +56,7 @@ final class SortedSetPops {
     take(call, new Taking(1, highest, taken, nested), place, set);
   }
 
-  /** What is to be taken from the sorted set of a key. */
+  /** Describes which members to pop from the sorted set at a key, and the shape of the reply. */
   private record Taking(int key, boolean highest, int members, boolean nested) {}
 
   private void take(Call call, Taking what, long place, SortedSetValue set) {
@@ -77,7 +79,7 @@ final class SortedSetPops {
     call.settle(what.key, place, set);
   }
 
-  // Of the first of several keys that has any, waiting or not.
+  // Commands that pop from the first non-empty key, optionally blocking.
 
   void popMany(Call call) {
     popFirst(call, 1, false);
@@ -87,7 +89,9 @@ final class SortedSetPops {
     popFirst(call, 2, true);
   }
 
-  /** From argument {@code numkeys} on: numkeys, keys, MIN or MAX, COUNT count. */
+  /**
+   * Runs {@code ZMPOP} or {@code BZMPOP}. {@code numkeys} is the index of the key count argument.
+   */
   private void popFirst(Call call, int numkeys, boolean waits) {
     long keys = call.integer(numkeys, CommandErrors.NO_NUMKEYS);
     if (keys < 1) {
@@ -159,7 +163,10 @@ final class SortedSetPops {
     take(call, new Taking(key, highest, 1, false), place, set);
   }
 
-  /** The first key that exists, 0 for none; refused where it or one before has another type. */
+  /**
+   * Returns the index of the first key that exists, or 0. Throws the error reply if that key has
+   * the wrong type.
+   */
   private static int firstPresent(Call call, int first, int end) {
     for (int key = first; key < end; key++) {
       if (call.find(key, Access.WRITE, ValueType.SORTED_SET) != Keyspace.ABSENT) {

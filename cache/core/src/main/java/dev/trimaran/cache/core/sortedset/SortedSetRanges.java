@@ -16,10 +16,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands on ranges: of ranks, of scores, of members. */
+/** The commands on ranges by rank, by score or by member. */
 final class SortedSetRanges {
 
-  /** The kind of a range; {@code ZRANGE} and {@code ZRANGESTORE} have an option for it. */
+  /** The kind of range. {@code ZRANGE} and {@code ZRANGESTORE} select it with an option. */
   private enum By {
     RANK,
     SCORE,
@@ -165,7 +165,10 @@ final class SortedSetRanges {
     }
   }
 
-  /** The range in two arguments, the higher end first where it is wanted in reverse. */
+  /**
+   * Parses a range from two arguments. In a reverse query by score or member, the upper bound comes
+   * first.
+   */
   private Range range(Call call, int first) {
     int min = reverse ? first + 1 : first;
     int max = reverse ? first : first + 1;

@@ -100,7 +100,10 @@ final class SortedSetReads {
     request.answer(call.reply(), next);
   }
 
-  /** As in Redis, a whole number has no exponent if the reported encoding is listpack. */
+  /**
+   * Formats a score for {@code ZSCAN}. As in Redis, an integral score has no exponent if the
+   * reported encoding is listpack.
+   */
   private View scanned(SortedSetValue set, double score) {
     boolean whole = score == (long) score && Math.abs(score) < MOST_WHOLE;
     return whole && set.isListed() ? text.ofInteger((long) score) : text.of(Numbers.format(score));

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Members with scores, in their order. The encoding that {@code OBJECT ENCODING} returns follows
- * Redis's limits.
+ * The value of a sorted set. The encoding reported by {@code OBJECT ENCODING} follows Redis's
+ * limits.
  */
 public final class SortedSetValue implements CollectionValue, Sampleable {
 
@@ -26,9 +26,9 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   private boolean listed = true;
 
   /**
-   * Empty, to be filled before it is stored.
+   * Creates an empty sorted set, which must be filled before it is stored.
    *
-   * @param seed unknown to those who choose the members
+   * @param seed the hash seed, which must be unknown to clients
    */
   public SortedSetValue(long seed) {
     this.seed = seed;
@@ -68,25 +68,28 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return made;
   }
 
-  /** The members and their ranks, to be read only. */
+  /** Returns the members with their ranks. The caller must not modify them. */
   public RankedMembers members() {
     return members;
   }
 
-  /** The score of a member; not a number where there is none. */
+  /** Returns the score of a member, or NaN if the member does not exist. */
   public double score(View member) {
     return members.score(member);
   }
 
   /**
-   * Gives a member a score; returns whether the member is new. As in Redis, there is no negative
-   * zero while the reported encoding is listpack.
+   * Sets the score of a member, and returns whether the member is new. As in Redis, negative zero
+   * is stored as zero while the reported encoding is listpack.
    */
   public boolean put(View member, double score, ValueLimits limits) {
     return put(member, members.score(member), score, limits);
   }
 
-  /** The same for a member whose {@link #score} is known, not a number for one that is new. */
+  /**
+   * Sets the score of a member whose current {@link #score} is known to be {@code before}, which is
+   * NaN for a new member.
+   */
   boolean put(View member, double before, double score, ValueLimits limits) {
     if (listed
         && Double.isNaN(before)
@@ -97,7 +100,7 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return members.put(member, before, listed && score == 0 ? 0.0 : score);
   }
 
-  /** Removes a member; returns whether it was there. */
+  /** Removes a member. Returns whether it existed. */
   public boolean remove(View member) {
     return members.remove(member);
   }
@@ -111,7 +114,7 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     listed = false;
   }
 
-  /** Reports the encoding as a listpack again where the limits allow it. */
+  /** Reports the encoding as a listpack again if the limits allow it. */
   void fit(ValueLimits limits) {
     if (members.size() > limits.sortedSetEntries()) {
       return;

@@ -142,7 +142,9 @@ final class SortedSetWrites {
     }
   }
 
-  /** The member's score from now on; not a number where the options forbid it one. */
+  /**
+   * Adds or updates one member. Returns its new score, or NaN if the options prevented the change.
+   */
   private double put(SortedSetValue set, View member, double wanted) {
     double before = set.score(member);
     if (Double.isNaN(before)) {

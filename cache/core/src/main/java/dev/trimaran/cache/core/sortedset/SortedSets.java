@@ -14,7 +14,7 @@ final class SortedSets {
 
   private SortedSets() {}
 
-  /** The sorted set of a key, null where there is none. */
+  /** Returns the sorted set at a key, or null if the key does not exist. */
   static @Nullable SortedSetValue find(Call call, int key, Access access) {
     long place = call.find(key, access, ValueType.SORTED_SET);
     return place == Keyspace.ABSENT ? null : (SortedSetValue) call.keys().collection(place);
@@ -24,7 +24,7 @@ final class SortedSets {
     return new SortedSetValue(call.randomness().nextLong());
   }
 
-  /** Puts a result in the place of whatever a key holds; nothing, where the result is empty. */
+  /** Replaces the value of a key with the result, or deletes the key if the result is empty. */
   static void replace(Call call, int key, SortedSetValue result, String event) {
     long place = call.find(key, Access.WRITE);
     if (result.size() > 0) {
@@ -36,12 +36,12 @@ final class SortedSets {
     }
   }
 
-  /** The head of an array of members, with their scores or without. */
+  /** Writes the header of an array of members, optionally with scores. */
   static void head(Reply reply, int members, boolean scores) {
     reply.array(scores && !reply.resp3() ? 2 * members : members);
   }
 
-  /** A member, with its score or without: in RESP3 the two are an array. */
+  /** Writes a member and optionally its score. In RESP3, the pair is a nested array. */
   static void element(Reply reply, View member, double score, boolean scores) {
     if (scores && reply.resp3()) {
       reply.array(2);

@@ -13,7 +13,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** What members are taken from: a sorted set, a set, whose scores are 1, or nothing. */
+/**
+ * An input of a union, intersection or difference: a sorted set, a set whose scores are all 1, or a
+ * missing key.
+ */
 final class Source {
 
   private final @Nullable CollectionValue collection;
@@ -23,7 +26,10 @@ final class Source {
     this.collection = collection;
   }
 
-  /** That of a key; refused where it has another type. */
+  /**
+   * Returns the source at a key. Throws the error reply if the key is neither a set nor a sorted
+   * set.
+   */
   static Source of(Call call, int key) {
     long place = call.find(key, Access.READ);
     if (place == Keyspace.ABSENT) {
@@ -48,7 +54,7 @@ final class Source {
     return collection == null ? 0 : collection.size();
   }
 
-  /** The score of a member, without weight; not a number where there is none. */
+  /** Returns the unweighted score of a member, or NaN if the member does not exist. */
   double score(View member) {
     if (collection instanceof SortedSetValue sorted) {
       return sorted.score(member);
@@ -64,7 +70,7 @@ final class Source {
     }
   }
 
-  /** Goes through all members. */
+  /** Returns a cursor over all members. */
   Cursor cursor() {
     return new Cursor();
   }
@@ -80,14 +86,14 @@ final class Source {
     }
   }
 
-  /** The same, the smallest first. */
+  /** Returns a copy of the array, sorted from the smallest source to the largest. */
   static Source[] bySize(Source[] sources) {
     Source[] sorted = sources.clone();
     Arrays.sort(sorted, Comparator.comparingInt(Source::size));
     return sorted;
   }
 
-  /** How many members all sources have, counted up to a limit. */
+  /** Counts the members common to all sources, stopping at {@code limit}. */
   static long countCommon(Source[] sources, long limit) {
     Source[] sorted = bySize(sources);
     Cursor cursor = sorted[0].cursor();

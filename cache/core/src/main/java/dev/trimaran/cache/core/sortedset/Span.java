@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.sortedset;
 
 /**
- * Neighbours by rank.
+ * A range of consecutive ranks.
  *
  * @param first the lowest rank
- * @param end the rank after the highest; not above first where there are none
+ * @param end the rank after the highest; at most {@code first} if the span is empty
  */
 record Span(int first, int end) {
 
@@ -15,8 +15,9 @@ record Span(int first, int end) {
   }
 
   /**
-   * What remains when {@code offset} are skipped and {@code limit} are taken, from the highest rank
-   * on where {@code reverse}. A negative offset skips all, a negative limit takes all.
+   * Skips {@code offset} ranks and keeps the next {@code limit}, starting from the highest rank if
+   * {@code reverse} is true. A negative offset gives an empty span, and a negative limit keeps all
+   * remaining ranks.
    */
   Span limited(long offset, long limit, boolean reverse) {
     if (offset < 0 || offset >= size()) {

@@ -1,4 +1,4 @@
-/** Sorted sets, and the commands on them. */
+/** The sorted set type and its commands. */
 @NullMarked
 package dev.trimaran.cache.core.sortedset;
 

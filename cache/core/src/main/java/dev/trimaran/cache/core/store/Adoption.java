@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks over the entries of virtual nodes whose primary this node has become. As copies they lay
- * outside the queues of eviction, and their timers may have fired in vain.
+ * Enables eviction and expiry for the entries of virtual nodes whose primary this node has just
+ * become. While they were replicas, these entries were outside the eviction queues, and their
+ * expiry timers may have fired without removing them. The work is done incrementally.
  */
 final class Adoption {
 
@@ -30,7 +31,7 @@ final class Adoption {
     return !waiting.isEmpty();
   }
 
-  /** Adopts some entries; returns whether there was anything to do. */
+  /** Processes one batch of entries. Returns whether there was any work to do. */
   boolean step() {
     Integer vnode = waiting.peek();
     if (vnode == null) {

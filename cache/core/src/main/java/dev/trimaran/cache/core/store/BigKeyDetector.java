@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Reports big entries to the store's listener: those of at least {@link StoreState#reportFrom}
- * bytes, and again each time that one has grown by an eighth.
+ * Reports large entries to the store's listener. An entry is reported when it reaches {@link
+ * StoreState#reportFrom} bytes, and again each time it has grown by an eighth.
  */
 final class BigKeyDetector {
 
@@ -19,7 +19,10 @@ final class BigKeyDetector {
     this.records = records;
   }
 
-  /** An overflow value was changed in place: counts its bytes anew, and ends its soft deadline. */
+  /**
+   * Called after an overflow value was modified in place. Updates its memory accounting and clears
+   * its soft TTL.
+   */
   void changed(long place, OverflowTable overflowTable) {
     OverflowValue overflow = records.overflow(place);
     overflowTable.account(overflow);
@@ -27,7 +30,7 @@ final class BigKeyDetector {
     check(place);
   }
 
-  /** Reports an entry that was made or changed, if it is big; returns its place. */
+  /** Reports a new or modified entry if it is large, and returns its handle. */
   long check(long place) {
     if (!records.isInline(place)) {
       OverflowValue overflow = records.overflow(place);

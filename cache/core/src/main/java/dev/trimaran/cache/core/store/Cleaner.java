@@ -3,13 +3,13 @@ package dev.trimaran.cache.core.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cleans one log a little at a time: appends the live records of a wasteful slab again, which frees
- * the slab. It moves records in batches and first reads the index at all their hashes: each of
- * these reads misses the processor's caches, and so they wait for memory together.
+ * Compacts one log incrementally. It appends the live records of a slab with many dead records to
+ * the end of the log, which frees that slab. Records are moved in batches. The index slots of a
+ * whole batch are prefetched first, so that their CPU cache misses overlap.
  */
 final class Cleaner {
 
-  /** The cost of looking at a record, in bytes, on top of its own. */
+  /** The fixed cost of a cleaning step, expressed in bytes and added to the size of its records. */
   private static final int STEP = 16;
 
   private static final int BATCH = 16;
@@ -29,14 +29,14 @@ final class Cleaner {
     this.entries = entries;
   }
 
-  /** The log has been emptied. */
+  /** Resets the cleaner after the log has been cleared. */
   void reset() {
     victim = null;
   }
 
   /**
-   * Cleans about {@code walk} bytes of slabs, less where nothing is left to gain. Returns whether
-   * there was anything to clean.
+   * Cleans about {@code walk} bytes of slabs, or less if no slab is worth cleaning. Returns whether
+   * any work was done.
    */
   boolean run(int walk) {
     int left = walk;
@@ -60,7 +60,7 @@ final class Cleaner {
     return left < walk;
   }
 
-  /** Collects the next batch of live records; returns how many it has. */
+  /** Collects the next batch of live records, and returns its size. */
   private int gather(Slab slab) {
     Records records = entries.records;
     int count = 0;

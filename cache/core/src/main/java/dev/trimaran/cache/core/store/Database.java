@@ -14,10 +14,13 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** One database: the commands' view of records, index and logs. */
+/**
+ * One database. Implements the commands' {@link Keyspace} interface on top of the records, indexes
+ * and logs.
+ */
 final class Database implements Keyspace {
 
-  /** Bytes of the index for one entry, about. */
+  /** The approximate index size per entry, in bytes. */
   private static final int INDEX_SHARE = 10;
 
   private final StoreState state;
@@ -55,7 +58,7 @@ final class Database implements Keyspace {
     number = other;
   }
 
-  // Looking up.
+  // Lookup.
 
   @Override
   public long find(byte[] key, int offset, int length, Access access) {
@@ -88,14 +91,17 @@ final class Database implements Keyspace {
   }
 
   /**
-   * The place of a key; removes an expired entry first, unless it is a copy, which only its primary
-   * removes.
+   * Returns the handle of a key. An expired entry is removed, unless it is a replica, whose removal
+   * is left to its primary.
    */
   private long locate(byte[] key, int offset, int length, long hash) {
     return locate(key, offset, length, hash, true);
   }
 
-  /** The same; without {@code removes} an expired entry is only hidden. */
+  /**
+   * Returns the handle of a key. If {@code removes} is false, an expired entry is hidden rather
+   * than removed.
+   */
   private long locate(byte[] key, int offset, int length, long hash, boolean removes) {
     long place = entries.index(hash).find(key, offset, length, hash);
     if (place == ABSENT || !isExpired(records.meta(place)) || !state.owns(hash)) {
@@ -115,7 +121,7 @@ final class Database implements Keyspace {
     return !isExpired(records.meta(place));
   }
 
-  // Any entry.
+  // Entries of any type.
 
   @Override
   public ValueType type(long place) {
@@ -200,7 +206,10 @@ final class Database implements Keyspace {
     return bigKeys.check(made);
   }
 
-  /** The value of an entry that is about to be removed, as the overflow value of another record. */
+  /**
+   * Returns the value of an entry that is about to be removed as an overflow value for a new
+   * record.
+   */
   private OverflowValue detached(long place) {
     OverflowValue made = new OverflowValue();
     if (records.isInline(place)) {
@@ -286,7 +295,7 @@ final class Database implements Keyspace {
     return bigKeys.check(made);
   }
 
-  // The whole.
+  // Operations on the whole database.
 
   @Override
   public int size() {
@@ -322,7 +331,10 @@ final class Database implements Keyspace {
     return state.isShared ? scan(cursor, count, _ -> true, visitor) : scan(cursor, count, visitor);
   }
 
-  /** Scans one of the chosen virtual nodes; at its end the cursor is the beginning of the next. */
+  /**
+   * Scans one of the chosen virtual nodes. When that one is finished, the returned cursor points to
+   * the start of the next.
+   */
   private long scan(long cursor, int count, IntPredicate chosen, Visitor visitor) {
     if (entries.indexes.length == 1) {
       return chosen.test(0) ? entries.indexes[0].scan(cursor, Index.END, count, visitor) : 0;
@@ -390,7 +402,7 @@ final class Database implements Keyspace {
     }
   }
 
-  /** Removes an entry whose deadline has passed. */
+  /** Removes an expired entry. */
   void expire(long place) {
     long lateMs = state.now - deadline(place);
     state.listener.expired(this, keyArray(place), keyOffset(place), keyLength(place), lateMs);
@@ -398,7 +410,7 @@ final class Database implements Keyspace {
     remove(place);
   }
 
-  /** Evicts an entry, or expires it if its deadline has passed. */
+  /** Evicts an entry. If it has already expired, it is counted as expired instead. */
   void evict(long place) {
     if (isExpired(records.meta(place))) {
       expire(place);

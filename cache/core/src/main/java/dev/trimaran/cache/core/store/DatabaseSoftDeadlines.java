@@ -5,8 +5,8 @@ import dev.trimaran.cache.core.keyspace.SoftDeadlines;
 import java.util.Arrays;
 
 /**
- * The soft deadlines of a database. An overflow value holds its own; a string in a record first
- * becomes an overflow value, so that records need no room for soft deadlines.
+ * The soft TTLs of a database. A soft TTL is stored in the entry's overflow value. An inline string
+ * is first converted to an overflow value, so that ordinary records need no space for a soft TTL.
  */
 final class DatabaseSoftDeadlines implements SoftDeadlines {
 

@@ -7,9 +7,10 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * The records of a database: two logs, which are the small and the main queue of S3-FIFO, a third
- * for copies, which never give way, an index for each virtual node, and the overflow values. This
- * class keeps them consistent; {@link Database} decides what a change means.
+ * The storage structures of one database: two logs that are the small and main queues of S3-FIFO, a
+ * third log for replicated entries, which are never evicted locally, one index per virtual node,
+ * and the overflow values. This class keeps these structures consistent, while {@link Database}
+ * implements the semantics of each operation.
  */
 final class Entries {
 
@@ -28,7 +29,10 @@ final class Entries {
   private final StoreState state;
   private final Database owner;
 
-  /** All entries, those of owned virtual nodes, those with a deadline: 0 <= each <= count. */
+  /**
+   * The numbers of all entries, of owned entries, and of entries with a TTL. Each is between 0 and
+   * {@code count}.
+   */
   private int count;
 
   private int ownedCount;
@@ -66,17 +70,22 @@ final class Entries {
     return ownedCount;
   }
 
-  /** A virtual node has become owned, or has ceased to be. */
+  /**
+   * Updates the counts after this node has become, or stopped being, the primary of a virtual node.
+   */
   void ownershipChanged(int vnode) {
     ownedCount += (state.owned[vnode] ? 1 : -1) * (int) indexes[vnode].entries();
   }
 
-  /** The number of entries in scope. */
+  /** Returns the number of entries in the current scope. */
   int size() {
     return state.scope == VNodeStore.OWNED ? ownedCount : (int) indexes[state.scope].entries();
   }
 
-  /** A place drawn evenly among those in scope, or among the owned; there must be one. */
+  /**
+   * Returns the handle of a uniformly random entry, either in the current scope or among all owned
+   * entries. At least one must exist.
+   */
   long random(boolean inScope) {
     if (indexes.length == 1 || (inScope && state.scope != VNodeStore.OWNED)) {
       return indexes[Math.max(0, state.scope)].random(state.randomness);
@@ -98,7 +107,7 @@ final class Entries {
     return volatileCount;
   }
 
-  /** The sum of all deadlines, in units of 1,024 ms. */
+  /** Returns the sum of all expiry times, in units of 1,024 ms. */
   long lifetimes() {
     return lifetimes;
   }
@@ -116,7 +125,7 @@ final class Entries {
     return place;
   }
 
-  /** Makes the record live, or changes the deadline and flags of a live one. */
+  /** Makes a record live, or changes the expiry time and flags of a live record. */
   void markLive(long place, long deadlineMs, int flags) {
     account(records.meta(place), -1);
     long meta = Records.metaOf(deadlineMs, flags);
@@ -127,7 +136,7 @@ final class Entries {
     }
   }
 
-  /** Makes the record dead; does not touch its overflow value. */
+  /** Marks a record as dead without freeing its overflow value. */
   private void markDead(long place) {
     account(records.meta(place), -1);
     records.meta(place, 0);
@@ -139,7 +148,7 @@ final class Entries {
     return move(records.hash(place, state.hasher), place, size, to);
   }
 
-  /** The same, for callers that know the hash of the key. */
+  /** Moves a record whose key hash is already known. */
   long move(long hash, long place, int size, Log to) {
     long made = to.reserve(size);
     System.arraycopy(
@@ -162,7 +171,7 @@ final class Entries {
     records.version(place, state.versions.getAsLong());
   }
 
-  /** Counts a use of the entry. */
+  /** Records an access to the entry for eviction. */
   void use(long place) {
     long shape = records.shape(place);
     int before = Records.use(shape);
@@ -203,7 +212,7 @@ final class Entries {
     markDead(place);
   }
 
-  /** Does some of the cleaning that is due: at most {@code most} bytes of each log. */
+  /** Performs pending cleaning work, up to {@code most} bytes per log. */
   void clean(int most) {
     check();
     smallCleaner.run(small.due(most));
@@ -211,7 +220,7 @@ final class Entries {
     copyCleaner.run(copies.due(most));
   }
 
-  /** Checks the counters, between commands and only when there is something to clean. */
+  /** Verifies the counters. Runs between commands, and only when cleaning is pending. */
   private void check() {
     Checks.that(
         ownedCount >= 0 && volatileCount >= 0 && Math.max(ownedCount, volatileCount) <= count,
@@ -221,8 +230,8 @@ final class Entries {
   }
 
   /**
-   * Cleans up to {@code walk} bytes of each log, due or not; returns whether there was anything to
-   * clean.
+   * Cleans up to {@code walk} bytes of each log, even if no cleaning is pending. Returns whether
+   * any work was done.
    */
   boolean reclaim(int walk) {
     return smallCleaner.run(walk) | mainCleaner.run(walk) | copyCleaner.run(walk);
@@ -247,9 +256,9 @@ final class Entries {
   }
 
   /**
-   * Removes the entries of a virtual node between two cursors that {@code goes} accepts.
+   * Removes the entries of a virtual node that lie between two cursors and match a predicate.
    *
-   * @param goes sees each before it is removed
+   * @param goes called for each entry before removal; returns whether to remove it
    */
   void removeAll(int vnode, long from, long end, LongPredicate goes) {
     LongStream.Builder found = LongStream.builder();
@@ -266,7 +275,7 @@ final class Entries {
     }
   }
 
-  /** Bytes of the two queues. */
+  /** Returns the total size of the two eviction queues, in bytes. */
   long bytes() {
     return small.bytes() + main.bytes();
   }

@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans a log from its oldest record: the log is a queue, and eviction takes from its end. The
- * caller moves or removes each record that it gets, so a slab is empty after its scan.
+ * Scans a log from its oldest record, treating the log as a FIFO queue for eviction. The caller
+ * must move or remove every record returned, so that a slab is empty once it has been scanned.
  */
 final class EvictionScan {
 
@@ -19,12 +19,12 @@ final class EvictionScan {
     this.entries = entries;
   }
 
-  /** The log has been emptied. */
+  /** Resets the scan after the log has been cleared. */
   void reset() {
     slab = null;
   }
 
-  /** The oldest live record, or {@link Keyspace#ABSENT}. */
+  /** Returns the handle of the oldest live record, or {@link Keyspace#ABSENT}. */
   long next() {
     while (true) {
       Slab current = slab == null ? begin() : slab;
@@ -42,7 +42,10 @@ final class EvictionScan {
     }
   }
 
-  /** Call this once the record is moved or removed: frees the slab after its last record. */
+  /**
+   * Must be called after the record has been moved or removed. Frees the slab after its last
+   * record.
+   */
   void taken() {
     Slab current = slab;
     if (current != null && at >= current.end) {

@@ -8,21 +8,22 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the store within its limit. Memory is freed by whole slabs, so one eviction frees none.
- * Therefore the evictor begins two slabs before the limit, and evicts about as much as was written
- * since the last call: no single call has to empty a whole slab. If that is not enough to stay
- * within the limit, it evicts more immediately.
+ * Keeps the store within its memory limit. Memory is freed only in whole slabs, so a single
+ * eviction usually frees none. The evictor therefore starts two slabs below the limit, and each
+ * call evicts about as many bytes as were written since the previous call. That way, no call has to
+ * empty a whole slab. If the store still exceeds the limit, the evictor immediately evicts more.
  */
 final class Evictor {
 
-  /** The cost of looking at a record, in bytes, on top of those it frees. */
+  /** The fixed cost of examining a record, expressed in bytes and added to the bytes freed. */
   private static final int STEP = 16;
 
   private static final int MOST_AT_ONCE = 64 << 10;
   private static final int WALK = 64 << 10;
 
   /**
-   * The most records in a row that are kept because they were used; the next one is evicted anyway.
+   * The maximum number of consecutive records that are kept because they were accessed. The next
+   * record is evicted regardless.
    */
   private static final int MOST_SPARED = 256;
 
@@ -32,10 +33,12 @@ final class Evictor {
   private final Adoption adoption;
   private int spared;
 
-  /** Whether {@link #shrink} may be able to free memory; false once it has found nothing to do. */
+  /**
+   * Whether {@link #shrink} may be able to free memory. Becomes false when it finds nothing to do.
+   */
   private boolean mayShrink;
 
-  /** Bytes that the last step freed. */
+  /** The number of bytes freed by the last step. */
   private long released;
 
   Evictor(StoreState state, @Nullable Database[] databases, Adoption adoption) {
@@ -45,12 +48,12 @@ final class Evictor {
     sampler = new Sampler(state, databases);
   }
 
-  /** Forgets the candidates for eviction. */
+  /** Discards the pool of eviction candidates. */
   void forget() {
     sampler.forget();
   }
 
-  /** The limit or the policy has changed. */
+  /** Called after the memory limit or the policy has changed. */
   void reconfigured() {
     mayShrink = state.usedBytes() > state.capacity();
   }
@@ -59,7 +62,7 @@ final class Evictor {
     return mayShrink && !state.frozen && state.usedBytes() > state.capacity();
   }
 
-  /** Takes a limited number of eviction steps towards the memory limit. */
+  /** Performs up to {@code steps} eviction steps to get below the memory limit. */
   void shrink(int steps) {
     for (int i = 0; i < steps && needsShrinking(); i++) {
       mayShrink = freeSome() && state.usedBytes() > state.capacity();
@@ -74,7 +77,7 @@ final class Evictor {
     if (more > state.memory) {
       return false; // No eviction would be enough.
     }
-    // The write that follows may pass the limit. In a cluster the primaries decide what to evict.
+    // The next write may exceed the limit. In a cluster, the primaries decide what to evict.
     mayShrink |= !state.isShared && state.policy.ranking() != Policy.Ranking.NONE;
     long most = Math.min(limit(), state.memory - more);
     if (state.usedBytes() <= most - 3L * Slab.LONGEST) {
@@ -84,14 +87,20 @@ final class Evictor {
     return makeRoomWithin(most);
   }
 
-  /** The bytes beyond the limit, after all cleaning that can free any. */
+  /**
+   * Cleans as much as is useful, and returns the number of bytes by which the store still exceeds
+   * its limit.
+   */
   long excess() {
     long most = Math.min(limit(), state.memory);
     while (state.usedBytes() > most && (state.slabs.releaseSpare() || reclaim())) {}
     return Math.max(0, state.usedBytes() - most);
   }
 
-  /** Evicts about so many bytes, whatever the limit; false where there was nothing to evict. */
+  /**
+   * Evicts about {@code bytes} bytes regardless of the limit. Returns false if there was nothing to
+   * evict.
+   */
   boolean giveUp(long bytes) {
     long left = bytes;
     while (left > 0 && evict()) {
@@ -104,7 +113,7 @@ final class Evictor {
     return state.maxBytes == 0 ? Long.MAX_VALUE : state.maxBytes;
   }
 
-  /** How far below a limit eviction begins. */
+  /** Returns how many bytes below the limit eviction starts. */
   private long reserve(long limit) {
     return 2L * Slab.footprint(state.slabs.nextLength(limit, 0));
   }
@@ -137,7 +146,10 @@ final class Evictor {
     return any;
   }
 
-  /** Evicts an entry or keeps one that was used; returns false where there is no entry. */
+  /**
+   * Performs one step, which evicts an entry or requeues an accessed one. Returns false if there is
+   * no entry to process.
+   */
   private boolean evict() {
     released = 0;
     if (state.oversized != null && evictOversized(state.oversized)) {
@@ -154,8 +166,8 @@ final class Evictor {
   }
 
   /**
-   * Evicts an entry that would not fit even if it were the only one. The policy would choose the
-   * newest entry last, and so would evict all other entries in vain.
+   * Evicts an entry that would not fit even in an empty store. The policy would select this newest
+   * entry last, after needlessly evicting all other entries.
    */
   private boolean evictOversized(DatabaseKey key) {
     state.oversized = null;
@@ -241,7 +253,10 @@ final class Evictor {
     }
   }
 
-  /** Moves an entry that has become a copy out of the queues. */
+  /**
+   * Moves an entry out of the eviction queues if this node is no longer its primary. Returns
+   * whether it did.
+   */
   private boolean setsAside(Entries entries, long place) {
     if (state.owns(entries.records, place)) {
       return false;
@@ -266,7 +281,7 @@ final class Evictor {
     database.evict(place);
   }
 
-  // Which database.
+  // Choice of database.
 
   private long count() {
     long sum = 0;

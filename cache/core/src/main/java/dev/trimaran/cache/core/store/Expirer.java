@@ -4,13 +4,17 @@ import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Removes expired entries, page by page as their timers fire. 0 <= timer of a page <= its earliest
- * deadline: it may be that of an entry that was removed or got a later one. Then the page is read
- * in vain once, and its timer is armed again with the earliest deadline.
+ * Removes expired entries one page at a time, as the pages' timers fire. A page's timer is due no
+ * later than its earliest expiry time. It may be early if the entry that set it was removed or
+ * given a longer TTL. In that case the page is scanned once without effect, and the timer is
+ * rearmed for the actual earliest expiry time.
  */
 final class Expirer {
 
-  /** A page that is read late also loses the entries of the next sixteenth of the delay. */
+  /**
+   * When a page is scanned late, the scan also removes entries that expired up to a sixteenth of
+   * that delay after the timer.
+   */
   private static final int CATCH_UP = 16;
 
   private static final int PAGES_IN_VAIN = 64;
@@ -62,7 +66,7 @@ final class Expirer {
         continue;
       }
       if (deadline < horizon && !state.owns(records, place)) {
-        continue; // Its primary removes it; Adoption arms the timer again if that becomes this
+        continue; // Left to the primary. After a failover to this node, Adoption rearms the timer.
         // node.
       }
       if (deadline < horizon && removed < most) {

@@ -5,10 +5,10 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.ring.Slots;
 
 /**
- * A 64-bit hash of keys, of the family that multiplies to 128 bits and folds them (wyhash, xxh3):
- * each pair of words is combined with secrets before the multiplication, so that a client without
- * the secrets cannot choose keys that collide in one segment of the index. Where keys are spread,
- * the last bits of a hash are the number of the virtual node.
+ * A 64-bit hash function for keys, in the family of wyhash and xxh3, which multiply to 128 bits and
+ * fold the result. Each pair of words is mixed with secrets before the multiplication, so a client
+ * that does not know the secrets cannot construct keys that collide in one index segment. In a
+ * sharded cluster, the low bits of the hash are the number of the key's virtual node.
  */
 final class Hasher {
 

@@ -6,17 +6,17 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import java.util.Arrays;
 
 /**
- * Finds places by key: an extendible hash table (Fagin and others 1979), whose directory has a
- * segment for the first bits of each hash. A full segment becomes longer, and splits in two at its
- * greatest length; two small neighbours merge. So the index grows and shrinks by some hundred
- * entries at a time, and never copies them all.
+ * Maps keys to handles with extendible hashing (Fagin et al. 1979). The directory selects a segment
+ * by the high bits of the hash. A full segment grows until it reaches its maximum size, and then
+ * splits in two. Two small neighboring segments are merged. The index therefore resizes a few
+ * hundred entries at a time, and never copies all of them.
  *
- * <p>Segments are sorted by hash, and so is the whole index. The cursor of a scan is a hash: all
- * entries below it have been visited, even if segments split or merge meanwhile.
+ * <p>Each segment is sorted by hash, so the whole index is too. A scan cursor is a hash value below
+ * which all entries have been visited. It stays valid when segments split or merge.
  */
 final class Index {
 
-  /** Cursors are below this. */
+  /** The exclusive upper bound of cursors. */
   static final long END = 1L << 48;
 
   private static final int CURSOR_SHIFT = 16;
@@ -60,7 +60,7 @@ final class Index {
     reset();
   }
 
-  /** Bytes held; counted, not kept. */
+  /** Computes the memory used, in bytes, by visiting all segments. */
   long bytes() {
     long sum = directoryBytes();
     for (int i = 0; i < directory.length; i += span(directory[i])) {
@@ -91,7 +91,7 @@ final class Index {
     }
   }
 
-  /** The place of a key of that hash, or {@link Keyspace#ABSENT}. */
+  /** Returns the handle of an entry whose key has this hash, or {@link Keyspace#ABSENT}. */
   long findByHash(long hash) {
     IndexSegment segment = segment(hash);
     long tag = segment.tagOf(hash);
@@ -120,16 +120,16 @@ final class Index {
     entries++;
   }
 
-  /**
-   * Reads the slot of a hash, so that the next lookup finds it in the processor's cache; the result
-   * means nothing.
-   */
+  /** Prefetches the home slot of a hash into the CPU cache. The return value has no meaning. */
   long warm(long hash) {
     IndexSegment segment = segment(hash);
     return segment.slots[segment.home(segment.tagOf(hash))];
   }
 
-  /** The place of a key that may have that hash, or {@link Keyspace#ABSENT}. */
+  /**
+   * Returns the handle of the first entry whose tag matches the hash, without comparing keys, or
+   * {@link Keyspace#ABSENT}.
+   */
   long likely(long hash) {
     IndexSegment segment = segment(hash);
     long tag = segment.tagOf(hash);
@@ -137,7 +137,7 @@ final class Index {
     return slot != 0 && IndexSegment.tag(slot) == tag ? slot & IndexSegment.PLACE : Keyspace.ABSENT;
   }
 
-  /** Points the entry of one place at another. */
+  /** Updates an entry's handle after its record has moved. */
   void move(long hash, long from, long to) {
     IndexSegment segment = segment(hash);
     long tag = segment.tagOf(hash);
@@ -161,10 +161,10 @@ final class Index {
   }
 
   /**
-   * Visits at least {@code count} places, or those up to the end.
+   * Visits at least {@code count} entries, unless the scan ends first.
    *
-   * @param end the cursor before which the scan ends; {@link #END} for all
-   * @return the next cursor, 0 at the end
+   * @param end the cursor at which to stop, exclusive; {@link #END} scans everything
+   * @return the next cursor, or 0 at the end
    */
   long scan(long cursor, long end, int count, Keyspace.Visitor visitor) {
     long at = cursor << CURSOR_SHIFT;
@@ -190,7 +190,7 @@ final class Index {
         last = tag;
         left--;
       }
-      left--; // an empty segment is work as well
+      left--; // Count the segment itself, so that scanning empty segments is bounded too.
       at = segment.depth == 0 ? 0 : begin + (1L << (64 - segment.depth));
       if (at == 0 || at >>> CURSOR_SHIFT >= end) {
         return 0;
@@ -201,7 +201,10 @@ final class Index {
     }
   }
 
-  /** A place drawn evenly at random among all; {@link Keyspace#ABSENT} where there are none. */
+  /**
+   * Returns the handle of a uniformly random entry, or {@link Keyspace#ABSENT} if the index is
+   * empty.
+   */
   long random(Randomness randomness) {
     if (entries == 0) {
       return Keyspace.ABSENT;
@@ -221,7 +224,7 @@ final class Index {
     return directory[depth == 0 ? 0 : (int) (hash >>> (64 - depth))];
   }
 
-  /** The number of directory entries for a segment. */
+  /** Returns the number of directory entries that point to a segment. */
   private int span(IndexSegment segment) {
     return 1 << (depth - segment.depth);
   }
@@ -275,7 +278,7 @@ final class Index {
     replace(hash & -bit << 1 | bit, high);
   }
 
-  /** Merges a segment and its neighbour, if both are small. */
+  /** Merges a segment with its neighbor if both are small. */
   private boolean merge(IndexSegment segment, long hash) {
     long bit = 1L << (64 - segment.depth);
     IndexSegment other = segment(hash ^ bit);

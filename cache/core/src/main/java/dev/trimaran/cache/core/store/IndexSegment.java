@@ -3,13 +3,14 @@ package dev.trimaran.cache.core.store;
 import java.util.Arrays;
 
 /**
- * A part of the index: the entries whose hashes share their first {@code depth} bits, in one array
- * that is probed linearly and kept sorted by hash.
+ * One segment of the index, holding the entries whose hashes share the same first {@code depth}
+ * bits. It is a single array that uses linear probing and is kept sorted by hash.
  *
- * <p>A slot is the next {@value #TAG_BITS} bits of the hash, the tag, before 40 bits of the place;
- * 0 is empty. A tag's home is tag * capacity / 2^{@value #TAG_BITS}: homes rise with tags, and the
- * capacity need not be a power of two. An entry lies at its home or in the unbroken run of slots
- * after it, at most into the spill behind the last home; the array's last slot is always empty.
+ * <p>A slot contains the tag, which is the next {@value #TAG_BITS} bits of the hash, followed by
+ * the 40-bit handle. An empty slot is 0. A tag's home slot is tag * capacity / 2^{@value
+ * #TAG_BITS}, so home slots increase with tags and the capacity need not be a power of two. An
+ * entry is in its home slot or in the contiguous run of used slots after it. A run may extend into
+ * the spill area after the last home slot. The last slot of the array is always empty.
  */
 final class IndexSegment {
 
@@ -17,7 +18,7 @@ final class IndexSegment {
   static final long PLACE = (1L << 40) - 1;
   static final int SMALLEST = 16;
 
-  /** The capacity at which segments are no longer doubled, but lengthened step by step. */
+  /** The capacity above which segments grow in fixed steps instead of doubling. */
   static final int BASE = 512;
 
   static final int WIDEST = 960;
@@ -47,7 +48,7 @@ final class IndexSegment {
     return (int) (tag * capacity >>> TAG_BITS);
   }
 
-  /** Bytes of this segment and its array. */
+  /** Returns the memory used by this segment and its array, in bytes. */
   long bytes() {
     return 32 + 16 + 8L * slots.length;
   }
@@ -56,7 +57,7 @@ final class IndexSegment {
     return count >= capacity - capacity / 10;
   }
 
-  /** The smallest capacity that holds so many entries with some room. */
+  /** Returns the smallest capacity that holds this many entries with some headroom. */
   static int capacityFor(int entries) {
     int wanted = entries + entries / 6;
     int capacity = SMALLEST;
@@ -66,12 +67,15 @@ final class IndexSegment {
     return capacity;
   }
 
-  /** The capacity after this one, when it is full. */
+  /** Returns the next larger capacity. */
   int wider() {
     return capacity < BASE ? 2 * capacity : capacity + STEP;
   }
 
-  /** The first slot, from the home on, that is empty or whose tag is not less. */
+  /**
+   * Returns the first slot, starting at the tag's home, that is empty or has an equal or greater
+   * tag.
+   */
   int lowerBound(long tag) {
     int at = home(tag);
     long slot = slots[at];
@@ -95,7 +99,7 @@ final class IndexSegment {
     count++;
   }
 
-  /** Where the entry of that tag and place is. */
+  /** Returns the slot with this tag and handle, or -1. */
   int indexOf(long tag, long place) {
     long wanted = tag << 40 | place;
     int at = home(tag);
@@ -118,7 +122,7 @@ final class IndexSegment {
     count--;
   }
 
-  /** The same entries in another capacity. */
+  /** Redistributes the entries into an array with a different capacity. */
   void resize(int wanted) {
     long[] old = slots;
     capacity = wanted;
@@ -131,7 +135,7 @@ final class IndexSegment {
     }
   }
 
-  /** This segment and its neighbour, which differ in the last bit of their depth, as one. */
+  /** Merges two neighboring segments, whose hash prefixes differ only in the last bit. */
   static IndexSegment merged(IndexSegment low, IndexSegment high) {
     IndexSegment made = new IndexSegment(low.depth - 1, capacityFor(low.count + high.count));
     int last = -1;

@@ -2,19 +2,19 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
 
-/** Counts the bytes that all databases hold: 0 <= bytes <= peak. */
+/** Tracks the memory used by all databases. Invariant: {@code 0 <= bytes <= peak}. */
 final class Ledger {
 
   private long bytes;
   private long peak;
   private long unit;
 
-  /** Sets the unit in which the heap allocates large arrays; 0 where it has none. */
+  /** Sets the granularity in which the heap allocates large arrays, or 0 if there is none. */
   void unit(long bytes) {
     unit = bytes;
   }
 
-  /** Bytes of heap that an array takes, its header included. */
+  /** Returns the heap size of a byte array with this length, including its header. */
   long array(int length) {
     long size = 16L + length;
     return unit == 0 || size < unit / 2 ? size : (size + unit - 1) / unit * unit;
@@ -24,7 +24,7 @@ final class Ledger {
     return bytes;
   }
 
-  /** The most bytes that were held at any time. */
+  /** Returns the highest memory usage so far, in bytes. */
   long peak() {
     return peak;
   }

@@ -4,10 +4,10 @@ import dev.trimaran.base.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of slabs, oldest first; records are appended to the newest. A slab without live records is
- * freed immediately. In the others dead records are waste. While more than a sixteenth of the log
- * is waste, each append and each death adds to {@code debt}: the bytes that the cleaner has to look
- * at.
+ * A linked list of slabs, oldest first. Records are appended to the newest slab. A slab without
+ * live records is freed immediately. In other slabs, dead records waste space. While more than a
+ * sixteenth of the log is wasted, each record that is appended or marked dead increases {@code
+ * debt}, the number of bytes that the cleaner must process.
  */
 final class Log {
 
@@ -20,13 +20,16 @@ final class Log {
   private @Nullable Slab newest;
   private @Nullable Slab open;
 
-  /** Bytes of all slabs, of their records, and of their live records: live <= filled <= bytes. */
+  /**
+   * The total bytes of all slabs, of their records, and of their live records. Invariant: {@code
+   * live <= filled <= bytes}.
+   */
   private long bytes;
 
   private long filled;
   private long live;
 
-  /** Bytes that the cleaner still has to look at: 0 <= debt <= MOST_DEBT. */
+  /** The bytes that the cleaner must still process. Invariant: {@code 0 <= debt <= MOST_DEBT}. */
   private long debt;
 
   private @Nullable Slab worst;
@@ -52,7 +55,10 @@ final class Log {
     return open;
   }
 
-  /** Bytes of dead records. The unused end of a slab does not count: cleaning would not free it. */
+  /**
+   * Returns the total size of the dead records. The unused tail of a slab is excluded, because
+   * cleaning would not free it.
+   */
   long wasted() {
     return filled - live;
   }
@@ -62,7 +68,7 @@ final class Log {
     return wasted > bytes / 16 && wasted > 2L * state.slabs.nextLength(state.maxBytes, 0);
   }
 
-  /** Reserves a record of that size; returns its place. */
+  /** Reserves space for a record of the given size, and returns its handle. */
   long reserve(int size) {
     Slab slab = open;
     if (slab == null || !slab.fits(size)) {
@@ -115,7 +121,7 @@ final class Log {
     state.slabs.close(slab);
   }
 
-  /** Ends the open slab: the next record begins another. */
+  /** Closes the open slab, so that the next record starts a new one. */
   void seal() {
     Slab slab = open;
     open = null;
@@ -124,7 +130,7 @@ final class Log {
     }
   }
 
-  /** Frees all slabs, and ends their scans. */
+  /** Frees all slabs, including those that are being scanned. */
   void clear() {
     open = null;
     debt = 0;
@@ -140,7 +146,8 @@ final class Log {
   }
 
   /**
-   * Takes up to {@code most} bytes from the debt; returns how many the cleaner has to look at now.
+   * Subtracts up to {@code most} bytes from the debt, and returns the amount that the cleaner must
+   * process now.
    */
   int due(int most) {
     int paid = (int) Math.min(debt, most);
@@ -152,8 +159,9 @@ final class Log {
   }
 
   /**
-   * Chooses the slab to clean next: the one with most waste among the last noticed and some drawn
-   * at random; null where cleaning would free too little.
+   * Chooses the next slab to clean. The candidates are the most wasteful slab seen recently and a
+   * random sample of other slabs. Returns the candidate with the most waste, or null if cleaning
+   * would free too little.
    */
   @Nullable Slab victim() {
     Slab best = worst;
@@ -175,7 +183,7 @@ final class Log {
     return best != null && waste(best) >= 32 ? best : null;
   }
 
-  /** The waste of a slab, in parts of 1,024. */
+  /** Returns the wasted fraction of a slab, in units of 1/1,024. */
   private static int waste(Slab slab) {
     return (int) (1024L * (slab.end - slab.live) / slab.bytes.length);
   }
@@ -207,7 +215,7 @@ final class Log {
     return slab;
   }
 
-  /** Checks the counters, once for each slab. */
+  /** Verifies the counters. Called once for each new slab. */
   private void check() {
     Checks.that(
         live >= 0 && live <= filled, "live bytes are between 0 and the filled bytes", live, filled);

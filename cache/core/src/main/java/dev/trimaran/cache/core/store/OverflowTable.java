@@ -4,7 +4,7 @@ import dev.trimaran.base.InvariantViolation;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The overflow values of a database by handle; the table grows by chunks. */
+/** The overflow values of a database, indexed by an integer ID. The table grows in chunks. */
 final class OverflowTable {
 
   private static final int CHUNK_BITS = 10;
@@ -55,7 +55,7 @@ final class OverflowTable {
     firstFree = handle;
   }
 
-  /** Counts the bytes of a value anew after a change. */
+  /** Updates the memory accounting after a value has changed. */
   void account(OverflowValue overflow) {
     long weight = overflow.weight(ledger);
     ledger.add(weight - overflow.accounted);
@@ -63,12 +63,12 @@ final class OverflowTable {
     overflow.accounted = weight;
   }
 
-  /** Bytes of the values. */
+  /** Returns the memory used by the values, in bytes. */
   long heldBytes() {
     return held;
   }
 
-  /** Bytes of the values and of the table. */
+  /** Returns the memory used by the values and the table, in bytes. */
   long bytes() {
     return held + chunkCount * CHUNK_BYTES;
   }

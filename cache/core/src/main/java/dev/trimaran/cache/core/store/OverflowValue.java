@@ -4,7 +4,7 @@ import dev.trimaran.cache.core.keyspace.CollectionValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of an entry that does not fit into its record: a long string, a collection, a long key.
+ * The parts of an entry that do not fit in its record: a long string, a collection, or a long key.
  */
 final class OverflowValue {
 
@@ -13,22 +13,22 @@ final class OverflowValue {
   /** The key, if it is longer than {@link Records#LONGEST_KEY}. */
   byte @Nullable [] key;
 
-  /** The string: the first {@code length} bytes. Empty where the value is a collection. */
+  /** The string, in the first {@code length} bytes. Empty if the value is a collection. */
   byte[] bytes = new byte[0];
 
   int length;
   @Nullable CollectionValue collection;
 
-  /** When the value becomes stale, -1 for never. */
+  /** The time at which the value becomes stale, or -1 if it has no soft TTL. */
   long softMs = -1;
 
   /** The bytes that the {@link Ledger} counts for this value. */
   long accounted;
 
-  /** The size from which the listener gets the next report of growth. */
+  /** The size at which this value's growth is next reported to the listener. */
   long reportFrom;
 
-  /** Bytes held now. */
+  /** Computes the current memory usage, in bytes. */
   long weight(Ledger ledger) {
     long sum = OWN_BYTES;
     if (key != null) {

@@ -5,15 +5,15 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.Arguments;
 
 /**
- * Brings the memory that the next lookups need into the processor's caches: reads the index at all
- * their hashes, then the records. In a large store each of these reads waits for memory. Here none
- * depends on another, so they wait together.
+ * Prefetches the memory for upcoming lookups into the CPU cache: first the index slots of all keys,
+ * then their records. In a large store, each of these reads is a cache miss. Because the reads are
+ * independent of each other, the misses overlap.
  */
 final class Prefetch {
 
   private static final int BATCH = 32;
 
-  /** A line of the processor's caches. */
+  /** The size of a CPU cache line. */
   private static final int LINE = 64;
 
   private final Entries entries;
@@ -21,7 +21,7 @@ final class Prefetch {
   private final Hasher hasher;
   private final long[] hashes = new long[BATCH];
 
-  /** Uses the results, so that the compiler does not remove the reads. */
+  /** Accumulates the values read, so that the compiler cannot eliminate the reads. */
   private long warmth;
 
   Prefetch(Entries entries, Hasher hasher) {
@@ -66,7 +66,7 @@ final class Prefetch {
     warmth += sum;
   }
 
-  /** Reads header, key and the first bytes of the value. */
+  /** Prefetches a record's header, its key, and the start of its value. */
   private int begin(long place) {
     byte[] array = records.array(place);
     int at = Records.offset(place);

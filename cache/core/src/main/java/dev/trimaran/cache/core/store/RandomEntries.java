@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
-/** Draws live entries of a database, evenly at random. */
+/** Selects uniformly random unexpired entries from a database. */
 final class RandomEntries {
 
   private static final int TRIES = 64;
@@ -16,7 +16,7 @@ final class RandomEntries {
     this.of = of;
   }
 
-  /** The place of a random entry, or {@link Keyspace#ABSENT}. */
+  /** Returns the handle of a random entry, or {@link Keyspace#ABSENT}. */
   long draw() {
     if (of.size() == 0) {
       return Keyspace.ABSENT;
@@ -31,8 +31,8 @@ final class RandomEntries {
   }
 
   /**
-   * Some live entry, found by a scan from a random cursor: for databases in which nearly all
-   * entries have expired.
+   * Finds an unexpired entry by scanning from the given cursor. This is the fallback for a database
+   * in which nearly all entries have expired.
    */
   private long anyFrom(long begin) {
     found = Keyspace.ABSENT;

@@ -4,7 +4,7 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
-/** Allocates records of a database; the caller puts them into the index. */
+/** Allocates the records of a database. The caller adds them to the index. */
 final class RecordAllocator {
 
   private final StoreState state;
@@ -21,9 +21,9 @@ final class RecordAllocator {
   }
 
   /**
-   * Prepares the next record: one that replaces {@code old} goes to the same log and keeps its
-   * count of uses; a new key begins in the small log, or in the main one if its ghost is
-   * remembered. A copy has a log of its own.
+   * Selects the log and the access statistics for the next record. A record that replaces {@code
+   * old} stays in the same log and inherits its statistics. A new key starts in the small log, or
+   * in the main log if it is in the ghost queue. Replicated entries have their own log.
    */
   RecordAllocator replacing(long hash, long old) {
     if (old == Keyspace.ABSENT) {
@@ -36,12 +36,12 @@ final class RecordAllocator {
     return this;
   }
 
-  /** Whether a key and a string of these lengths fit into a record. */
+  /** Returns whether a key and a string of these lengths fit in a record. */
   static boolean fits(int keyLength, int valueLength) {
     return keyLength <= Records.LONGEST_KEY && valueLength <= Records.LONGEST_VALUE;
   }
 
-  /** Allocates a record with its key, and room for a value and slack. */
+  /** Allocates a record and copies the key into it, leaving space for the value and slack. */
   long inline(byte[] key, int offset, int length, int value, int slack) {
     long place = entries.allocate(log, length, value, slack, use);
     System.arraycopy(
@@ -49,7 +49,10 @@ final class RecordAllocator {
     return place;
   }
 
-  /** Allocates a record that refers to an overflow value, which also takes a long key. */
+  /**
+   * Allocates a record that refers to an overflow value. A long key is stored in the overflow value
+   * too.
+   */
   long overflow(byte[] key, int offset, int length, OverflowValue overflow) {
     boolean isLong = length > Records.LONGEST_KEY;
     overflow.key = isLong ? Arrays.copyOfRange(key, offset, offset + length) : null;
@@ -59,7 +62,7 @@ final class RecordAllocator {
     return place;
   }
 
-  /** The flag for a key of that length. */
+  /** Returns the record flag for a key of this length. */
   static int keyFlag(int length) {
     return length > Records.LONGEST_KEY ? Records.KEY_OVERFLOW : 0;
   }

@@ -4,35 +4,36 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
 /**
- * The fields of the records of a database, by place.
+ * Accessors for the fields of a database's records, by handle. The layout of a record is:
  *
  * <pre>
- *   0        8                16                             24
- *   | version | deadline, flags | value, key, slack, use | key ... | value ... | slack |
- *     64 bits   56        8       12     12   8      32
+ *   0         8               16                         24
+ *   | version | expiry, flags | value, key, slack, usage | key ... | value ... | slack |
+ *     64 bits   56      8       12     12   8      32
  * </pre>
  *
- * The value of a record with one of the OVERFLOW flags is a handle of four bytes: the number of its
- * {@link OverflowValue}. The slack is room in which the value can grow.
+ * <p>The third word holds the lengths of the value, key and slack, and the access statistics. The
+ * slack is spare space into which the value can grow. If the value is not inline, the value field
+ * contains the four-byte ID of an {@link OverflowValue}.
  */
 final class Records {
 
   static final int HEADER = 24;
 
-  /** The longest key and the longest string that a record holds itself. */
+  /** The maximum lengths of a key and of a string that are stored inline. */
   static final int LONGEST_KEY = 1024;
 
   static final int LONGEST_VALUE = 4095;
   static final int MOST_SLACK = 255;
 
-  /** Flags: the kind of value. A record without any is dead. */
+  /** Flags for the kind of value. A record without a kind is dead. */
   static final int INLINE = 1;
 
   static final int STRING_OVERFLOW = 2;
   static final int COLLECTION = 3;
   static final int KIND = 3;
 
-  /** Flags: the string was edited; the overflow value holds the key. */
+  /** Flags that mark an edited string, and a key stored in the overflow value. */
   static final int EDITED = 4;
 
   static final int KEY_OVERFLOW = 16;
@@ -67,7 +68,7 @@ final class Records {
     LittleEndian.putLong(array(place), offset(place), version);
   }
 
-  /** Deadline and flags, see {@link #metaOf}. */
+  /** Returns the word with the expiry time and flags; see {@link #metaOf}. */
   long meta(long place) {
     return LittleEndian.getLong(array(place), offset(place) + 8);
   }
@@ -77,8 +78,8 @@ final class Records {
   }
 
   /**
-   * Packs deadline and flags into one word. -1 is no deadline; one after the year 1,000,000 becomes
-   * that year.
+   * Packs an expiry time and flags into one word. -1 means no TTL. Times are capped at about the
+   * year 1,000,000.
    */
   static long metaOf(long deadlineMs, int flags) {
     return Math.clamp(deadlineMs, -1, LATEST) << 8 | flags;
@@ -96,7 +97,7 @@ final class Records {
     return (int) meta & KIND;
   }
 
-  /** Use and lengths in one word. */
+  /** Returns the word with the access statistics and the lengths. */
   long shape(long place) {
     return LittleEndian.getLong(array(place), offset(place) + 16);
   }
@@ -129,17 +130,17 @@ final class Records {
     return (int) (shape >>> 52);
   }
 
-  /** Bytes of the record that has this shape. */
+  /** Returns the size in bytes of a record with this shape. */
   static int size(long shape) {
     return HEADER + keyPart(shape) + valuePart(shape) + slack(shape);
   }
 
-  /** The offset of the value in the record's array. */
+  /** Returns the offset of the value in the record's array. */
   int valueOffset(long place) {
     return offset(place) + HEADER + keyPart(shape(place));
   }
 
-  /** Whether the record holds its value itself. */
+  /** Returns whether the value is stored in the record itself. */
   boolean isInline(long place) {
     return kind(meta(place)) == INLINE;
   }
@@ -179,7 +180,7 @@ final class Records {
     return keyPart(shape) == length && LittleEndian.same(array, begin, key, offset, length);
   }
 
-  /** Compares a long or an empty key, of which the record has no byte. */
+  /** Compares a long or empty key, neither of which has bytes in the record. */
   private boolean hasOddKey(long place, byte[] key, int offset, int length) {
     if (keyLength(place) != length) {
       return false;

@@ -8,14 +8,14 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evicts entries by Redis's sampling policies: the best of some random ones, or the soonest to
- * expire.
+ * Implements Redis's eviction policies, which evict the best of a random sample of entries, or the
+ * entry that expires first.
  */
 final class Sampler {
 
   /**
-   * If fewer than one entry in {@value} is volatile, the timer wheel finds volatile ones faster
-   * than chance does.
+   * If fewer than one in {@value} entries has a TTL, the timer wheel finds such entries faster than
+   * random sampling does.
    */
   private static final int RARE = 16;
 
@@ -33,14 +33,14 @@ final class Sampler {
   }
 
   /**
-   * Forgets all candidates: another policy ranks them differently, and after SWAPDB they are
-   * elsewhere.
+   * Discards all candidates. This is needed when the policy changes their ranks or SWAPDB changes
+   * their databases.
    */
   void forget() {
     candidates.clear();
   }
 
-  /** Evicts one entry; returns its bytes, 0 where there is none to evict. */
+  /** Evicts one entry and returns its size in bytes, or 0 if there is nothing to evict. */
   long take() {
     return switch (state.policy.ranking()) {
       case NONE, QUEUES -> 0;
@@ -96,7 +96,7 @@ final class Sampler {
         && (!state.policy.volatileOnly() || database.deadline(place) != Keyspace.NO_DEADLINE);
   }
 
-  /** An eligible entry, or {@link Keyspace#ABSENT}. */
+  /** Returns the handle of a random entry that the policy may evict, or {@link Keyspace#ABSENT}. */
   private long draw() {
     long all = 0;
     long some = 0;

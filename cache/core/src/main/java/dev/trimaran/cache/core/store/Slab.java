@@ -3,16 +3,15 @@ package dev.trimaran.cache.core.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An array of records, one after the other as they were appended. It has pages of {@value #PAGE}
- * bytes. A record belongs to the page in which it begins, and each page has one timer for the
- * deadlines of all its records.
+ * A byte array of records in append order, divided into pages of {@value #PAGE} bytes. A record
+ * belongs to the page in which it starts. Each page has one expiry timer for all of its records.
  */
 final class Slab {
 
   static final int PAGE = 2048;
   static final int PAGES = 128;
 
-  /** The length of the longest: with its header it fills a power of two. */
+  /** The maximum slab length. Together with the array header, it is a power of two. */
   static final int LONGEST = PAGE * PAGES - 16;
 
   final int number;
@@ -21,16 +20,19 @@ final class Slab {
   @Nullable Slab older;
   @Nullable Slab newer;
 
-  /** The offset of the next record: 0 <= live <= end <= bytes.length. */
+  /** The offset of the next record. Invariant: {@code 0 <= live <= end <= bytes.length}. */
   int end;
 
-  /** Bytes of live records. */
+  /** The total size of the live records. */
   int live;
 
-  /** A scan is reading it, so it must not be freed yet. */
+  /** Whether a scan is reading this slab, in which case it must not be freed. */
   boolean walked;
 
-  /** The offset of each page's first record; 0 in a page without one, except for the first page. */
+  /**
+   * The offset of each page's first record. For any page but the first, 0 means that no record
+   * starts in it.
+   */
   private final int[] firsts;
 
   Slab(int number, byte[] bytes, Log log) {
@@ -40,7 +42,7 @@ final class Slab {
     firsts = new int[bytes.length / PAGE + 1];
   }
 
-  /** Bytes of a slab of that length, its fields and its entry in the tables included. */
+  /** Returns the memory used by a slab of this length, including its fields and table entries. */
   static long footprint(int length) {
     return 16 + length + 64 + 16 + 4L * (length / PAGE + 1) + 12;
   }
@@ -49,7 +51,7 @@ final class Slab {
     return end + size <= bytes.length;
   }
 
-  /** Reserves a record; returns its offset. */
+  /** Reserves space for a record, and returns its offset. */
   int take(int size) {
     int at = end;
     int page = at / PAGE;
@@ -61,12 +63,12 @@ final class Slab {
     return at;
   }
 
-  /** Where the records of a page begin: {@link #end} where it has none. */
+  /** Returns the offset of a page's first record, or {@link #end} if it has none. */
   int first(int page) {
     return page > 0 && firsts[page] == 0 ? end : firsts[page];
   }
 
-  /** The number of the timer of the page at that offset. */
+  /** Returns the timer number of the page that contains the offset. */
   int timer(int offset) {
     return number * PAGES + offset / PAGE;
   }

@@ -7,9 +7,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All slabs of all databases, by number. A place is a slab's number before {@value #OFFSET_BITS}
- * bits of offset. Slabs are short while there are few, so that an empty database is small and a
- * small limit can be kept. The last freed array is reused.
+ * The slabs of all databases, by number. A handle is a slab number followed by {@value
+ * #OFFSET_BITS} bits of offset. Slabs are small while the store is small, so that an empty database
+ * uses little memory and a low limit can be enforced. The most recently freed array is kept for
+ * reuse.
  */
 final class Slabs {
 
@@ -19,13 +20,13 @@ final class Slabs {
   private static final int SHORTEST_BITS = 14;
   private static final int MOST = 1 << 22;
 
-  /** The array of each slab: a direct way to the records. */
+  /** The array of each slab, for direct access to records. */
   byte[][] arrays = new byte[16][];
 
   private @Nullable Slab[] slabs = new Slab[16];
   private int[] free = new int[16];
   private int freeCount;
-  private int used = 1; // number 0 is never used, so that no place is 0
+  private int used = 1; // Slab 0 is never used, so no handle is 0.
   private long bytes;
   private byte @Nullable [] spare;
   private final Ledger ledger;
@@ -49,20 +50,20 @@ final class Slabs {
     return at((int) (place >>> OFFSET_BITS));
   }
 
-  /** The numbers in use are below this one. */
+  /** Returns the exclusive upper bound of the slab numbers in use. */
   int numbers() {
     return used;
   }
 
-  /** The slab with that number, if there is one. */
+  /** Returns the slab with the given number, or null. */
   @Nullable Slab peek(int number) {
     return slabs[number];
   }
 
   /**
-   * The length of the next slab, which grows with the store and its limit. A slab that begins with
-   * a record of {@code size} bytes has room for eight of them, so that little is left over at its
-   * end.
+   * Returns the length of the next slab, which grows with the store's size and limit. A slab whose
+   * first record has {@code size} bytes has room for eight such records, so that little space is
+   * wasted at its end.
    */
   int nextLength(long maxBytes, int size) {
     long base = maxBytes > 0 ? Math.min(bytes / 16, maxBytes / 128) : bytes / 16;
@@ -109,7 +110,7 @@ final class Slabs {
     spare = slab.bytes;
   }
 
-  /** Bytes of the freed array that is kept for reuse. */
+  /** Returns the size of the array that is kept for reuse, in bytes. */
   long spareBytes() {
     return spare == null ? 0 : Slab.footprint(spare.length);
   }

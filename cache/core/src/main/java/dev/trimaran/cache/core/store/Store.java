@@ -11,14 +11,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of a node: numbered databases that share memory, time and a limit; for one writer.
+ * The store of a node: numbered databases that share one clock and one memory limit. It must be
+ * used by a single thread.
  *
  * <p>Cleaning, eviction and expiry move or remove records. They run only in {@link #now}, {@link
- * #makeRoom}, {@link #shrink} and {@link #expire}, so a place stays valid within a command.
+ * #makeRoom}, {@link #shrink} and {@link #expire}, so they never invalidate a handle during a
+ * command.
  */
 public final class Store implements MaintainedDatabases {
 
-  /** The most bytes of each log that one call of {@link #now} cleans. */
+  /** The maximum number of bytes per log that one call of {@link #now} cleans. */
   private static final int CLEANING_STEP = 16 << 10;
 
   private final StoreState state;
@@ -30,9 +32,9 @@ public final class Store implements MaintainedDatabases {
   private boolean expiresByItself = true;
 
   /**
-   * An empty store at time 0.
+   * Creates an empty store with its clock at 0.
    *
-   * @param versions the stamp of each change, greater each time
+   * @param versions supplies a strictly increasing version for each change
    */
   public Store(
       StoreConfig config, StoreListener listener, LongSupplier versions, Randomness randomness) {
@@ -44,7 +46,7 @@ public final class Store implements MaintainedDatabases {
     expirer = new Expirer(state);
   }
 
-  /** The same entries by virtual node, for a cluster. */
+  /** Returns the per-virtual-node view of this store, which the cluster uses. */
   public VNodeStore vnodes() {
     return vnodes;
   }
@@ -129,7 +131,6 @@ public final class Store implements MaintainedDatabases {
     return state.maxBytes;
   }
 
-  /** Sets the limit; 0 is none. */
   @Override
   public void maxBytes(long bytes) {
     Checks.argument(bytes >= 0, "maxBytes must be positive, or 0 for no limit, but is " + bytes);
@@ -142,7 +143,7 @@ public final class Store implements MaintainedDatabases {
     return state.policy;
   }
 
-  /** Sets which entries are evicted at the limit; keeps what is known about their use. */
+  /** Sets the eviction policy. The access statistics of entries are kept. */
   @Override
   public void policy(Policy policy) {
     state.policy = policy;
@@ -232,31 +233,26 @@ public final class Store implements MaintainedDatabases {
     expiresByItself = is;
   }
 
-  /** Lookups to read that found their key. */
   @Override
   public long hits() {
     return state.hits;
   }
 
-  /** Lookups to read that did not. */
   @Override
   public long misses() {
     return state.misses;
   }
 
-  /** Keys removed because their deadline had passed. */
   @Override
   public long expired() {
     return state.expired;
   }
 
-  /** Keys evicted to make room. */
   @Override
   public long evicted() {
     return state.evicted;
   }
 
-  /** Sets the four counters above to 0 ({@code CONFIG RESETSTAT}). */
   @Override
   public void resetCounters() {
     state.hits = 0;

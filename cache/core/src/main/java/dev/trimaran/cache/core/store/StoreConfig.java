@@ -6,25 +6,27 @@ import dev.trimaran.cache.core.ring.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a store; limit, policy and samples can be changed while it runs.
+ * The configuration of a store. The limit, policy and sample count can be changed at run time.
  *
- * @param databases how many there are, 1 to {@link #MOST_DATABASES}
- * @param maxBytes the limit in bytes, 0 for none
- * @param policy which entries are evicted at the limit
- * @param samples how many entries a sampling policy looks at for each that it evicts, 1 to 64
- * @param sharing how the keys are divided in a cluster; null for a node alone
+ * @param databases the number of databases, from 1 to {@link #MOST_DATABASES}
+ * @param maxBytes the memory limit in bytes, or 0 for no limit
+ * @param policy the eviction policy
+ * @param samples the number of entries that a sampling policy compares for each eviction, from 1 to
+ *     64
+ * @param sharing how keys are partitioned in a cluster, or null for a standalone node
  */
 public record StoreConfig(
     int databases, long maxBytes, Policy policy, int samples, @Nullable Sharing sharing) {
 
   /**
-   * What all stores of a cluster have in common.
+   * The settings that must be the same for all stores of a cluster.
    *
-   * @param hashSeed a secret, which orders the keys of a virtual node alike on every node
+   * @param hashSeed a secret seed, shared so that every node orders the keys of a virtual node in
+   *     the same way
    */
   public record Sharing(Slots slots, long hashSeed) {}
 
-  /** The most databases that a store can have. */
+  /** The maximum number of databases. */
   public static final int MOST_DATABASES = 1024;
 
   public StoreConfig {
@@ -37,7 +39,10 @@ public record StoreConfig(
         samples >= 1 && samples <= 64, "samples must be between 1 and 64, but is " + samples);
   }
 
-  /** 16 databases, no limit, S3-FIFO once there is one, 5 samples, no cluster. */
+  /**
+   * Returns the defaults: 16 databases, no memory limit, the S3-FIFO policy, 5 samples, and no
+   * cluster.
+   */
   public static StoreConfig defaults() {
     return new StoreConfig(16, 0, Policy.ALLKEYS_S3FIFO, 5, null);
   }

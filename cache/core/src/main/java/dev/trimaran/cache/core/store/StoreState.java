@@ -27,23 +27,26 @@ final class StoreState {
   final Slots slots;
   final boolean isShared;
 
-  /** By virtual node: whether this node is its primary. Only then do entries expire or give way. */
+  /**
+   * For each virtual node, whether this node is its primary. Only the primary expires or evicts
+   * entries.
+   */
   final boolean[] owned;
 
-  /** The virtual node that commands on a whole database work on, or {@link VNodeStore#OWNED}. */
+  /** The virtual node to which whole-database commands apply, or {@link VNodeStore#OWNED}. */
   int scope = VNodeStore.OWNED;
 
-  /** Grows whenever entries are removed. */
+  /** A counter that increases whenever entries are removed. */
   long removals;
 
-  /** Whether a copy of the virtual node in scope has no room. */
+  /** Whether a replica of the virtual node in scope is out of memory. */
   boolean fullElsewhere;
 
   long now;
   int clock;
   long maxBytes;
 
-  /** The heap that the process has for all databases, in bytes. */
+  /** The heap budget for all databases, in bytes. */
   long memory = Long.MAX_VALUE;
 
   Policy policy;
@@ -53,19 +56,19 @@ final class StoreState {
   long expired;
   long evicted;
 
-  /** The listener gets a report of each entry that grows to this many bytes. */
+  /** The size in bytes at which an entry is reported to the listener. */
   long reportFrom = Long.MAX_VALUE;
 
-  /** Whether lookups and writes count as uses of their entries. */
+  /** Whether lookups and writes update the access statistics of entries. */
   boolean countsUses = true;
 
   /** See {@link Store#frozen(boolean)}. */
   boolean frozen;
 
-  /** The key of the last entry that grew so large that it may exceed the limit by itself. */
+  /** The key of the last entry that grew so large that it alone may exceed the limit. */
   @Nullable DatabaseKey oversized;
 
-  /** Whether a log has cleaning to do. */
+  /** Whether any log has pending cleaning work. */
   boolean inDebt;
 
   /** Bytes of records allocated since the last {@link Store#makeRoom}. */
@@ -91,7 +94,7 @@ final class StoreState {
     samples = config.samples();
   }
 
-  /** The limit in force: the smaller of {@code maxmemory} and the share of the heap. */
+  /** Returns the effective limit: the smaller of {@code maxmemory} and the heap budget. */
   long capacity() {
     return maxBytes == 0 ? memory : Math.min(maxBytes, memory);
   }
@@ -100,7 +103,7 @@ final class StoreState {
     return owned[hasher.vnode(hash)];
   }
 
-  /** Whether this node is the primary of the entry at a place. */
+  /** Returns whether this node is the primary for an entry. */
   boolean owns(Records records, long place) {
     return !isShared
         || owned[
@@ -112,7 +115,10 @@ final class StoreState {
     return scope == VNodeStore.OWNED ? owned[vnode] : scope == vnode;
   }
 
-  /** A cheap random number (Marsaglia's xorshift), fast enough for each lookup. */
+  /**
+   * Returns a random number from Marsaglia's xorshift generator, which is cheap enough to call on
+   * every lookup.
+   */
   int roll() {
     dice ^= dice << 13;
     dice ^= dice >>> 7;
@@ -120,7 +126,7 @@ final class StoreState {
     return (int) (dice >>> 32);
   }
 
-  /** Arms the timer of the page at that place, unless it fires earlier anyway. */
+  /** Arms the timer of the page that contains the entry, unless it is already due earlier. */
   void armTimer(long place, long deadlineMs) {
     int timer = slabs.of(place).timer(Records.offset(place));
     long due = deadlineMs + 1;
@@ -131,19 +137,19 @@ final class StoreState {
     }
   }
 
-  /** Whether S3-FIFO remembers that it evicted the key of that hash a short time ago. */
+  /** Returns whether the key with this hash is in the ghost queue of S3-FIFO. */
   boolean isGhost(long hash) {
     return policy.ranking() == Policy.Ranking.QUEUES && ghosts.remembers(hash);
   }
 
-  /** Remembers a key that S3-FIFO evicted from its small queue. */
+  /** Adds a key that S3-FIFO evicted from its small queue to the ghost queue. */
   void addGhost(long hash) {
     long before = ghosts.bytes();
     ghosts.add(hash);
     ledger.add(ghosts.bytes() - before);
   }
 
-  /** Sets how many ghosts are remembered: as many as there are entries. */
+  /** Sizes the ghost queue to match the number of entries. */
   void fitGhosts(long count) {
     long before = ghosts.bytes();
     ghosts.fit(count);
@@ -155,7 +161,9 @@ final class StoreState {
     ghosts.clear();
   }
 
-  /** Bytes held for all databases together: timers and ghosts. */
+  /**
+   * Returns the memory used by structures that all databases share: the timers and the ghost queue.
+   */
   long sharedBytes() {
     return wheel.bytes() + ghosts.bytes();
   }
@@ -168,7 +176,7 @@ final class StoreState {
     return Use.fresh(policy.ranking(), clock);
   }
 
-  /** The use word of an entry after a use now. */
+  /** Returns an entry's access statistics after an access at the current time. */
   int used(int use) {
     return !countsUses
         ? use
