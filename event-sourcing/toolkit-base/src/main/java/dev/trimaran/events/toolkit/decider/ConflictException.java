@@ -13,11 +13,10 @@ public final class ConflictException extends RuntimeException {
   public ConflictException(String scope, int attempts) {
     super(
         String.format(
-                Locale.ROOT,
-                "%s was changed by others during each of %d attempts: give the command again, or"
-                    + " allow more",
-                scope,
-                attempts)
-            + " attempts in the retry policy");
+            Locale.ROOT,
+            "%s was modified concurrently during each of %d attempts: retry the command, or allow"
+                + " more attempts in the retry policy",
+            scope,
+            attempts));
   }
 }

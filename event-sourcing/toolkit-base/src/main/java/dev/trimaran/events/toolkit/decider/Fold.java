@@ -88,7 +88,8 @@ final class Fold<S, E> {
     last = page.last();
     if (last == Page.ENDED) {
       throw new EventLogException(
-          EventLogException.Kind.INVALID, scope + " was deleted for ever: use another name");
+          EventLogException.Kind.INVALID,
+          scope + " was permanently deleted: use a different stream name");
     }
     return found || (id != null && isOlder(id));
   }

@@ -21,8 +21,9 @@ public record RetryPolicy(int attempts, Duration first, Duration longest) {
   public static final RetryPolicy NONE = new RetryPolicy(1, Duration.ZERO, Duration.ZERO);
 
   public RetryPolicy {
-    Checks.argument(attempts >= 1, "there is at least one attempt");
-    Checks.argument(!first.isNegative() && !longest.isNegative(), "a pause is not negative");
+    Checks.argument(attempts >= 1, "attempts must be at least 1");
+    Checks.argument(
+        !first.isNegative() && !longest.isNegative(), "retry delays must not be negative");
   }
 
   /** A random pause, so that two writers that have met do not meet again. */

@@ -101,7 +101,7 @@ sealed interface Scope {
 
     @Override
     public String toString() {
-      return "what " + query + " matches";
+      return "the set of events matching " + query;
     }
   }
 }

@@ -22,7 +22,7 @@ public record ProposedEvent(
     List<String> tags) {
 
   public ProposedEvent {
-    Checks.argument(!type.isEmpty(), "an event has a type");
+    Checks.argument(!type.isEmpty(), "the event type must not be empty");
     tags = List.copyOf(tags);
   }
 }

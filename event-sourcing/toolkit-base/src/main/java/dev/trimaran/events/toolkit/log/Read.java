@@ -18,9 +18,9 @@ public record Read(
   public static final int MAX_EVENTS = 4096;
 
   public Read {
-    Checks.argument(from >= 0, "events are counted from 0");
+    Checks.argument(from >= 0, "the revision or position to read from must not be negative");
     Checks.argument(
-        maxEvents > 0 && maxEvents <= MAX_EVENTS, "a page has 1 to " + MAX_EVENTS + " events");
+        maxEvents > 0 && maxEvents <= MAX_EVENTS, "maxEvents must be between 1 and " + MAX_EVENTS);
   }
 
   /** A stream from its first event on. */

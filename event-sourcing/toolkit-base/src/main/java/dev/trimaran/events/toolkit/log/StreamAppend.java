@@ -11,7 +11,7 @@ import java.util.List;
 public record StreamAppend(String stream, ExpectedRevision expected, List<ProposedEvent> events) {
 
   public StreamAppend {
-    Checks.argument(!stream.isEmpty(), "a stream has a name");
+    Checks.argument(!stream.isEmpty(), "the stream name must not be empty");
     events = List.copyOf(events);
   }
 }

@@ -133,7 +133,7 @@ public final class MemoryEventLog implements EventLog {
 
   @Override
   public synchronized void truncate(String name, long before) {
-    Checks.argument(before >= 0, "revisions are counted from 0");
+    Checks.argument(before >= 0, "the revision to truncate before must not be negative");
     MemoryLimits.name(name);
     stream(name).truncate(before);
   }
@@ -189,7 +189,7 @@ public final class MemoryEventLog implements EventLog {
   @Override
   public synchronized boolean awaitBeyond(long position, Duration timeout)
       throws InterruptedException {
-    Checks.argument(!timeout.isNegative(), "a time to wait is not negative");
+    Checks.argument(!timeout.isNegative(), "the timeout must not be negative");
     if (Thread.interrupted()) {
       throw new InterruptedException("interrupted while waiting for events");
     }

@@ -33,7 +33,7 @@ final class MemoryLimits {
    * @throws EventLogException with the limit that is exceeded
    */
   static void check(Append append) {
-    check(!append.writes().isEmpty(), "an append names a stream");
+    check(!append.writes().isEmpty(), "an append must write to at least one stream");
     long events = 0;
     long bytes = 0;
     for (StreamAppend write : append.writes()) {
@@ -45,10 +45,10 @@ final class MemoryLimits {
     }
     check(
         events <= APPEND_EVENTS,
-        events + " events in one append: appendEvents allows " + APPEND_EVENTS);
+        "the append has " + events + " events, but the appendEvents limit is " + APPEND_EVENTS);
     check(
         bytes <= APPEND_BYTES,
-        "an append of " + bytes + " bytes: appendBytes allows " + APPEND_BYTES);
+        "the append has " + bytes + " bytes, but the appendBytes limit is " + APPEND_BYTES);
     if (append.condition() != null) {
       check(append.condition().none());
     }
@@ -61,7 +61,7 @@ final class MemoryLimits {
     }
     check(
         terms <= EventQuery.MAX_TERMS,
-        "a query of " + terms + " types and tags: it may have " + EventQuery.MAX_TERMS);
+        "the query has " + terms + " types and tags, but the maximum is " + EventQuery.MAX_TERMS);
   }
 
   /**
@@ -71,23 +71,23 @@ final class MemoryLimits {
    */
   static void name(String stream) {
     boolean taken = TAKEN.contains(stream) || OPEN.stream().anyMatch(stream::startsWith);
-    check(
-        !taken, "nobody can write to the stream \"" + stream + "\": a cluster reserves that name");
-    text("the name of a stream", stream);
+    check(!taken, "cannot write to the stream \"" + stream + "\": the name is reserved");
+    text("the stream name", stream);
   }
 
   private static long event(ProposedEvent event) {
-    text("the type of an event", event.type());
+    text("the event type", event.type());
     check(
         event.tags().size() <= TAGS,
-        event.tags().size() + " tags of one event: tags allows " + TAGS);
+        "the event has " + event.tags().size() + " tags, but the tags limit is " + TAGS);
     for (String tag : event.tags()) {
-      check(!tag.isEmpty(), "a tag is not empty");
+      check(!tag.isEmpty(), "a tag must not be empty");
       text("a tag", tag);
     }
     long bytes = (long) event.data().length + event.metadata().length;
     check(
-        bytes <= EVENT_BYTES, "an event of " + bytes + " bytes: eventBytes allows " + EVENT_BYTES);
+        bytes <= EVENT_BYTES,
+        "the event has " + bytes + " bytes, but the eventBytes limit is " + EVENT_BYTES);
     return bytes;
   }
 
@@ -95,7 +95,7 @@ final class MemoryLimits {
     int bytes = text.getBytes(UTF_8).length;
     check(
         bytes <= STREAM_NAME_BYTES,
-        what + " of " + bytes + " bytes: streamNameBytes allows " + STREAM_NAME_BYTES);
+        what + " has " + bytes + " bytes, but the streamNameBytes limit is " + STREAM_NAME_BYTES);
   }
 
   private static void check(boolean kept, String fault) {

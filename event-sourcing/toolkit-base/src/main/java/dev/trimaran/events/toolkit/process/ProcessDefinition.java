@@ -41,7 +41,9 @@ public final class ProcessDefinition<S, E> {
   private ProcessLimits limits = ProcessLimits.DEFAULT;
 
   private ProcessDefinition(String name, Decider<Input<E>, S, Action> decider) {
-    Checks.argument(!name.isEmpty() && !name.contains("-"), "a process has a name without dashes");
+    Checks.argument(
+        !name.isEmpty() && !name.contains("-"),
+        "the process name must not be empty or contain dashes");
     this.name = name;
     this.decider = decider;
   }
@@ -110,7 +112,7 @@ public final class ProcessDefinition<S, E> {
 
   /** Sets the time after which another worker takes over from a silent one. */
   public ProcessDefinition<S, E> lease(Duration silence) {
-    Checks.argument(silence.isPositive(), "a lease lasts");
+    Checks.argument(silence.isPositive(), "the lease duration must be positive");
     var more = new ProcessDefinition<>(this);
     more.lease = Timeouts.clamp(silence);
     return more;
@@ -164,7 +166,7 @@ public final class ProcessDefinition<S, E> {
       }
     }
     throw new IllegalStateException(
-        "no decider carries out a %s of the process %s: add one with ProcessDefinition.commands"
+        "no decider is registered for the command %s of the process %s: add one with ProcessDefinition.commands"
             .formatted(command.getClass().getName(), name));
   }
 

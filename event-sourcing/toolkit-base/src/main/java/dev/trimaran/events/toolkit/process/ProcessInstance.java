@@ -147,10 +147,9 @@ final class ProcessInstance<S, E> {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              """
-              process %s has %d steps, and more are not allowed: raise ProcessLimits.steps and retry it; \
-              have such a process end earlier, and another begin\
-              """,
+              "process %s has reached the limit of %d steps: raise ProcessLimits.steps and retry"
+                  + " the process; to avoid this, end long-running processes earlier and start new"
+                  + " ones",
               process,
               steps.size()));
     }
@@ -159,10 +158,8 @@ final class ProcessInstance<S, E> {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              """
-              process %s would have %d open deadlines, and %d are allowed: cancel those that do not matter, \
-              or raise ProcessLimits.deadlines, then retry it\
-              """,
+              "process %s would have %d pending deadlines, but the limit is %d: cancel unneeded"
+                  + " deadlines or raise ProcessLimits.deadlines, then retry the process",
               process,
               open,
               limits.deadlines()));

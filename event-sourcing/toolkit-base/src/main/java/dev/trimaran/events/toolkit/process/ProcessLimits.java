@@ -15,7 +15,7 @@ public record ProcessLimits(int steps, int deadlines) {
   public static final ProcessLimits DEFAULT = new ProcessLimits(10_000, 1_000);
 
   public ProcessLimits {
-    Checks.argument(steps > 0, "a process has at least one step");
-    Checks.argument(deadlines >= 0, "a process has 0 or more deadlines");
+    Checks.argument(steps > 0, "the step limit must be at least 1");
+    Checks.argument(deadlines >= 0, "the deadline limit must not be negative");
   }
 }

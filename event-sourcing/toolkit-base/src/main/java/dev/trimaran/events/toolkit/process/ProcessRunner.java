@@ -101,7 +101,8 @@ final class ProcessRunner<S, E> {
         throw new IllegalStateException(
             String.format(
                 Locale.ROOT,
-                "the process answers each refusal with another refused command, %d times by now",
+                "the process had %d commands rejected in a row: it responds to each rejection with"
+                    + " another command that is rejected",
                 MAX_REFUSALS));
       }
       Delivery<E> delivery = waiting.remove();
@@ -143,7 +144,7 @@ final class ProcessRunner<S, E> {
           // A command whose refusal is recorded stays refused, even if it would succeed now.
           String reason =
               instance.stepOf(refusal) != null
-                  ? "it was refused before"
+                  ? "the command was already rejected"
                   : decided.context().call(() -> carryOutCommand(stream, command, id));
           if (reason != null) {
             refusals.add(

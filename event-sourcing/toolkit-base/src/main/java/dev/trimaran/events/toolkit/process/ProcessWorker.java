@@ -67,7 +67,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       EventSerializer events,
       CommandHandler handler,
       InstantSource clock) {
-    Checks.argument(!definition.events().isEmpty(), "a process follows at least one event");
+    Checks.argument(
+        !definition.events().isEmpty(),
+        "the process definition must follow at least one event class: call"
+            + " ProcessDefinition.follows");
     this.definition = definition;
     this.log = log;
     this.clock = clock;
@@ -89,7 +92,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
 
   /** Starts the worker on a virtual thread, where it runs until it is closed. */
   public synchronized ProcessWorker<S, E> start() {
-    Checks.argument(thread == null, "a worker is started once");
+    Checks.argument(thread == null, "this worker has already been started");
     Checks.argument(!closed, "this worker is closed: create another with EventStore.worker");
     thread = Thread.ofVirtual().name("process " + definition.name()).start(this::run);
     return this;
@@ -130,7 +133,9 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
         try {
           release();
         } finally {
-          failure = new IllegalStateException("the worker has ended, start another: " + e, e);
+          failure =
+              new IllegalStateException(
+                  "the worker has stopped after a fatal error and must be replaced: " + e, e);
           failed(e);
         }
         throw e;
@@ -159,7 +164,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
         ? Optional.ofNullable(own)
         : Optional.of(
             new IllegalStateException(
-                "process %s of %s is stuck, mend and retry it: %s"
+                "process %s of %s is stuck; fix the cause and retry the process: %s"
                     .formatted(one.key(), definition.name(), one.reason())));
   }
 
@@ -202,7 +207,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       try {
         call.accept(listener);
       } catch (RuntimeException e) {
-        LOG.log(System.Logger.Level.WARNING, "a listener of processes has failed", e);
+        LOG.log(System.Logger.Level.WARNING, "a process listener threw an exception", e);
       }
     }
   }

@@ -62,7 +62,7 @@ final class StuckProcesses {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              "%d processes are stuck already: mend what stops them and retry them",
+              "%d processes are already stuck: fix the cause and retry them",
               stuck.size()),
           reason);
     }
@@ -71,13 +71,13 @@ final class StuckProcesses {
     changed();
     LOG.log(
         System.Logger.Level.ERROR,
-        "process %s of %s is stuck until it is mended and retried".formatted(key, definition),
+        "process %s of %s is stuck: fix the cause and retry the process".formatted(key, definition),
         reason);
     reasons.accept(reason);
     try {
       listener.accept(one);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "a listener failed that was to hear of " + one, e);
+      LOG.log(System.Logger.Level.WARNING, "the onStuck listener threw an exception for " + one, e);
     }
   }
 

@@ -67,10 +67,9 @@ final class Database {
     });
     if (!read(ProjectionRegistry::isThere) || !isShared()) {
       throw new ProjectionException(
-          """
-          a database in memory is gone with its connection, and projections use several: for H2 write \
-          jdbc:h2:mem:NAME;DB_CLOSE_DELAY=-1, for SQLite name a file\
-          """);
+          "this in-memory database is not shared between connections, but projections use several"
+              + " connections: for H2 use jdbc:h2:mem:NAME;DB_CLOSE_DELAY=-1, and for SQLite use a"
+              + " file");
     }
   }
 

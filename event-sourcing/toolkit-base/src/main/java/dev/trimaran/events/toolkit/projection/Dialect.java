@@ -50,7 +50,7 @@ enum Dialect {
       case "PostgreSQL" -> POSTGRESQL;
       default ->
           throw new ProjectionException(
-              "read models live in SQLite, H2 or PostgreSQL, and this is " + product);
+              "unsupported database " + product + ": read models require SQLite, H2 or PostgreSQL");
     };
   }
 

@@ -12,7 +12,7 @@ final class FencedException extends SQLException {
     super(
         String.format(
             Locale.ROOT,
-            "another process has taken projection %s over after epoch %d",
+            "another process has taken over projection %s, so epoch %d is no longer valid",
             owner.projection(),
             owner.epoch()));
   }

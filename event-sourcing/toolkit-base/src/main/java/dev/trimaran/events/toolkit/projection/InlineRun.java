@@ -70,7 +70,7 @@ final class InlineRun implements RunningProjection {
         context.reporter().failed(projection.name(), e);
         if (deadline - System.nanoTime() <= 0) {
           throw new ProjectionException(
-              "projection %s does not go on: %s".formatted(projection.name(), e.getMessage()), e);
+              "projection %s cannot continue: %s".formatted(projection.name(), e.getMessage()), e);
         }
         waits.sleep(Backoff.FOREVER.pause(++failed));
       }

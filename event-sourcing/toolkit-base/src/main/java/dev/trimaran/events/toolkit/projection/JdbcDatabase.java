@@ -39,10 +39,7 @@ public record JdbcDatabase(String url) implements DataSource {
   private static ProjectionException refused(String url, @Nullable SQLException reason) {
     String plain = LOGIN.matcher(url.replaceFirst("[?;].*", "")).replaceFirst("$1***@");
     return new ProjectionException(
-        """
-        no driver takes the address %s: write jdbc:sqlite:FILE, jdbc:h2:FILE or \
-        jdbc:postgresql://HOST/DATABASE?user=NAME&password=WORD, and have its driver on the class path\
-        """
+        "no JDBC driver accepts the URL %s: use jdbc:sqlite:FILE, jdbc:h2:FILE or jdbc:postgresql://HOST/DATABASE?user=NAME&password=WORD, and make sure that the driver is on the class path"
             .formatted(plain),
         reason);
   }
@@ -59,17 +56,17 @@ public record JdbcDatabase(String url) implements DataSource {
 
   @Override
   public PrintWriter getLogWriter() throws SQLException {
-    throw new SQLFeatureNotSupportedException("it has no log");
+    throw new SQLFeatureNotSupportedException("this data source does not support logging");
   }
 
   @Override
   public void setLogWriter(PrintWriter out) throws SQLException {
-    throw new SQLFeatureNotSupportedException("it has no log");
+    throw new SQLFeatureNotSupportedException("this data source does not support logging");
   }
 
   @Override
   public void setLoginTimeout(int seconds) throws SQLException {
-    throw new SQLFeatureNotSupportedException("set the timeout of logins in the address");
+    throw new SQLFeatureNotSupportedException("set the login timeout in the JDBC URL instead");
   }
 
   @Override
@@ -79,12 +76,12 @@ public record JdbcDatabase(String url) implements DataSource {
 
   @Override
   public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-    throw new SQLFeatureNotSupportedException("it has no log");
+    throw new SQLFeatureNotSupportedException("this data source does not support logging");
   }
 
   @Override
   public <T> T unwrap(Class<T> type) throws SQLException {
-    throw new SQLException("there is no " + type.getName() + " behind an address");
+    throw new SQLException("this data source does not wrap a " + type.getName());
   }
 
   @Override

@@ -36,7 +36,7 @@ final class LiveRun implements RunningProjection {
   LiveRun(ProjectionContext context, Projection projection) {
     if (!projection.tables().isEmpty()) {
       throw new ProjectionException(
-          "projection %s has tables, which need a checkpoint: run it async or inline"
+          "projection %s has tables, so it needs a checkpoint and cannot run live: run it async or inline"
               .formatted(projection.name()));
     }
     this.context = context;

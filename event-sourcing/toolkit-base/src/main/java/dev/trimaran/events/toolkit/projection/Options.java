@@ -25,9 +25,10 @@ public record Options(Duration lease, int batch, Backoff poison) {
 
   public Options {
     lease = Timeouts.clamp(lease);
-    Checks.argument(lease.toMillis() >= 1, "a lease has at least a millisecond");
+    Checks.argument(lease.toMillis() >= 1, "the lease duration must be at least 1 ms");
     Checks.argument(
-        batch >= 1 && batch <= Read.MAX_EVENTS, "a batch has 1 to " + Read.MAX_EVENTS + " events");
+        batch >= 1 && batch <= Read.MAX_EVENTS,
+        "the batch size must be between 1 and " + Read.MAX_EVENTS + " events");
   }
 
   public Options withLease(Duration other) {

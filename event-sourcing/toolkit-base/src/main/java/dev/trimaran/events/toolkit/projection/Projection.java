@@ -59,7 +59,7 @@ public final class Projection {
   public static Projection named(String name) {
     Checks.argument(
         NAME.matcher(name).matches(),
-        "a projection is named by a letter and up to 99 letters, digits, '_', '.' and '-'");
+        "a projection name must be a letter followed by up to 99 letters, digits, '_', '.' or '-'");
     return new Projection(name, 1, List.of(), Map.of(), Map.of());
   }
 
@@ -90,7 +90,7 @@ public final class Projection {
     for (String index : TableNames.indexes(more)) {
       if (!TableNames.mentions(index, tables)) {
         throw new ProjectionException(
-            "index %s needs its table in braces in its name, as {balances}_amount: a rebuild makes another"
+            "the name of index %s must include its table in braces, as in {balances}_amount, because a rebuild creates a second index"
                 .formatted(index));
       }
     }
@@ -152,7 +152,7 @@ public final class Projection {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
-              "projection %s is defined in version %d, its tables were filled by version %d: rebuild it",
+              "projection %s is at version %d, but its tables were built by version %d: rebuild it",
               name,
               version,
               filledBy));
@@ -168,11 +168,9 @@ public final class Projection {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
-              """
-              this instance has version %d of projection %s, which is older than version %d in the \
-              database, so it leaves the tables alone: upgrade or stop this instance. To roll back \
-              on purpose, give the old definition a version above %d\
-              """,
+              "this instance has version %d of projection %s, which is older than version %d in the"
+                  + " database, so it will not modify the tables: upgrade or stop this instance. To"
+                  + " roll back deliberately, give the old definition a version above %d",
               version,
               name,
               filledBy,
@@ -184,7 +182,9 @@ public final class Projection {
   EventQuery query(EventSerializer events) {
     List<String> wanted = new ArrayList<>(types.keySet());
     classes.keySet().forEach(event -> wanted.addAll(events.typesOf(event)));
-    Checks.argument(!wanted.isEmpty(), "projection " + name + " deals with no event");
+    Checks.argument(
+        !wanted.isEmpty(),
+        "projection " + name + " handles no events: add a handler with on or onType");
     return new EventQuery(List.of(new EventQuery.Item(wanted, List.of())));
   }
 

@@ -13,7 +13,7 @@ public final class ProjectionException extends RuntimeException {
   static ProjectionException ofSchema(String projection, ProjectionException reason) {
     var failure =
         new ProjectionException(
-            "projection %s cannot go on, because its tables cannot be created: %s"
+            "projection %s cannot continue because its tables cannot be created: %s"
                 .formatted(projection, reason.getMessage()),
             reason.getCause());
     failure.ofSchema = true;

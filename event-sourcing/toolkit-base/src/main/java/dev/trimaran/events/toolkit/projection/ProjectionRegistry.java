@@ -107,10 +107,8 @@ final class ProjectionRegistry {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
-              """
-              the tables trimaran_* of this database have format %d, and this release knows up to %d: \
-              a later release made them, use that one or a newer\
-              """,
+              "the trimaran_* tables in this database have format %d, but this release supports"
+                  + " formats up to %d: use the release that created them or a newer one",
               format.getFirst(),
               FORMAT));
     }
@@ -184,7 +182,8 @@ final class ProjectionRegistry {
       update(db, insert, values);
     } catch (SQLException e) {
       if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
-        throw new SQLTransientException("another process creates the same row at this moment", e);
+        throw new SQLTransientException(
+            "another process is inserting the same row concurrently", e);
       }
       throw e;
     }

@@ -48,14 +48,14 @@ final class ProjectionReporter {
 
   /** Reports that a live projection has skipped an event for good. */
   void passedOver(String projection, RecordedEvent event, Throwable reason) {
-    String message = "projection " + projection + " skips ";
+    String message = "projection " + projection + " skipped ";
     LOG.log(System.Logger.Level.ERROR, message + Quarantine.describe(event, reason), reason);
     failed(projection, reason);
   }
 
   /** Reports that the whole projection has stopped. */
   void stopped(String projection, Throwable reason) {
-    String message = "projection " + projection + " has stopped, and is tried again";
+    String message = "projection " + projection + " failed and will be retried";
     LOG.log(System.Logger.Level.WARNING, message, reason);
   }
 
@@ -83,7 +83,7 @@ final class ProjectionReporter {
     try {
       listener.run();
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "a listener of projections has failed", e);
+      LOG.log(System.Logger.Level.WARNING, "a projection listener threw an exception", e);
     }
   }
 }

@@ -181,7 +181,7 @@ public final class Projector {
   private static int checked(int workers) {
     Checks.argument(
         workers >= 1 && workers <= Partition.MAX_PARTS,
-        "there are 1 to " + Partition.MAX_PARTS + " workers");
+        "the number of workers must be between 1 and " + Partition.MAX_PARTS);
     return workers;
   }
 

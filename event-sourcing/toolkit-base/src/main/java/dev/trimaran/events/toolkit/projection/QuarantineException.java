@@ -10,7 +10,7 @@ public final class QuarantineException extends RuntimeException {
 
   QuarantineException(String projection, Quarantined stream) {
     super(
-        "projection %s leaves stream %s out: mend what failed and retry the stream, or skip the event (%s)"
+        "projection %s has quarantined stream %s: fix the cause and retry the stream, or skip the event (%s)"
             .formatted(projection, stream.stream(), stream.error()));
   }
 }

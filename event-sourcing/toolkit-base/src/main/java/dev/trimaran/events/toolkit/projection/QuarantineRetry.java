@@ -46,8 +46,8 @@ final class QuarantineRetry {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,
-                "event %d of %s has not failed, it waits since a retry was interrupted: retry, skip"
-                    + " nothing",
+                "event %d of %s has not failed and is waiting only because a retry was interrupted:"
+                    + " retry the stream instead of skipping the event",
                 waits.revision(),
                 stream));
       }
@@ -70,7 +70,7 @@ final class QuarantineRetry {
         .findFirst()
         .orElseThrow(() ->
             new ProjectionException(
-                "stream %s is not in quarantine of projection %s"
+                "stream %s is not in quarantine for projection %s"
                     .formatted(stream, projection.name())));
   }
 
@@ -94,7 +94,7 @@ final class QuarantineRetry {
     Exception refused = settle(writer, List.of(), db -> Quarantine.remove(db, owner, stream));
     if (refused != null) {
       throw new ProjectionException(
-          "all events of %s are handled, but it cannot leave quarantine: retry it"
+          "all events of %s were handled, but the stream could not be removed from quarantine: retry it"
               .formatted(stream),
           refused);
     }

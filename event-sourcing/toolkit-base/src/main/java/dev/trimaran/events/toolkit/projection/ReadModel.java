@@ -117,7 +117,8 @@ public final class ReadModel {
   public void effect(String topic, String payload) {
     if (owner.equals(LiveRun.NOBODY)) {
       throw new ProjectionException(
-          "a live projection has no effects, for many may run it: run it async or inline");
+          "a live projection cannot have effects, because every process that runs it would deliver"
+              + " them: run it async or inline");
     }
     if (silent) {
       return;

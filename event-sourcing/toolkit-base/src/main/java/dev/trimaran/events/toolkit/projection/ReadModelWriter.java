@@ -151,7 +151,8 @@ final class ReadModelWriter implements AutoCloseable {
       boolean toBlame = !Dialect.isTransient(e) && db.isValid(SECONDS_TO_ANSWER);
       Database.rollback(db, e);
       if (!toBlame) {
-        throw new SQLTransientException("the database did not take a batch: " + e.getMessage(), e);
+        throw new SQLTransientException(
+            "cannot write a batch to the database: " + e.getMessage(), e);
       }
       model.discard();
       return e;
@@ -196,7 +197,7 @@ final class ReadModelWriter implements AutoCloseable {
     try {
       task.projection().apply(event, task.context().events(), model);
     } catch (Error e) {
-      throw new ProjectionException("its handler ended with " + e, e);
+      throw new ProjectionException("the event handler threw " + e, e);
     }
   }
 

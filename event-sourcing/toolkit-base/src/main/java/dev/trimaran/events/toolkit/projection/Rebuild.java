@@ -86,7 +86,7 @@ final class Rebuild {
       while (!swap(current, next)) {
         if (!SWAPS.again(++failed)) {
           throw new ProjectionException(
-              "the rebuild of %s is complete, but readers hold the old tables: end their transactions"
+              "the rebuild of %s is complete, but readers hold locks on the old tables: end their transactions and rebuild again"
                   .formatted(projection.name()));
         }
         waits.sleep(SWAPS.pause(failed));
@@ -122,10 +122,9 @@ final class Rebuild {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,
-                """
-                the rebuild of %s is slower than what arrives, and was %d positions behind at best: \
-                give it more workers, or run it when less is written\
-                """,
+                "the rebuild of %s cannot keep up with new events and was still %d positions behind"
+                    + " at its closest: give it more workers, or run it when the write load is"
+                    + " lower",
                 projection.name(),
                 closest));
       }
@@ -137,7 +136,8 @@ final class Rebuild {
     List<Long> stands = generations.positions(next);
     if (stands.isEmpty()) {
       throw new ProjectionException(
-          "another rebuild of %s has begun and removed this one".formatted(projection.name()));
+          "this rebuild of %s was canceled because another rebuild has started"
+              .formatted(projection.name()));
     }
     return stands;
   }
@@ -149,7 +149,8 @@ final class Rebuild {
     boolean done = false;
     try {
       if (taken.generation() != current.generation()) {
-        throw new ProjectionException("another rebuild of " + projection.name() + " was faster");
+        throw new ProjectionException(
+            "another rebuild of " + projection.name() + " finished first");
       }
       List<Long> stands = generations.positions(current);
       fill(current, next, Collections.nCopies(checkpointsOf(next).size(), Collections.min(stands)));
@@ -219,7 +220,8 @@ final class Rebuild {
       switch (e.getCause()) {
         case SQLException failure -> throw failure;
         case RuntimeException failure -> throw failure;
-        case null, default -> throw new ProjectionException("a part of the rebuild has ended", e);
+        case null, default ->
+            throw new ProjectionException("a rebuild worker stopped unexpectedly", e);
       }
     }
   }

@@ -66,7 +66,10 @@ final class ReportingRun implements RunningProjection {
     try {
       log.report(report);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.DEBUG, "the report of " + report.name() + " was not taken", e);
+      LOG.log(
+          System.Logger.Level.DEBUG,
+          "cannot report the progress of projection " + report.name(),
+          e);
     }
   }
 
