@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The event store of an application: an {@link EventLog} with the application's own classes as
- * events. Calls block, so make them on virtual threads.
+ * An application's view of the event store: an {@link EventLog} whose events are instances of the
+ * application's own classes. All calls block, so they are best made from virtual threads.
  *
  * <pre>{@code
  * var store = EventStore.over(log, JsonEvents.of(BankEvent.class));
@@ -56,24 +56,25 @@ public final class EventStore implements AutoCloseable {
     this.handler = new CommandHandler(log, events, retries, snapshots);
   }
 
-  /** An event store over a log. Closing the store closes the log. */
+  /** Creates an event store on top of the given log. Closing the store closes the log. */
   public static EventStore over(EventLog log, EventSerializer events) {
     return new EventStore(log, events, RetryPolicy.DEFAULT, Snapshots.NONE, List.of());
   }
 
-  /** The same store with another policy for conflicts. */
+  /** Returns a store that uses the same log and retries conflicts according to the given policy. */
   public EventStore retrying(RetryPolicy policy) {
     return new EventStore(log, events, policy, snapshots, listeners);
   }
 
   /**
-   * The same store with snapshots of these states, so that it does not read all events each time.
+   * Returns a store that uses the same log and keeps snapshots of the given state types, so that it
+   * does not have to read a whole stream for every command.
    */
   public EventStore keeping(Snapshots states) {
     return new EventStore(log, events, retries, states, listeners);
   }
 
-  /** The same store with one more listener, which its {@linkplain #worker workers} report to. */
+  /** Returns a store whose {@linkplain #worker workers} also report to the given listener. */
   public EventStore reportingTo(ProcessListener listener) {
     List<ProcessListener> more = new ArrayList<>(listeners);
     more.add(listener);
@@ -81,17 +82,19 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Decides a command with the events of a stream, and appends the new events to it.
+   * Handles a command: rebuilds the state from the stream's events, calls the decider, and appends
+   * the resulting events to the stream.
    *
-   * @throws dev.trimaran.events.toolkit.decider.ConflictException when each attempt met a conflict
+   * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
+   *     a concurrent write
    */
   public <C, S, E> Decision<S, E> handle(String stream, Decider<C, S, E> decider, C command) {
     return handler.handle(stream, decider, command, null);
   }
 
   /**
-   * As {@link #handle(String, Decider, Object)}, for a command with an id. A command that was
-   * carried out before with the same id is not decided again.
+   * Handles a command like {@link #handle(String, Decider, Object)}, but idempotently. If a command
+   * with the same id has already written events, the decider is not called again.
    */
   public <C, S, E> Decision<S, E> handle(
       String stream, Decider<C, S, E> decider, C command, UUID id) {
@@ -99,31 +102,32 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Decides a command with all events that match a query, and writes the new events unless another
-   * matching event was written meanwhile.
+   * Handles a command using all events that match a query (a dynamic consistency boundary). The
+   * resulting events are appended only if no other matching event has been written in the meantime.
    *
-   * @throws dev.trimaran.events.toolkit.decider.ConflictException when each attempt met a conflict
+   * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
+   *     a concurrent write
    */
   public <C, S, E> Decision<S, E> decide(Query query, Decider<C, S, E> decider, C command) {
     return handler.handle(query.in(events), decider, command, null);
   }
 
-  /** The present state of a stream. */
+  /** Returns the current state of a stream. */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     return handler.state(stream, decider);
   }
 
   /**
-   * Saves a snapshot of the present state of a stream, whatever the policy.
+   * Saves a snapshot of the current state of a stream, regardless of the snapshot policy.
    *
-   * @return whether a snapshot was saved; false for a stream without events, or a state without
-   *     snapshots
+   * @return whether a snapshot was saved; false if the stream has no events or snapshots are not
+   *     configured for the state's type
    */
   public boolean snapshot(String stream, Decider<?, ?, ?> decider) {
     return handler.keep(stream, decider);
   }
 
-  /** Appends events without a decision. */
+  /** Appends events directly, without calling a decider. */
   public AppendResult append(String stream, ExpectedRevision expected, List<?> happened) {
     List<ProposedEvent> proposed = new ArrayList<>(happened.size());
     UUID id = UUID.randomUUID();
@@ -135,7 +139,7 @@ public final class EventStore implements AutoCloseable {
     return log.append(Append.to(stream, expected, proposed));
   }
 
-  /** All events of a stream. */
+  /** Returns all events of a stream, oldest first. */
   public List<Object> read(String stream) {
     List<Object> found = new ArrayList<>();
     Page page;
@@ -148,24 +152,30 @@ public final class EventStore implements AutoCloseable {
     return found;
   }
 
-  /** Creates a worker for processes that react to the events of this store. Start it to begin. */
+  /**
+   * Creates a worker that runs process managers on the events of this store. The worker does
+   * nothing until it is started.
+   */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes) {
     return worker(processes, InstantSource.system());
   }
 
-  /** As {@link #worker(ProcessDefinition)}, with a clock for deadlines that tests can set. */
+  /**
+   * Creates a worker like {@link #worker(ProcessDefinition)}, using the given clock for deadlines.
+   * Tests can pass a manual clock.
+   */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes, InstantSource clock) {
     var worker = new ProcessWorker<>(processes, log, events, handler, clock);
     listeners.forEach(worker::reportingTo);
     return worker;
   }
 
-  /** The log under this store, with events as bytes. */
+  /** Returns the underlying log, which exposes events as bytes. */
   public EventLog log() {
     return log;
   }
 
-  /** The serializer of this store's events. */
+  /** Returns the serializer for this store's events. */
   public EventSerializer events() {
     return events;
   }

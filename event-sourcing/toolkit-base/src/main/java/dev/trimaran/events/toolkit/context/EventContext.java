@@ -5,34 +5,38 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The context in which events are written: which work they belong to and what caused them. It is
- * passed on automatically: code that reacts to an event runs in the {@linkplain #causedBy event's
- * context}, and the events that it writes have that context in their metadata.
+ * The correlation id, causation id and trace context that are written to the metadata of new
+ * events. The context propagates automatically: code that reacts to an event runs in a context
+ * {@linkplain #causedBy derived from that event}.
  *
- * @param correlationId the same for all events that have one original cause; a new one when empty
+ * @param correlationId the id shared by all events that have the same original cause; if empty, the
+ *     next event starts a new correlation
  * @param causationId the id of the event or command that is the direct cause
- * @param traceParent the current span in the format of W3C's Trace Context
+ * @param traceParent the current span, as a W3C Trace Context {@code traceparent} value
  */
 public record EventContext(
     Optional<String> correlationId, Optional<String> causationId, Optional<String> traceParent) {
 
-  /** No context: the next event starts a new correlation. */
+  /** The empty context. The next event starts a new correlation. */
   public static final EventContext NONE =
       new EventContext(Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** Version, trace, parent and flags. Version ff and ids of only zeros are forbidden. */
+  /** Matches version, trace id, parent id and flags. Version ff and all-zero ids are invalid. */
   private static final Pattern TRACE_PARENT =
       Pattern.compile(
           "(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-.*)?");
 
   private static final ScopedValue<EventContext> CURRENT = ScopedValue.newInstance();
 
-  /** The context of this thread; {@link #NONE} when it has none. */
+  /** Returns the current thread's context, or {@link #NONE} if it has none. */
   public static EventContext current() {
     return CURRENT.orElse(NONE);
   }
 
-  /** The context for reactions to an event. It keeps this correlation. */
+  /**
+   * Returns the context for code that reacts to the given event. The event becomes the cause, and
+   * the correlation id is preserved.
+   */
   public EventContext causedBy(UUID event) {
     return new EventContext(
         Optional.of(correlationId.orElse(event.toString())),
@@ -40,16 +44,19 @@ public record EventContext(
         traceParent);
   }
 
-  /** The same context; if it has no correlation, a new one begins with this event. */
+  /**
+   * Returns this context if it has a correlation id, and otherwise a copy that uses the given event
+   * id as the correlation id.
+   */
   public EventContext begunBy(UUID event) {
     return correlationId.isPresent() ? this : withCorrelationId(event.toString());
   }
 
   /**
-   * The same context within the trace of a caller.
+   * Returns a copy of this context that continues the caller's trace.
    *
-   * @param header {@code traceparent} as received; an invalid one is ignored, as W3C's Trace
-   *     Context demands (section 4.3)
+   * @param header the {@code traceparent} header as received; an invalid value is ignored, as W3C
+   *     Trace Context requires (section 4.3)
    */
   public EventContext withTraceParent(String header) {
     return TRACE_PARENT.matcher(header).matches()
@@ -57,6 +64,7 @@ public record EventContext(
         : this;
   }
 
+  /** Returns a copy of this context with the given correlation id. */
   public EventContext withCorrelationId(String value) {
     return new EventContext(Optional.of(value), causationId, traceParent);
   }

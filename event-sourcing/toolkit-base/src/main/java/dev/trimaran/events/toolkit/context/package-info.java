@@ -1,4 +1,4 @@
-/** The context of events: which work they belong to and what caused them. */
+/** Correlation ids, causation ids and trace context, which are stored in the metadata of events. */
 @NullMarked
 package dev.trimaran.events.toolkit.context;
 

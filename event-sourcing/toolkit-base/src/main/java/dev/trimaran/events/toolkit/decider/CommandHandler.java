@@ -17,11 +17,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out commands. It decides each one with all events in the command's scope, and decides
- * again when another event was written meanwhile.
+ * Executes commands with optimistic concurrency control. The handler rebuilds the state from the
+ * events in the command's scope, calls the decider, and retries if another event was written to the
+ * scope in the meantime.
  *
- * <p>A command can have an id, from which the ids of its events are derived. When it is sent again
- * with the same id, the handler finds its first event and does not decide it a second time.
+ * <p>A command can have an id, from which the ids of its events are derived. If the command is
+ * resent with the same id, the handler finds its first event and does not call the decider again.
  */
 public final class CommandHandler {
 
@@ -30,7 +31,7 @@ public final class CommandHandler {
   private final RetryPolicy retries;
   private final SnapshotStore snapshots;
 
-  /** Without snapshots. */
+  /** Creates a handler that does not use snapshots. */
   public CommandHandler(EventLog log, EventSerializer events, RetryPolicy retries) {
     this(log, events, retries, Snapshots.NONE);
   }
@@ -44,10 +45,11 @@ public final class CommandHandler {
   }
 
   /**
-   * Decides with the events of a stream, and appends to it.
+   * Handles a command using the events of one stream, and appends the resulting events to that
+   * stream.
    *
-   * @param id of the command; null when it will not be sent again
-   * @throws ConflictException when each attempt met a conflict
+   * @param id the command's id, or null if the command will never be resent
+   * @throws ConflictException if every attempt conflicted with a concurrent write
    */
   public <C, S, E> Decision<S, E> handle(
       String stream, Decider<C, S, E> decider, C command, @Nullable UUID id) {
@@ -55,10 +57,10 @@ public final class CommandHandler {
   }
 
   /**
-   * Decides with all events that match a query, in any stream.
+   * Handles a command using the events of all streams that match a query.
    *
-   * @param id of the command; null when it will not be sent again
-   * @throws ConflictException when each attempt met a conflict
+   * @param id the command's id, or null if the command will never be resent
+   * @throws ConflictException if every attempt conflicted with a concurrent write
    */
   public <C, S, E> Decision<S, E> handle(
       EventQuery query, Decider<C, S, E> decider, C command, @Nullable UUID id) {
@@ -78,7 +80,8 @@ public final class CommandHandler {
         fold.keepWhenDue(snapshots);
         return new Decision<>(happened, fold.state(), fold.position());
       }
-      S after = fold.evolved(happened); // events that evolve refuses must not get into the log
+      // Evolve before appending, so that events which evolve() rejects never reach the log.
+      S after = fold.evolved(happened);
       switch (log.append(scope.append(proposed(happened, id), fold.last()))) {
         case AppendResult.Written(_, long position, _) -> {
           fold.keepWhenDue(snapshots);
@@ -97,7 +100,7 @@ public final class CommandHandler {
     return fold;
   }
 
-  /** The present state of a stream. */
+  /** Returns the current state of a stream. */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     Fold<S, E> fold = fold(new Scope.Stream(stream), decider);
     fold.catchUp(null);
@@ -106,7 +109,7 @@ public final class CommandHandler {
   }
 
   /**
-   * Saves a snapshot of the present state of a stream.
+   * Saves a snapshot of the current state of a stream.
    *
    * @return whether a snapshot was saved
    */
@@ -130,7 +133,8 @@ public final class CommandHandler {
   }
 
   /**
-   * The id of an event: a UUID of version 3 (RFC 9562) of the command's id and the event's number.
+   * Derives an event's id from the command's id and the event's index, as a version 3 UUID (RFC
+   * 9562).
    */
   private static UUID eventId(UUID command, int number) {
     ByteBuffer name = ByteBuffer.allocate(20);

@@ -3,8 +3,8 @@ package dev.trimaran.events.toolkit.decider;
 import java.util.Locale;
 
 /**
- * Other writers caused a conflict in each attempt. Nothing was written, and the command can be sent
- * again.
+ * Thrown when every attempt to handle a command conflicted with a concurrent write. Nothing was
+ * written, so the command can be retried.
  */
 public final class ConflictException extends RuntimeException {
 

@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * The decisions of an application, as functions without side effects.
+ * The business logic of an application, expressed as functions without side effects.
  *
- * @param <C> commands
- * @param <S> the state that decisions need; immutable
- * @param <E> events
+ * @param <C> the command type
+ * @param <S> the type of the state that decisions are based on, which must be immutable
+ * @param <E> the event type
  * @see <a href="https://thinkbeforecoding.com/post/2021/12/17/functional-event-sourcing-decider">J.
  *     Chassaing, Functional event sourcing decider</a>
  */
 public interface Decider<C, S, E> {
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   S initial();
 
   /**
-   * Returns the events that a command causes, possibly none. Throws an exception to refuse the
-   * command.
+   * Returns the events that the command produces, which may be none. To reject the command, throw
+   * an exception.
    */
   List<E> decide(C command, S state);
 
-  /** The state after an event. */
+  /** Returns the state that results from applying the event to the given state. */
   S evolve(S state, E event);
 
-  /** A decider of three values. */
+  /** Creates a decider from an initial state and two functions. */
   static <C, S, E> Decider<C, S, E> of(
       S initial, BiFunction<C, S, List<E>> decide, BiFunction<S, E, S> evolve) {
     return new Decider<>() {

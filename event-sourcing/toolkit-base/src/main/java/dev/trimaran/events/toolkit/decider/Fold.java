@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the state of a scope from its events, and reads only new events the next time. */
+/** Builds the state of a scope from its events. Later calls read only the events added since. */
 final class Fold<S, E> {
 
   private final EventLog log;
@@ -29,21 +29,32 @@ final class Fold<S, E> {
   private long last = Page.NONE;
   private long position = -1;
 
-  /** For a stream, the last event in the state; null before the first. */
+  /**
+   * The last event applied to the state. Null before the first event, or if the scope is a query.
+   */
   private @Nullable KnownEvent known;
 
-  /** The snapshot to begin with, until the first page shows whether it belongs to these events. */
+  /**
+   * The snapshot to start from. It is applied once the first page confirms that it matches the
+   * stream.
+   */
   private @Nullable Snapshot<S> snapshot;
 
-  /** Loads a snapshot of the first mapper, which is used only if the events before it are gone. */
+  /**
+   * Loads a snapshot written with the original JSON mapper settings. Such a snapshot is used only
+   * if the events before it have been truncated.
+   */
   private Supplier<@Nullable Snapshot<S>> former = () -> null;
 
-  /** The place where reading began, after the snapshot. */
+  /** The first revision after the snapshot, or 0 if no snapshot was used. */
   private long begin;
 
   private KnownCommands commands = new KnownCommands();
 
-  /** The subjects whose data is in the state. Two are enough to know that there are several. */
+  /**
+   * The data subjects whose data is in the state. At most two are tracked, which is enough to
+   * detect that there are several.
+   */
   private final Set<String> subjects = new HashSet<>();
 
   private @Nullable RecordedEvent newest;
@@ -59,7 +70,7 @@ final class Fold<S, E> {
     this.state = decider.initial();
   }
 
-  /** Begins with the newest snapshot, if there is one, instead of the first event. */
+  /** Starts from the latest snapshot, if there is one, instead of from the first event. */
   void beginAtSnapshot(SnapshotStore snapshots) {
     if (scope instanceof Scope.Stream(String name)) {
       Snapshot<S> kept = snapshots.load(name, state);
@@ -70,9 +81,9 @@ final class Fold<S, E> {
   }
 
   /**
-   * Reads new events into the state.
+   * Reads new events and applies them to the state.
    *
-   * @return whether the scope has an event with this id
+   * @return whether the scope contains an event with the given id
    */
   boolean catchUp(@Nullable UUID id) {
     found = false;
@@ -95,9 +106,8 @@ final class Fold<S, E> {
   }
 
   /**
-   * Reads the next page. For a stream the page begins with the last known event, which shows
-   * whether it is still in its place: the stream may be deleted and written again between any two
-   * pages.
+   * Reads the next page. For a stream, the read starts at the last known event to verify that the
+   * event still exists, because the stream may be deleted and rewritten between any two pages.
    */
   private Page read() {
     KnownEvent before = known;
@@ -122,14 +132,14 @@ final class Fold<S, E> {
       }
     }
     List<RecordedEvent> rest = page.events().subList(1, page.events().size());
-    while (rest.isEmpty() && !page.end()) { // a large event takes a whole page
+    while (rest.isEmpty() && !page.end()) { // a large event can fill a whole page
       page = log.read(scope.read().from(page.next()));
       rest = page.events();
     }
     return new Page(rest, page.next(), page.end(), page.last());
   }
 
-  /** Whether the beginning of the stream was truncated. */
+  /** Returns whether the start of the stream has been truncated. */
   private boolean isCutOff(Page page) {
     return next == 0
         && scope instanceof Scope.Stream
@@ -145,7 +155,7 @@ final class Fold<S, E> {
     return kept != null;
   }
 
-  /** Starts again, because the stream no longer has the events that were read. */
+  /** Resets the fold, because the stream no longer contains the events that were read. */
   private void forget() {
     known = null;
     snapshot = null;
@@ -159,8 +169,8 @@ final class Fold<S, E> {
   }
 
   /**
-   * Whether an event is older than the snapshot. Reads the stream if the snapshot no longer has
-   * that id.
+   * Returns whether an event with this id precedes the snapshot. Falls back to reading the stream
+   * if the snapshot's list of ids is incomplete.
    */
   private boolean isOlder(UUID id) {
     boolean found = begin > 0 && commands.contains(id);
@@ -187,7 +197,7 @@ final class Fold<S, E> {
     bytesRead += event.event().data().length;
   }
 
-  /** Saves a snapshot when the policy demands one for the number of events that were read. */
+  /** Saves a snapshot if the policy calls for one, given the events and bytes that were read. */
   void keepWhenDue(SnapshotStore snapshots) {
     if (snapshots.isDue(state, eventsRead, bytesRead)) {
       keep(snapshots);
@@ -195,8 +205,9 @@ final class Fold<S, E> {
   }
 
   /**
-   * Saves a snapshot, unless no event was read since the last one. A state with the data of several
-   * people is not saved, because the snapshot could not be forgotten with each of them.
+   * Saves a snapshot, unless no event has been read since the last snapshot. A state that contains
+   * the data of several data subjects is never saved, because erasing any one subject would have to
+   * erase the snapshot too.
    */
   boolean keep(SnapshotStore snapshots) {
     RecordedEvent event = newest;
@@ -208,8 +219,8 @@ final class Fold<S, E> {
         name, new Snapshot<>(state, event.revision(), event.id(), position, commands, subject));
   }
 
-  /** The state after more events, without changing this fold. */
-  @SuppressWarnings("unchecked") // The stream has only events of this decider.
+  /** Returns the state after applying additional events, without modifying this fold. */
+  @SuppressWarnings("unchecked") // The stream contains only this decider's events.
   S evolved(List<?> more) {
     S evolved = state;
     for (Object event : more) {
@@ -222,12 +233,12 @@ final class Fold<S, E> {
     return state;
   }
 
-  /** The last revision or position, as in {@link Page#last}. */
+  /** Returns the last revision or position, as defined by {@link Page#last}. */
   long last() {
     return last;
   }
 
-  /** The position of the last event in the state, -1 for none. */
+  /** Returns the position of the last event applied to the state, or -1 if there is none. */
   long position() {
     return position;
   }

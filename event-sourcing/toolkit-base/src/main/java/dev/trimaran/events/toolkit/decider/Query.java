@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The events that a decision depends on, by the application's classes.
+ * Selects the events that a decision depends on, by event class and tag.
  *
  * <pre>{@code
- * Query.types(Enrolled.class).tags("course:1", "student:7")      // events that are both
- * Query.tagged("course:1").or(Query.tagged("student:7"))         // events that are either
+ * Query.types(Enrolled.class).tags("course:1", "student:7")      // events with both tags
+ * Query.tagged("course:1").or(Query.tagged("student:7"))         // events with either tag
  * }</pre>
  */
 public record Query(List<Item> items) {
@@ -19,7 +19,10 @@ public record Query(List<Item> items) {
     items = List.copyOf(items);
   }
 
-  /** Events of one of these classes (any when empty) with all of these tags. */
+  /**
+   * Matches events that have one of the given classes (any class if the list is empty) and all of
+   * the given tags.
+   */
   public record Item(List<Class<?>> types, List<String> tags) {
     public Item {
       types = List.copyOf(types);
@@ -27,17 +30,20 @@ public record Query(List<Item> items) {
     }
   }
 
-  /** Events of any of these classes. A sealed interface includes all its records. */
+  /**
+   * Returns a query for events of any of the given classes. A sealed interface stands for all
+   * records that implement it.
+   */
   public static Query types(Class<?>... types) {
     return new Query(List.of(new Item(List.of(types), List.of())));
   }
 
-  /** Events of any class that have all of these tags. */
+  /** Returns a query for events of any class that have all of the given tags. */
   public static Query tagged(String... tags) {
     return new Query(List.of(new Item(List.of(), List.of(tags))));
   }
 
-  /** The same query, limited to events that also have all of these tags. */
+  /** Returns this query restricted to events that also have all of the given tags. */
   public Query tags(String... more) {
     return new Query(
         items.stream()
@@ -49,14 +55,16 @@ public record Query(List<Item> items) {
             .toList());
   }
 
-  /** Events that match this query or another. */
+  /** Returns a query for events that match this query or the other query. */
   public Query or(Query other) {
     List<Item> both = new ArrayList<>(items);
     both.addAll(other.items);
     return new Query(both);
   }
 
-  /** The query for the log. */
+  /**
+   * Converts this query to a log query, using the serializer to map classes to event type names.
+   */
   public EventQuery in(EventSerializer events) {
     return new EventQuery(
         items.stream()

@@ -19,19 +19,19 @@ import java.util.List;
  */
 sealed interface Scope {
 
-  /** The read of the first page. */
+  /** Returns the request that reads the first page. */
   Read read();
 
   /**
-   * An append that is refused if the scope has an event after {@code last}, as in {@link
-   * Page#last}.
+   * Returns an append that is rejected if the scope has an event after {@code last} (see {@link
+   * Page#last}).
    */
   Append append(List<ProposedEvent> events, long last);
 
-  /** The present form of an event, without values that do not belong to the scope. */
+  /** Deserializes an event to its current version, omitting values that are outside the scope. */
   List<Object> within(RecordedEvent event, EventSerializer events);
 
-  /** One stream. */
+  /** A scope that consists of one stream. */
   record Stream(String name) implements Scope {
 
     @Override
@@ -58,8 +58,9 @@ sealed interface Scope {
   }
 
   /**
-   * A dynamic consistency boundary. Each event goes to the stream of its first tag ({@code
-   * course:1} to {@code course-1}), or of its type when it has none.
+   * A dynamic consistency boundary. Each new event is written to the stream named after its first
+   * tag (the tag {@code course:1} gives the stream {@code course-1}), or after its type if it has
+   * no tags.
    */
   record Boundary(EventQuery query) implements Scope {
 
@@ -77,7 +78,10 @@ sealed interface Scope {
       return new Append(writes, new AppendCondition(query, last));
     }
 
-    /** An event that was split may have become values of other types than those of the query. */
+    /**
+     * Filters the values, because splitting an old event can yield types that the query does not
+     * select.
+     */
     @Override
     public List<Object> within(RecordedEvent event, EventSerializer events) {
       List<Object> today = events.read(event);

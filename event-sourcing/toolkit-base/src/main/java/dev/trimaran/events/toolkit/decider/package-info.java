@@ -1,9 +1,9 @@
 /**
- * Decisions: a command meets the events so far, and new events come of it.
+ * Command handling: turns a command and the past events into new events.
  *
- * <p>The application writes a {@link dev.trimaran.events.toolkit.decider.Decider}: three pure
- * functions, which need no store to test. {@link
- * dev.trimaran.events.toolkit.decider.CommandHandler} does the rest:
+ * <p>The application writes a {@link dev.trimaran.events.toolkit.decider.Decider}, which consists
+ * of three pure functions and can be tested without a store. {@link
+ * dev.trimaran.events.toolkit.decider.CommandHandler} does the I/O:
  *
  * <pre>
  *   command --> read the scope's events --> evolve them to a state --> decide --> append
@@ -11,15 +11,16 @@
  *                        +---- conflict: another event was written to the scope ----+
  * </pre>
  *
- * <p>The scope is what the decision depends on: one stream, or all events that match a {@link
- * dev.trimaran.events.toolkit.decider.Query} (a dynamic consistency boundary). The append is
- * refused if the scope has a new event, and the handler decides again with it. So a decision never
- * rests on old events, and no lock is held while it is made.
+ * <p>The scope is the set of events that the decision depends on: either one stream, or all events
+ * that match a {@link dev.trimaran.events.toolkit.decider.Query} (a dynamic consistency boundary).
+ * If another writer has added an event to the scope, the append is rejected, and the handler reads
+ * that event and decides again. This is optimistic concurrency control: no decision is committed on
+ * stale state, and no lock is held while deciding.
  *
- * <p>A command with an id can be sent again after a lost answer: the ids of its events are derived
- * from it, so the handler finds them and does not decide twice.
+ * <p>A command that has an id can safely be resent after a lost response. The ids of its events are
+ * derived from the command id, so the handler recognizes them and does not run the command twice.
  *
- * <p>More in {@code docs/internals/toolkit.md}.
+ * <p>See {@code docs/internals/toolkit.md} for details.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.decider;

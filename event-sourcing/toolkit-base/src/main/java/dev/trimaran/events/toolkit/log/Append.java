@@ -6,11 +6,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events that are written together, all of them or none.
+ * An atomic write of events to one or more streams.
  *
- * @param writes in the order in which their events get positions; all expectations concern the
- *     streams before the append
- * @param condition checked besides the expectations
+ * @param writes the writes, in the order in which their events are assigned positions; every
+ *     expected revision refers to the state of its stream before the append
+ * @param condition an optional condition that is checked in addition to the expected revisions
  */
 public record Append(List<StreamAppend> writes, @Nullable AppendCondition condition) {
 
@@ -18,14 +18,14 @@ public record Append(List<StreamAppend> writes, @Nullable AppendCondition condit
     writes = List.copyOf(writes);
   }
 
-  /** Events for one stream. */
+  /** Creates an append to a single stream. */
   public static Append to(String stream, ExpectedRevision expected, List<ProposedEvent> events) {
     return new Append(List.of(new StreamAppend(stream, expected, events)), null);
   }
 
   /**
-   * Limits a stream to its newest events, like KurrentDB's {@code $maxCount}. The append is refused
-   * when the stream already has metadata.
+   * Creates an append that limits a stream to its newest events by setting KurrentDB's {@code
+   * $maxCount} metadata. The append is rejected if the stream already has metadata.
    */
   public static Append limit(String stream, int newest) {
     byte[] metadata = ("{\"$maxCount\":" + newest + "}").getBytes(StandardCharsets.UTF_8);

@@ -1,8 +1,10 @@
 package dev.trimaran.events.toolkit.log;
 
 /**
- * The condition of an append: no event that matches {@code none} was recorded after a position.
+ * A precondition of an append: no event that matches a query has been recorded after a given
+ * position.
  *
- * @param after the last position the decision has seen, -1 for none
+ * @param none the query that no later event may match
+ * @param after the last position that the decision took into account, or -1 if there is none
  */
 public record AppendCondition(EventQuery none, long after) {}

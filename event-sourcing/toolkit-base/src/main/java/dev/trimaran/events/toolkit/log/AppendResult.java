@@ -6,13 +6,15 @@ import java.util.List;
 public sealed interface AppendResult {
 
   /**
-   * The events are written, now or when they were sent before.
+   * The events were written, either by this request or by an earlier request with the same event
+   * ids.
    *
-   * @param revisions for each write of the append, the revision of the stream's last event after
-   *     it; -1 when it never had one
-   * @param position of the last written event; for an append without events, of the last event of
-   *     the log
-   * @param repeated whether the same events were recorded before, and nothing was written now
+   * @param revisions for each write in the append, the stream's last revision after that write, or
+   *     -1 if the stream has never had an event
+   * @param position the position of the last event written; for an append without events, the
+   *     position of the last event in the log
+   * @param repeated whether the events had already been recorded, so that this request wrote
+   *     nothing
    */
   record Written(List<Long> revisions, long position, boolean repeated) implements AppendResult {
     public Written {
@@ -20,7 +22,10 @@ public sealed interface AppendResult {
     }
   }
 
-  /** Expectations failed, and nothing was written. Lists all that failed. */
+  /**
+   * Nothing was written because at least one expected revision did not match. All mismatches are
+   * listed.
+   */
   record Refused(List<Violation> violations) implements AppendResult {
     public Refused {
       violations = List.copyOf(violations);
@@ -28,17 +33,17 @@ public sealed interface AppendResult {
   }
 
   /**
-   * The log has an event that the condition excludes, and nothing was written.
+   * Nothing was written because the log contains an event that violates the append condition.
    *
-   * @param position of such an event
+   * @param position the position of one such event
    */
   record ConditionFailed(long position) implements AppendResult {}
 
   /**
-   * One expectation that failed.
+   * An expected revision that did not match.
    *
-   * @param write its index in the append
-   * @param actual the stream's last revision as {@link Page#last} has it
+   * @param write the index of the write within the append
+   * @param actual the stream's actual last revision, as defined by {@link Page#last}
    */
   record Violation(int write, String stream, ExpectedRevision expected, long actual) {}
 }

@@ -3,65 +3,67 @@ package dev.trimaran.events.toolkit.log;
 import java.time.Duration;
 
 /**
- * An event store: in memory, in this process, or a cluster. All behave alike. Calls block, so make
- * them on virtual threads. It is thread-safe.
+ * An event store. The in-memory, embedded and remote implementations behave identically.
+ * Implementations are thread-safe. All calls block, so they are best made from virtual threads.
  *
- * <p>Reads see everything that this object has acknowledged or returned before, whichever node of a
- * cluster answers.
+ * <p>A read sees every event that this instance has previously acknowledged or returned, regardless
+ * of which cluster node serves the read.
  */
 public interface EventLog extends AutoCloseable {
 
   /**
-   * Writes all events of an append or none. They are durable when this returns. Sending the same
-   * ids again is safe: the result of events that were recorded before is {@link
-   * AppendResult.Written#repeated}.
+   * Appends events atomically. The events are durable when this method returns. Retrying with the
+   * same event ids is safe: if the events were already recorded, {@link
+   * AppendResult.Written#repeated} is true in the result.
    *
-   * @throws EventLogException when the store refuses it or the outcome is unknown
+   * @throws EventLogException if the store rejects the request or the outcome is unknown
    */
   AppendResult append(Append append);
 
   /**
-   * Deletes a stream, which then reads as one without events. It can be written again, and its
-   * revisions continue. Queries may find the deleted events until a scavenge removes them, and
-   * repeated appends are still recognized.
+   * Soft-deletes a stream, which then reads as empty. The stream can be written to again, and its
+   * revisions continue from where they left off. Queries may still return the deleted events until
+   * a scavenge removes them, and duplicate appends are still detected.
    *
    * @return {@link AppendResult.Written} with the stream's last revision, or {@link
-   *     AppendResult.Refused} when the stream was not as expected
-   * @throws EventLogException when the store refuses it or the outcome is unknown
+   *     AppendResult.Refused} if the expected revision did not match
+   * @throws EventLogException if the store rejects the request or the outcome is unknown
    */
   AppendResult delete(String stream, ExpectedRevision expected);
 
   /**
-   * Removes the events of a stream before a revision, for example after closing the books of a
-   * year. They never come back. Queries may find them until a scavenge removes them.
+   * Removes the events of a stream that precede a revision, for example after closing the books for
+   * a year. This cannot be undone. Queries may still return the events until a scavenge removes
+   * them.
    *
-   * @param before the first revision that stays; when it is beyond the end, all events go but the
-   *     stream still exists
-   * @throws EventLogException when the store refuses it or the outcome is unknown
+   * @param before the first revision to keep; if it is past the end of the stream, all events are
+   *     removed but the stream continues to exist
+   * @throws EventLogException if the store rejects the request or the outcome is unknown
    */
   void truncate(String stream, long before);
 
   /**
-   * Reads a page.
+   * Reads one page of events.
    *
-   * @throws EventLogException when no node answers, or the caller has no right to read
+   * @throws EventLogException if no node responds or the caller does not have read permission
    */
   Page read(Read read);
 
   /**
    * Waits until an event after {@code position} can be read.
    *
-   * @param position of the last known event, -1 for none
-   * @return whether there is one; false after the timeout
-   * @throws EventLogException when no node answers
+   * @param position the position of the last known event, or -1 if there is none
+   * @return true if such an event exists, or false if the timeout elapsed first
+   * @throws EventLogException if no node responds
    */
   boolean awaitBeyond(long position, Duration timeout) throws InterruptedException;
 
   /**
-   * Tells those who watch the store how far a projection is. That is no event, and is not durable.
-   * A log that nobody watches does nothing.
+   * Reports the progress of a projection to the store, for monitoring. A report is not an event and
+   * is not durable. The default implementation does nothing.
    *
-   * @throws EventLogException when the report was not taken; the next one replaces it anyway
+   * @throws EventLogException if the report was not accepted; there is no need to retry, because
+   *     the next report supersedes it
    */
   default void report(ProjectionReport report) {}
 

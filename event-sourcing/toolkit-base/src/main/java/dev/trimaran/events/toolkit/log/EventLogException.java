@@ -1,22 +1,29 @@
 package dev.trimaran.events.toolkit.log;
 
-/** The store could not carry out a request, for a reason other than the events. */
+/**
+ * Thrown when the store cannot complete a request. Concurrency conflicts are reported as an {@link
+ * AppendResult} instead.
+ */
 public final class EventLogException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** The kind of a failure, which shows what the caller can do. */
+  /** The category of a failure, which determines how the caller can recover. */
   public enum Kind {
-    /** Nothing was done; try again later. */
+    /** The request had no effect and can be retried later. */
     UNAVAILABLE,
     /**
-     * The request may have taken effect. An append can be sent again with the same ids. Before
-     * deleting or truncating a stream again, read it: some events may be new.
+     * The request may or may not have taken effect. An append can be retried with the same event
+     * ids. Before retrying a delete or truncate, read the stream again, because it may have new
+     * events.
      */
     INDEFINITE,
-    /** The caller does not have the right. */
+    /** The caller does not have the required permission. */
     DENIED,
-    /** The request can never succeed: the message names the limit or the error. */
+    /**
+     * The request is invalid and can never succeed. The message names the exceeded limit or the
+     * mistake.
+     */
     INVALID
   }
 

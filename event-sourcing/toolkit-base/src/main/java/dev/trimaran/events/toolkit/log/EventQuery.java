@@ -3,19 +3,20 @@ package dev.trimaran.events.toolkit.log;
 import java.util.List;
 
 /**
- * A query for events by type and tags: it finds events that match any item, or all events when it
- * has no items. It never finds system events, whose type or stream begins with {@code $}.
+ * A query that selects events by type and tags. It matches the events that match any of its items,
+ * or all events if it has no items. It never returns system events, whose type or stream name
+ * starts with {@code $}.
  *
- * <p>It can have up to {@link #MAX_TERMS} types and tags.
+ * <p>A query can contain up to {@link #MAX_TERMS} types and tags.
  *
  * @see <a href="https://dcb.events">Dynamic consistency boundary</a>
  */
 public record EventQuery(List<Item> items) {
 
-  /** The most types and tags of all items together. */
+  /** The maximum total number of types and tags across all items. */
   public static final int MAX_TERMS = 1024;
 
-  /** All events. */
+  /** The query that matches all events. */
   public static final EventQuery ALL = new EventQuery(List.of());
 
   public EventQuery {
@@ -37,7 +38,7 @@ public record EventQuery(List<Item> items) {
     }
   }
 
-  /** Whether an event matches. */
+  /** Returns whether the event matches this query. */
   public boolean matches(ProposedEvent event) {
     return items.isEmpty() || items.stream().anyMatch(item -> item.matches(event));
   }

@@ -2,19 +2,19 @@ package dev.trimaran.events.toolkit.log;
 
 import dev.trimaran.base.Checks;
 
-/** The state of a stream that a writer expects. */
+/** The state that a writer expects a stream to be in, for optimistic concurrency control. */
 public sealed interface ExpectedRevision {
 
   ExpectedRevision ANY = new Any();
   ExpectedRevision NO_STREAM = new NoStream();
   ExpectedRevision STREAM_EXISTS = new StreamExists();
 
-  /** The stream's last event has this revision. */
+  /** Returns the expectation that the stream's last event has the given revision. */
   static ExpectedRevision exactly(long revision) {
     return new Exactly(revision);
   }
 
-  /** Any state. */
+  /** The stream may be in any state. */
   record Any() implements ExpectedRevision {}
 
   /** The stream has no events, or is deleted. */
@@ -26,7 +26,7 @@ public sealed interface ExpectedRevision {
   /**
    * The stream's last event has exactly this revision.
    *
-   * @param revision from 0
+   * @param revision the zero-based revision
    */
   record Exactly(long revision) implements ExpectedRevision {
     public Exactly {

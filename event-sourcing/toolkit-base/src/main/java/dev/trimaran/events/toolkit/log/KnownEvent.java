@@ -3,9 +3,9 @@ package dev.trimaran.events.toolkit.log;
 import java.util.UUID;
 
 /**
- * The last event of a stream that a reader has processed. If the stream still has it at the same
- * revision, the reader can continue there. If not, the stream was truncated or written again, and
- * has to be read from its first event.
+ * The last event of a stream that a reader has processed. If the stream still has this event at the
+ * same revision, the reader can continue from there. Otherwise the stream was truncated or
+ * rewritten and must be read from the start.
  */
 public record KnownEvent(long revision, UUID id) {
 
@@ -14,9 +14,9 @@ public record KnownEvent(long revision, UUID id) {
   }
 
   /**
-   * Whether the stream still has this event at its revision.
+   * Returns whether the stream still has this event at its revision.
    *
-   * @param event the stream's present first event from this revision on
+   * @param event the first event returned by reading the stream from this revision
    */
   public boolean is(RecordedEvent event) {
     return equals(of(event));

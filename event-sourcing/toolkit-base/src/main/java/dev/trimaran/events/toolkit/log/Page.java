@@ -3,19 +3,23 @@ package dev.trimaran.events.toolkit.log;
 import java.util.List;
 
 /**
- * A page of events, in the order of the read. It may be empty although more events follow; {@code
- * next} has moved then.
+ * One page of events, in the direction of the read. A page can be empty even though more events
+ * follow; in that case {@code next} has still advanced.
  *
- * @param next where the next page begins; -1 when a backwards read has passed the first event
- * @param end whether nothing is left in this direction at the moment
- * @param last for a stream its last revision, {@link #NONE} when it has no events or is deleted,
- *     {@link #ENDED} when it is deleted for good. For a query the position of the log's last event,
- *     {@link #NONE} when there is none; if {@code end} is true, all matching events up to it were
- *     returned
+ * @param next the revision or position at which the next page starts, or -1 if a backward read has
+ *     passed the first event
+ * @param end whether there are currently no more events in this direction
+ * @param last for a stream, its last revision, or {@link #NONE} if it is empty or soft-deleted, or
+ *     {@link #ENDED} if it is permanently deleted. For a query, the position of the last event in
+ *     the log, or {@link #NONE} if the log is empty; if {@code end} is true, all matching events up
+ *     to that position have been returned
  */
 public record Page(List<RecordedEvent> events, long next, boolean end, long last) {
 
+  /** The value of {@link #last} when there is no event. */
   public static final long NONE = -1;
+
+  /** The value of {@link #last} for a permanently deleted (tombstoned) stream. */
   public static final long ENDED = Long.MAX_VALUE;
 
   public Page {

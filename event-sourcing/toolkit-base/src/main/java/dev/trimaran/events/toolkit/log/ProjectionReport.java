@@ -1,19 +1,20 @@
 package dev.trimaran.events.toolkit.log;
 
 /**
- * How far a projection is, for those who watch the event store.
+ * The progress of a projection, as reported to the event store for monitoring.
  *
- * @param position the first one that it has not handled; -1 when it fails before it knows that
- * @param quarantined streams that it leaves out now
+ * @param position the first position that the projection has not processed, or -1 if it failed
+ *     before reading its checkpoint
+ * @param quarantined the number of streams currently in quarantine
  */
 public record ProjectionReport(String name, State state, long position, long quarantined) {
 
-  /** What a projection does. */
+  /** The run state of a projection. */
   public enum State {
     RUNNING,
-    /** Its last attempt has failed, and it tries again. */
+    /** The last attempt failed, and the projection is retrying. */
     FAILING,
-    /** It was closed. */
+    /** The projection was closed. */
     STOPPED
   }
 }

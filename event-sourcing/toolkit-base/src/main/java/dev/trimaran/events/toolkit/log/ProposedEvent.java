@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * An event to be written. The record owns the arrays from then on.
+ * An event to be written. The arrays are not copied and must not be modified afterward.
  *
- * @param id by which the store recognizes a repeated append
- * @param type not empty
- * @param data the event itself
- * @param metadata further data about it, a JSON object or empty
- * @param tags words such as {@code course:1} that queries match
+ * @param id the event id, which the store uses to detect a duplicate append
+ * @param type the event type, which must not be empty
+ * @param data the payload
+ * @param metadata a JSON object with metadata, or an empty array
+ * @param tags labels such as {@code course:1} that queries can match
  */
 public record ProposedEvent(
     UUID id,

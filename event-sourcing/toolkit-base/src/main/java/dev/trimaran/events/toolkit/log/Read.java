@@ -3,18 +3,19 @@ package dev.trimaran.events.toolkit.log;
 import dev.trimaran.base.Checks;
 
 /**
- * A request for a page of events.
+ * A request for one page of events.
  *
- * @param from revision or position, inclusive in both directions; backwards from {@code
- *     Long.MAX_VALUE} begins at the end
- * @param maxEvents the most events, 1 to {@link #MAX_EVENTS}; a store may return fewer
- * @param latest whether the read must see everything that any client was acknowledged before; else
- *     it may be as old as the state of the node that answers
+ * @param from the revision or position to start at, inclusive in both directions; a backward read
+ *     from {@code Long.MAX_VALUE} starts at the end
+ * @param maxEvents the maximum number of events to return, from 1 to {@link #MAX_EVENTS}; the store
+ *     may return fewer
+ * @param latest whether the read must see every write that has been acknowledged to any client; if
+ *     false, the result may be as stale as the node that serves it
  */
 public record Read(
     Selection selection, long from, Direction direction, int maxEvents, boolean latest) {
 
-  /** The most events of a page. */
+  /** The maximum number of events in a page. */
   public static final int MAX_EVENTS = 4096;
 
   public Read {
@@ -23,31 +24,35 @@ public record Read(
         maxEvents > 0 && maxEvents <= MAX_EVENTS, "maxEvents must be between 1 and " + MAX_EVENTS);
   }
 
-  /** A stream from its first event on. */
+  /** Returns a request that reads a stream from its first event. */
   public static Read stream(String name) {
     return new Read(new Selection.Stream(name), 0, Direction.FORWARDS, MAX_EVENTS, false);
   }
 
-  /** All events that match, from the first on. */
+  /** Returns a request that reads all matching events from the start of the log. */
   public static Read matching(EventQuery query) {
     return new Read(new Selection.Matching(query), 0, Direction.FORWARDS, MAX_EVENTS, false);
   }
 
-  /** The same read from a revision or position on, inclusive. */
+  /** Returns a copy of this request that starts at the given revision or position, inclusive. */
   public Read from(long place) {
     return new Read(selection, place, direction, maxEvents, latest);
   }
 
-  /** The same read from the end towards the beginning. */
+  /** Returns a copy of this request that reads backward from the end. */
   public Read backwards() {
     return new Read(selection, Long.MAX_VALUE, Direction.BACKWARDS, maxEvents, latest);
   }
 
+  /** Returns a copy of this request with the given maximum page size. */
   public Read atMost(int events) {
     return new Read(selection, from, direction, events, latest);
   }
 
-  /** The same read with {@link #latest}. */
+  /**
+   * Returns a copy of this request with {@link #latest} set, so that it sees all acknowledged
+   * writes.
+   */
   public Read upToDate() {
     return new Read(selection, from, direction, maxEvents, true);
   }

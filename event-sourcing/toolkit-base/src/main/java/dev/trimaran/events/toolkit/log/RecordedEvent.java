@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * An event of the log. The arrays are shared and must not be changed.
+ * An event stored in the log. Its arrays are shared and must not be modified.
  *
- * @param position its place in the log: ascending, the first is 0
- * @param stream the stream it was appended to
- * @param revision its place in the stream: gapless, the first is 0
- * @param created by the clock of the node that took it; creation times need not ascend
+ * @param position the event's position in the log; positions start at 0 and increase
+ * @param stream the stream that the event was appended to
+ * @param revision the event's number within its stream; revisions start at 0 and have no gaps
+ * @param created the time on the clock of the node that accepted the event; a later event can have
+ *     an earlier time
  */
 public record RecordedEvent(
     long position, String stream, long revision, Instant created, ProposedEvent event) {

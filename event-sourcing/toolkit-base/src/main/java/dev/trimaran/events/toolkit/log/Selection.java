@@ -1,11 +1,13 @@
 package dev.trimaran.events.toolkit.log;
 
-/** The events of a read, and the number that counts them. */
+/**
+ * Specifies which events a read returns, and whether it addresses them by revision or by position.
+ */
 public sealed interface Selection {
 
-  /** One stream, counted by revision. */
+  /** The events of one stream, addressed by revision. */
   record Stream(String name) implements Selection {}
 
-  /** All streams, counted by position. */
+  /** The matching events of all streams, addressed by position. */
   record Matching(EventQuery query) implements Selection {}
 }

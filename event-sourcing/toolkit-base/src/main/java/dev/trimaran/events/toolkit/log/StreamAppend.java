@@ -4,9 +4,10 @@ import dev.trimaran.base.Checks;
 import java.util.List;
 
 /**
- * Events for one stream.
+ * The part of an append that writes to one stream.
  *
- * @param events in order; without events the write only checks its expectation
+ * @param events the events, in order; if the list is empty, the write only checks the expected
+ *     revision
  */
 public record StreamAppend(String stream, ExpectedRevision expected, List<ProposedEvent> events) {
 

@@ -3,17 +3,20 @@ package dev.trimaran.events.toolkit.log;
 import java.time.Duration;
 
 /**
- * Makes timeouts, pauses and leases safe for arithmetic. Callers write {@code
- * ChronoUnit.FOREVER.getDuration()} to wait without end, which overflows nanoseconds and instants.
+ * Clamps timeouts, delays and lease durations so that arithmetic on them cannot overflow. Callers
+ * may pass {@code ChronoUnit.FOREVER.getDuration()} to wait indefinitely, which overflows when it
+ * is converted to nanoseconds or added to an instant.
  */
 public final class Timeouts {
 
-  /** The maximum wait, about 100 years. The sum of two still fits into a long of nanoseconds. */
+  /**
+   * The maximum duration, about 100 years. Twice this value in nanoseconds still fits in a long.
+   */
   public static final Duration MAX = Duration.ofDays(36_525);
 
   private Timeouts() {}
 
-  /** The nearest duration between zero and {@link #MAX}. */
+  /** Returns the duration clamped to the range from zero to {@link #MAX}. */
   public static Duration clamp(Duration timeout) {
     if (timeout.isNegative()) {
       return Duration.ZERO;

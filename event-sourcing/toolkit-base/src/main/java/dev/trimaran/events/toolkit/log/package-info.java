@@ -1,6 +1,7 @@
 /**
- * The event store as an application sees it: {@link dev.trimaran.events.toolkit.log.EventLog} and
- * its types. Events are bytes here; {@code serialization} converts them to records.
+ * The low-level event store API: {@link dev.trimaran.events.toolkit.log.EventLog} and its request
+ * and result types. At this level events are bytes. The {@code serialization} package converts them
+ * to and from records.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.log;

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An {@link EventLog} in memory, for tests. It recognizes repeated appends of any age. */
+/**
+ * An in-memory {@link EventLog} for tests. It detects duplicate appends no matter how old the
+ * original is.
+ */
 public final class MemoryEventLog implements EventLog {
 
   private static final long LONGEST_WAIT_SECONDS = 3600;
@@ -35,9 +38,7 @@ public final class MemoryEventLog implements EventLog {
     this(InstantSource.system());
   }
 
-  /**
-   * @param clock that gives events their time
-   */
+  /** Creates an empty log that timestamps events with the given clock. */
   public MemoryEventLog(InstantSource clock) {
     this.clock = clock;
   }
@@ -67,7 +68,10 @@ public final class MemoryEventLog implements EventLog {
     return excluded < 0 ? record(append.writes()) : new AppendResult.ConditionFailed(excluded);
   }
 
-  /** The first result of an append whose events were all written before; else null. */
+  /**
+   * Returns the original result if all events of the append have already been written, or null
+   * otherwise.
+   */
   private @Nullable AppendResult repeated(List<StreamAppend> writes) {
     List<Long> revisions = new ArrayList<>();
     Map<String, Integer> earlier = new HashMap<>();
@@ -90,7 +94,7 @@ public final class MemoryEventLog implements EventLog {
     return position < 0 ? null : new AppendResult.Written(revisions, position, true);
   }
 
-  /** The position of an event that violates a condition, or -1. */
+  /** Returns the position of an event that violates the condition, or -1 if there is none. */
   private long excluded(@Nullable AppendCondition condition) {
     if (condition != null) {
       for (int i = all.size() - 1; i > condition.after(); i--) {

@@ -10,7 +10,7 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import java.util.List;
 import java.util.Set;
 
-/** A cluster's default limits, so that tests find violations early. */
+/** Enforces a cluster's default limits in memory, so that tests catch violations early. */
 final class MemoryLimits {
 
   private static final int EVENT_BYTES = 16 << 20;
@@ -28,9 +28,9 @@ final class MemoryLimits {
   private MemoryLimits() {}
 
   /**
-   * Checks an append.
+   * Checks an append against the limits.
    *
-   * @throws EventLogException with the limit that is exceeded
+   * @throws EventLogException if a limit is exceeded
    */
   static void check(Append append) {
     check(!append.writes().isEmpty(), "an append must write to at least one stream");
@@ -65,9 +65,9 @@ final class MemoryLimits {
   }
 
   /**
-   * Checks the name of a stream that is written to, deleted or truncated.
+   * Checks the name of a stream that is being written to, deleted or truncated.
    *
-   * @throws EventLogException with the reason why the name is refused
+   * @throws EventLogException if the name is reserved or too long
    */
   static void name(String stream) {
     boolean taken = TAKEN.contains(stream) || OPEN.stream().anyMatch(stream::startsWith);

@@ -23,17 +23,21 @@ final class MemoryStream {
 
   private boolean deleted;
 
-  /** The revision of its last event, visible or not; -1 when it never had one. */
+  /**
+   * Returns the revision of the last event, visible or not, or -1 if there has never been an event.
+   */
   long revision() {
     return events.size() - 1L;
   }
 
-  /** Its last revision, as in {@link Page#last}. */
+  /** Returns the last revision, as defined by {@link Page#last}. */
   long last() {
     return deleted ? Page.NONE : revision();
   }
 
-  /** Its visible events; the revision of the first one is {@link #first}. */
+  /**
+   * Returns the events, indexed by revision. Only the events from {@link #first} on are visible.
+   */
   List<RecordedEvent> events() {
     return deleted ? List.of() : events;
   }
@@ -66,17 +70,21 @@ final class MemoryStream {
     };
   }
 
-  /** Whether the stream has any event of a write that does not expect an exact revision. */
+  /**
+   * Returns whether the stream already contains an event of this write. Always false for a write
+   * that expects an exact revision.
+   */
   boolean knowsAny(StreamAppend write) {
     return !(write.expected() instanceof ExpectedRevision.Exactly)
         && write.events().stream().anyMatch(event -> revisions.containsKey(event.id()));
   }
 
   /**
-   * The last event of a write if the stream has all of them, in order and directly after the
-   * expected revision; else null.
+   * Returns the last event of the write if the stream already contains all of the write's events,
+   * in order and directly after the expected revision. Otherwise returns null.
    *
-   * @param earlier how many events the append writes to this stream before these
+   * @param earlier the number of events that the same append writes to this stream before this
+   *     write
    */
   @Nullable RecordedEvent lastOf(StreamAppend write, int earlier) {
     List<ProposedEvent> proposed = write.events();

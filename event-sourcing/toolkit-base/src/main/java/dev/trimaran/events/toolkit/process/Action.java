@@ -2,24 +2,27 @@ package dev.trimaran.events.toolkit.process;
 
 import java.time.Duration;
 
-/** The actions of a process, which are also the events that its state is built from. */
+/**
+ * An action taken by a process manager. Actions are also the events from which the process's state
+ * is rebuilt.
+ */
 public sealed interface Action {
 
   /** Sends a command to a stream. */
   record Send(String stream, Object command) implements Action {}
 
   /**
-   * Sets a deadline: the process gets {@link Input.Expired} after this time, counted from the
-   * present input. It replaces a deadline of the same name.
+   * Sets a deadline. The process receives {@link Input.Expired} once the given time has passed
+   * since the current input. An existing deadline with the same name is replaced.
    */
   record Remind(String deadline, Duration after) implements Action {}
 
-  /** Cancels a deadline, if there is one. */
+  /** Cancels the deadline with this name, if it exists. */
   record Cancel(String deadline) implements Action {}
 
-  /** Remembers a fact in the process's state, without doing anything. */
+  /** Records a fact in the process's state. This action has no other effect. */
   record Remember(Object fact) implements Action {}
 
-  /** Ends the process: it gets no more inputs, and its deadlines are cancelled. */
+  /** Ends the process. It receives no more inputs, and its deadlines are canceled. */
   record End() implements Action {}
 }

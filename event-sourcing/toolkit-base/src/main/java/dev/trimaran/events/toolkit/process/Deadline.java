@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.UUID;
 
 /**
- * An open deadline of a process.
+ * A pending deadline of a process.
  *
- * @param name its present name
- * @param id of the input when it expires
- * @param position of the step that set it
- * @param cause the context of that input
+ * @param name the deadline's current name, after any renames
+ * @param id the id of the input that is delivered when the deadline expires
+ * @param position the log position of the step that set the deadline
+ * @param cause the event context for that input
  */
 record Deadline(
     String process, String name, Instant due, UUID id, long position, EventContext cause)

@@ -7,8 +7,8 @@ import java.util.UUID;
 /**
  * An input for a process, with its id and time.
  *
- * @param id by which a repeated input is recognized
- * @param at when it happened; deadlines are counted from here
- * @param context for the events that it causes
+ * @param id the id used to detect a duplicate input
+ * @param at the time of the input, from which deadlines are measured
+ * @param context the context for the events that the input causes
  */
 record Delivery<E>(UUID id, Input<E> input, Instant at, EventContext context) {}

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Routes inputs to the processes that they concern, and keeps the list of stuck processes. */
+/** Routes each input to its process and tracks which processes are stuck. */
 final class Dispatcher<S, E> {
 
   private final ProcessDefinition<S, E> definition;
@@ -42,7 +42,7 @@ final class Dispatcher<S, E> {
 
   // ---- progress
 
-  /** Continues from the last written progress. */
+  /** Restores timers and stuck processes from the saved progress, and resumes unfinished steps. */
   void recover(ProcessProgress progress) {
     stuckProcesses.replace(progress.stuck());
     long undoneFrom = progress.undoneFrom();
@@ -66,8 +66,8 @@ final class Dispatcher<S, E> {
         timers.replace(process, deadlines.all());
       }
     });
-    // Events are read again, but an expired deadline does not come again: only its step has its
-    // commands.
+    // Events are read again after recovery, but an expired deadline is not redelivered. Its
+    // commands are recorded only in its step, so they must be resent from there.
     for (String process : undone) {
       if (!stuckProcesses.contains(process)) {
         resume(process, undoneFrom, progress.position());
@@ -76,9 +76,9 @@ final class Dispatcher<S, E> {
   }
 
   /**
-   * The progress to write once the commands of all steps so far are carried out.
+   * Returns the progress to save once the commands of all steps so far have been executed.
    *
-   * @param position of the next event
+   * @param position the position of the next event to read
    */
   ProcessProgress progress(ProcessProgress last, long position) {
     long done = Math.max(last.undoneFrom(), runner.doneTo());
@@ -89,9 +89,9 @@ final class Dispatcher<S, E> {
   // ---- inputs
 
   /**
-   * Delivers all deadlines that are due by a time.
+   * Delivers all deadlines that are due at or before the given time.
    *
-   * @param position of the next event
+   * @param position the position of the next event to read
    */
   boolean expire(Instant by, long position) {
     boolean expired = false;
@@ -106,7 +106,7 @@ final class Dispatcher<S, E> {
   /**
    * Delivers an event.
    *
-   * @param only the process that gets it; null for all
+   * @param only the only process to deliver the event to, or null for no restriction
    */
   void deliver(RecordedEvent event, @Nullable String only) {
     String stream = "stream:" + event.stream();
@@ -135,9 +135,10 @@ final class Dispatcher<S, E> {
     }
   }
 
-  @SuppressWarnings("unchecked") // The definition follows only events of its own classes.
+  @SuppressWarnings("unchecked") // The worker reads only the definition's event classes.
   private Delivery<E> happened(RecordedEvent event, Object value, int part) {
-    // Other kinds of processes may follow the event too, and its id is unique only in its stream.
+    // The event id alone is not unique enough: other process definitions may follow the same event,
+    // and event ids are unique only within a stream.
     String input =
         String.format(Locale.ROOT, "%s %d part %d", definition.name(), event.position(), part);
     return new Delivery<>(
@@ -152,17 +153,17 @@ final class Dispatcher<S, E> {
   }
 
   /**
-   * Carries out the commands of a process again from a step on.
+   * Resends the commands of a process, starting with the step at position {@code from}.
    *
-   * @param at the position where it waits if it gets stuck
+   * @param at the position to record if the process gets stuck
    */
   void resume(String process, long from, long at) {
     attempt(process, at, () -> runner.resume(process, from));
   }
 
   /**
-   * Runs the work of one process. A failure of the process makes it stuck; a failure of the store
-   * concerns all and is thrown.
+   * Runs work for one process. If the process itself fails, it is marked as stuck. A failure of the
+   * store affects every process, so it is rethrown.
    */
   private void attempt(String process, long at, Supplier<Collection<Deadline>> deadlines) {
     try {

@@ -1,9 +1,9 @@
 package dev.trimaran.events.toolkit.process;
 
 /**
- * An input of a process.
+ * An input to a process manager.
  *
- * @param <E> the events that the process follows
+ * @param <E> the type of the events that the process follows
  */
 public sealed interface Input<E> {
 
@@ -11,16 +11,16 @@ public sealed interface Input<E> {
   record Happened<E>(E event) implements Input<E> {}
 
   /**
-   * A deadline of {@link Action.Remind} has expired.
+   * A deadline set by {@link Action.Remind} has expired.
    *
-   * @param process that set the deadline
+   * @param process the id of the process that set the deadline
    */
   record Expired<E>(String process, String deadline) implements Input<E> {}
 
   /**
-   * A command that the process has sent was refused.
+   * A command sent by the process was rejected.
    *
-   * @param reason the message of the exception that refused it
+   * @param reason the message of the exception that the command's decider threw
    */
   record Refused<E>(Object command, String reason) implements Input<E> {}
 }

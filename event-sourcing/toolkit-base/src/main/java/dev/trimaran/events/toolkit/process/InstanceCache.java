@@ -5,18 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A cache of processes with recent inputs. For a cached process only new steps have to be read. */
+/** An LRU cache of process instances. For a cached process, only new steps have to be read. */
 final class InstanceCache<S, E> {
 
-  /** The memory of all cached processes. The one whose last input is oldest is removed first. */
+  /** The maximum estimated memory of all cached processes, in bytes. */
   static final long MAX_BYTES = 32 << 20;
 
   private final Map<String, ProcessInstance<S, E>> kept = new LinkedHashMap<>();
   private long bytes;
 
   /**
-   * Removes a process from the cache and returns it. If its work is interrupted, its changed state
-   * is not cached again.
+   * Removes a process from the cache and returns it, or null if it is not cached. The caller puts
+   * it back only on success, so a partially updated state is never cached.
    */
   @Nullable ProcessInstance<S, E> take(String process) {
     ProcessInstance<S, E> known = kept.remove(process);

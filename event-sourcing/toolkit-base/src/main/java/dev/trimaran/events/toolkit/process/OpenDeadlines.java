@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** The open deadlines of one process after its steps so far. */
+/** The pending deadlines of one process, computed from its steps. */
 final class OpenDeadlines {
 
   private final UnaryOperator<String> nameToday;
@@ -37,7 +37,7 @@ final class OpenDeadlines {
     }
   }
 
-  /** How many deadlines are open after one more step. */
+  /** Returns the number of deadlines that would be pending after the given step. */
   int sizeWith(ProcessStep step) {
     Set<String> names = new HashSet<>();
     for (Deadline deadline : open.values()) {

@@ -15,8 +15,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definition of a kind of process: how it decides, which events it follows, and which deciders
- * carry out its commands.
+ * The definition of a process manager: its decider, the events that it follows, and the deciders
+ * that handle its commands. A definition is immutable, and each configuration method returns a
+ * modified copy.
  *
  * <pre>{@code
  * ProcessDefinition.of("payment", PAYMENT)
@@ -27,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessDefinition<S, E> {
 
-  /** The default time after which another worker replaces a silent one. */
+  /**
+   * The default lease duration, after which a standby worker replaces an unresponsive active
+   * worker.
+   */
   public static final Duration LEASE = Duration.ofSeconds(10);
 
   private final String name;
@@ -60,9 +64,10 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
-   * A definition that follows no events yet.
+   * Creates a definition that does not follow any events yet.
    *
-   * @param name which must never change, because it is part of the names of its streams
+   * @param name the definition's name, which must not contain dashes; it is part of stream names,
+   *     so it must never change
    */
   public static <S, E> ProcessDefinition<S, E> of(
       String name, Decider<Input<E>, S, Action> decider) {
@@ -70,10 +75,10 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
-   * Makes processes follow events of this class.
+   * Subscribes the process manager to events of the given class.
    *
-   * @param process returns the process that an event concerns, or null; the first event starts a
-   *     process
+   * @param process returns the id of the process that an event belongs to, or null to ignore the
+   *     event; the first event for an id starts a new process
    */
   public <T extends E> ProcessDefinition<S, E> follows(
       Class<T> event, Function<T, @Nullable String> process) {
@@ -82,7 +87,7 @@ public final class ProcessDefinition<S, E> {
     return more;
   }
 
-  /** Sets the decider that carries out commands of this class. */
+  /** Sets the decider that handles commands of the given class. */
   public <C> ProcessDefinition<S, E> commands(Class<C> commands, Decider<C, ?, ?> by) {
     var more = new ProcessDefinition<>(this);
     more.deciders.put(commands, by);
@@ -96,21 +101,26 @@ public final class ProcessDefinition<S, E> {
     return more;
   }
 
-  /** Declares that a deadline was renamed. Those that were set under the old name stay open. */
+  /** Declares that a deadline was renamed. Deadlines set under the old name remain pending. */
   public ProcessDefinition<S, E> renamedDeadline(String old, String now) {
     var more = new ProcessDefinition<>(this);
     more.deadlines.put(old, now);
     return more;
   }
 
-  /** Describes how commands and facts in the log have changed since, as for events. */
+  /**
+   * Registers upcasters for stored commands and facts, using the same {@link JsonEvents} methods as
+   * for events.
+   */
   public ProcessDefinition<S, E> since(UnaryOperator<JsonEvents> changes) {
     var more = new ProcessDefinition<>(this);
     more.typeChanges = json -> changes.apply(typeChanges.apply(json));
     return more;
   }
 
-  /** Sets the time after which another worker takes over from a silent one. */
+  /**
+   * Sets the lease duration, after which a standby worker replaces an unresponsive active worker.
+   */
   public ProcessDefinition<S, E> lease(Duration silence) {
     Checks.argument(silence.isPositive(), "the lease duration must be positive");
     var more = new ProcessDefinition<>(this);
@@ -118,14 +128,14 @@ public final class ProcessDefinition<S, E> {
     return more;
   }
 
-  /** Sets the limits of one process; the default is {@link ProcessLimits#DEFAULT}. */
+  /** Sets the limits for each process. The default is {@link ProcessLimits#DEFAULT}. */
   public ProcessDefinition<S, E> limits(ProcessLimits most) {
     var more = new ProcessDefinition<>(this);
     more.limits = most;
     return more;
   }
 
-  /** The name of this kind of process. */
+  /** Returns the name of this definition. */
   public String name() {
     return name;
   }
@@ -148,7 +158,7 @@ public final class ProcessDefinition<S, E> {
     return List.copyOf(followed.keySet());
   }
 
-  /** The process that an event concerns, or null. */
+  /** Returns the id of the process that the event belongs to, or null. */
   @Nullable String processOf(Object event) {
     for (var entry : followed.entrySet()) {
       if (entry.getKey().isInstance(event)) {
@@ -158,7 +168,7 @@ public final class ProcessDefinition<S, E> {
     return null;
   }
 
-  /** The decider of a command. */
+  /** Returns the decider that handles the command. */
   Decider<?, ?, ?> deciderOf(Object command) {
     for (var entry : deciders.entrySet()) {
       if (entry.getKey().isInstance(command)) {
@@ -170,7 +180,7 @@ public final class ProcessDefinition<S, E> {
             .formatted(command.getClass().getName(), name));
   }
 
-  /** The serializer of commands and facts. */
+  /** Returns the serializer for commands and facts. */
   JsonEvents json() {
     List<Class<?>> classes = new ArrayList<>(deciders.keySet());
     classes.addAll(facts);

@@ -16,16 +16,16 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One process with the state after its steps so far. */
+/** One process, with the state rebuilt from its steps. */
 final class ProcessInstance<S, E> {
 
-  /** About how much memory a step takes besides its text. */
+  /** The estimated memory overhead of a step in addition to its JSON, in bytes. */
   private static final int STEP_BYTES = 500;
 
   /**
-   * A step in the log.
+   * A step that is stored in the log.
    *
-   * @param context for the events that it causes
+   * @param context the context for the events that the step causes
    */
   record RecordedStep(ProcessStep step, long position, EventContext context) {}
 
@@ -38,10 +38,13 @@ final class ProcessInstance<S, E> {
   private S state;
   private long bytes;
 
-  /** The event of the last step in the state. */
+  /** The event that holds the last step applied to the state. */
   private @Nullable RecordedEvent newest;
 
-  /** Whether the stream still has that event, so that later steps belong to this process. */
+  /**
+   * Whether the stream still contains {@link #newest}, so that later steps continue the cached
+   * state.
+   */
   private boolean continued;
 
   private long last = Page.NONE;
@@ -57,8 +60,8 @@ final class ProcessInstance<S, E> {
   }
 
   /**
-   * Reads new steps. If the last known one is gone, the stream was truncated or written again, and
-   * is read from its first event.
+   * Reads new steps. If the last known step no longer exists, the stream was truncated or
+   * rewritten, so it is read again from the start.
    */
   void catchUp() {
     RecordedEvent known = newest;
@@ -98,29 +101,30 @@ final class ProcessInstance<S, E> {
     return evolved;
   }
 
-  /** The step of an input; null when the input is new. */
+  /** Returns the step recorded for an input, or null if the input is new. */
   @Nullable RecordedStep stepOf(UUID input) {
     return steps.get(input);
   }
 
-  /** The steps from a position on, in their order. */
+  /** Returns the steps at or after a position, in order. */
   List<RecordedStep> stepsFrom(long position) {
     return steps.values().stream().filter(one -> one.position() >= position).toList();
   }
 
-  /** The position after its last step. */
+  /** Returns the position after the last step. */
   long end() {
     RecordedEvent known = newest;
     return known == null ? 0 : known.position() + 1;
   }
 
-  /** About how much memory it takes. */
+  /** Returns the estimated memory usage in bytes. */
   long bytes() {
     return bytes;
   }
 
   /**
-   * Whether an input still matters: the process has not ended, and the deadline was not cancelled.
+   * Returns whether the input should still be delivered: the process has not ended and, if the
+   * input is a deadline, the deadline is still pending.
    */
   boolean expects(Delivery<E> delivery) {
     return last != Page.ENDED
@@ -129,7 +133,10 @@ final class ProcessInstance<S, E> {
             || deadlines.all().stream().anyMatch(open -> open.id().equals(delivery.id())));
   }
 
-  /** Decides on an input and writes the step, unless another worker was faster. */
+  /**
+   * Calls the decider with an input and writes the step, unless another worker has written a step
+   * first.
+   */
   void decide(Delivery<E> delivery) {
     List<ProcessStep.Entry> entries =
         definition.decider().decide(delivery.input(), state).stream()
@@ -137,7 +144,8 @@ final class ProcessInstance<S, E> {
             .toList();
     var step = new ProcessStep(definition.name(), process, delivery.id(), delivery.at(), entries);
     checkLimits(step);
-    evolved(state, step); // actions that evolve refuses must not get into the log
+    // Evolve before writing, so that actions which evolve() rejects never reach the log.
+    evolved(state, step);
     log.write(step, last, delivery.context());
   }
 
@@ -172,7 +180,10 @@ final class ProcessInstance<S, E> {
 
   // ---- actions in the log
 
-  /** When a deadline is due. Times beyond the range of an instant mean never, or at once. */
+  /**
+   * Returns the time at which a deadline is due. On overflow, a positive delay means never and a
+   * negative delay means immediately.
+   */
   private static Instant due(Instant now, Duration after) {
     try {
       return now.plus(after);
@@ -196,8 +207,8 @@ final class ProcessInstance<S, E> {
   }
 
   /**
-   * The actions of an entry: one, or none or several if the command or fact was removed or split
-   * since.
+   * Returns the actions for a stored entry. There is normally one, but there can be none or several
+   * if an upcaster removes or splits the command or fact.
    */
   private List<? extends Action> actions(ProcessStep.Entry entry) {
     return switch (entry) {

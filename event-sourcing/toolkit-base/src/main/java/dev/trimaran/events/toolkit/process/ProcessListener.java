@@ -1,27 +1,30 @@
 package dev.trimaran.events.toolkit.process;
 
 /**
- * Receives the progress and the failures of a {@link ProcessWorker}, for metrics and alarms. The
- * worker's thread calls it, so its methods return quickly. Their exceptions are logged.
+ * Receives progress and failure notifications from a {@link ProcessWorker}, for metrics and alerts.
+ * The methods run on the worker's thread and must return quickly. Exceptions that they throw are
+ * logged.
  */
 public interface ProcessListener {
 
   /**
-   * The worker has handled events, or has waited a moment for some.
+   * Called after the worker has processed events or has briefly waited for new events.
    *
-   * @param process the name of the definition
-   * @param events since the last call
-   * @param behind events of all streams that the worker has not read yet
-   * @param stuck processes that wait for a retry
+   * @param process the name of the process definition
+   * @param events the number of events processed since the last call
+   * @param behind the number of events, across all streams, that the worker has not read yet
+   * @param stuck the number of stuck processes that are waiting for a retry
    */
   default void progressed(String process, int events, long behind, int stuck) {}
 
   /**
-   * The worker has failed, or one of its processes is stuck. Each attempt that fails again calls
-   * this too.
+   * Called when the worker fails or one of its processes gets stuck, and again for each failed
+   * retry.
    */
   default void failed(String process, Throwable reason) {}
 
-  /** The worker is not active any more: it was closed, or another worker has taken over. */
+  /**
+   * Called when the worker is no longer active, because it was closed or another worker took over.
+   */
   default void ended(String process) {}
 }

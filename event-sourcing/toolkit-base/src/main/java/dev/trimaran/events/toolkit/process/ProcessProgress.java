@@ -3,12 +3,12 @@ package dev.trimaran.events.toolkit.process;
 import java.util.List;
 
 /**
- * The progress of the workers of one kind of process.
+ * The checkpoint shared by the workers of one process definition.
  *
- * @param owner the active worker; empty for none
- * @param position of the next event
- * @param deadlinesFrom the steps from this position on have all open deadlines
- * @param undoneFrom the steps from this position on may have commands that were not carried out
+ * @param owner the id of the active worker, or an empty string if there is none
+ * @param position the position of the next event to read
+ * @param deadlinesFrom all pending deadlines were set by steps at or after this position
+ * @param undoneFrom steps at or after this position may have commands that have not been executed
  */
 record ProcessProgress(
     String owner, long position, long deadlinesFrom, long undoneFrom, List<Stuck> stuck) {

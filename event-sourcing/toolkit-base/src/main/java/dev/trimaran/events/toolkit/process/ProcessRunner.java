@@ -13,16 +13,19 @@ import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Passes inputs to processes and carries out the commands that they decide. */
+/** Passes inputs to processes and executes the commands that they send. */
 final class ProcessRunner<S, E> {
 
-  /** How many refused commands in a row a process may cause before it is stuck. */
+  /** The maximum number of consecutive rejected commands before a process is marked as stuck. */
   static final int MAX_REFUSALS = 100;
 
-  /** The most attempts of a step when other workers are faster. */
+  /** The maximum number of attempts to write a step when other workers write concurrently. */
   private static final int ATTEMPTS = 20;
 
-  /** A decider has refused a command; all other failures have other exceptions. */
+  /**
+   * Wraps the exception with which a decider rejected a command, to distinguish it from other
+   * failures.
+   */
   private static final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -45,16 +48,17 @@ final class ProcessRunner<S, E> {
     this.json = definition.json();
   }
 
-  /** The log with the steps of the processes. */
+  /** Returns the log that stores the steps of the processes. */
   StepLog log() {
     return log;
   }
 
   /**
-   * Passes an input to a process, and then the refusals of its commands. A repeated input is not
-   * decided again, but its commands are sent again, in case some were not carried out.
+   * Passes an input to a process, followed by the rejections of any commands that it sends. For a
+   * duplicate input, the decider is not called again, but the recorded commands are resent in case
+   * some were not executed.
    *
-   * @return the open deadlines of the process
+   * @return the pending deadlines of the process
    */
   Collection<Deadline> handle(String process, Delivery<E> first) {
     ProcessInstance<S, E> instance = instance(process);
@@ -63,10 +67,10 @@ final class ProcessRunner<S, E> {
   }
 
   /**
-   * Sends the commands of a process again, in case some were not carried out.
+   * Resends the commands of a process, in case some were not executed.
    *
-   * @param from position of the first step whose commands are sent
-   * @return the open deadlines of the process
+   * @param from the position of the first step whose commands are resent
+   * @return the pending deadlines of the process
    */
   Collection<Deadline> resume(String process, long from) {
     ProcessInstance<S, E> instance = instance(process);
@@ -90,7 +94,7 @@ final class ProcessRunner<S, E> {
     return instance.deadlines().all();
   }
 
-  /** The position after the last step whose commands were carried out here. */
+  /** Returns the position after the last step whose commands this runner has executed. */
   long doneTo() {
     return doneTo;
   }
@@ -113,7 +117,7 @@ final class ProcessRunner<S, E> {
     }
   }
 
-  /** The step of an input; null when the input no longer matters. */
+  /** Returns the step for an input, recording it if necessary, or null if the input is obsolete. */
   private ProcessInstance.@Nullable RecordedStep decided(
       ProcessInstance<S, E> instance, Delivery<E> delivery) {
     for (int attempt = 0; attempt <= ATTEMPTS; attempt++) {
@@ -137,11 +141,11 @@ final class ProcessRunner<S, E> {
         List<Object> commands = json.fromJson(kept);
         for (int part = 0; part < commands.size(); part++) {
           Object command = commands.get(part);
-          // The first one keeps the id that it had before the command was split.
+          // The first part keeps the id that the command had before an upcaster split it.
           UUID id =
               DerivedIds.id(step.input(), "command " + i + (part == 0 ? "" : " part " + part));
           UUID refusal = DerivedIds.id(id, "refused");
-          // A command whose refusal is recorded stays refused, even if it would succeed now.
+          // Once a rejection is recorded, the command stays rejected even if it would now succeed.
           String reason =
               instance.stepOf(refusal) != null
                   ? "the command was already rejected"
@@ -156,8 +160,8 @@ final class ProcessRunner<S, E> {
     }
   }
 
-  /** Carries out a command; returns the reason if it is refused, else null. */
-  @SuppressWarnings("unchecked") // The definition takes a decider only with its class of commands.
+  /** Executes a command. Returns the reason if the command is rejected, or null if it succeeds. */
+  @SuppressWarnings("unchecked") // The definition pairs each decider with its command class.
   private <X, Y> @Nullable String carryOutCommand(String stream, Object command, UUID id) {
     var decider = (Decider<Object, X, Y>) definition.deciderOf(command);
     Decider<Object, X, Y> refusing =

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The decision on one input, as the log has it.
+ * The stored form of the actions that a process chose for one input.
  *
- * @param definition name of the kind of process
- * @param process id of the process
- * @param input id of the input, by which a repeated one is recognized
- * @param at when the input happened
+ * @param definition the name of the process definition
+ * @param process the id of the process
+ * @param input the id of the input, used to detect duplicates
+ * @param at the time of the input
  */
 record ProcessStep(String definition, String process, UUID input, Instant at, List<Entry> entries) {
 

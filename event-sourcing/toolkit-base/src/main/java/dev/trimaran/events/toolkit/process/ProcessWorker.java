@@ -22,15 +22,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the processes of one kind. Any number of workers may run, in any number of programs: one is
- * active, the others stand by.
+ * Runs the processes of one {@link ProcessDefinition}. Any number of workers can run, in any number
+ * of application instances. One worker is active and the others are on standby.
  *
- * <p>Processes get deadlines and events in the order of their times, even after the worker was
- * down: a deadline that was due before an event comes before it.
+ * <p>Deadlines and events are delivered in time order, even after the worker has been down: a
+ * deadline that was due before an event was recorded is delivered before that event.
  */
 public final class ProcessWorker<S, E> implements AutoCloseable {
 
-  /** How long a started worker waits for events before it checks its deadlines. */
+  /** How long a started worker waits for events before it checks the deadlines. */
   private static final Duration PATIENCE = Duration.ofMillis(250);
 
   private static final System.Logger LOG = System.getLogger(ProcessWorker.class.getName());
@@ -43,13 +43,16 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private final EventQuery query;
   private long position;
 
-  /** The first position after the log, as of the last page. */
+  /** The position after the last event in the log, as of the last page read. */
   private long end;
 
   private final List<ProcessListener> listeners = new CopyOnWriteArrayList<>();
   private boolean reports;
 
-  /** False after an interrupted turn: then the next turn recovers like a new worker. */
+  /**
+   * False if the last iteration did not complete. The next iteration then recovers from the saved
+   * progress.
+   */
   private boolean whole;
 
   private volatile @Nullable RuntimeException failure;
@@ -59,7 +62,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   /**
    * Creates a worker, which does nothing until it is started.
    *
-   * @param clock for deadlines
+   * @param clock the clock used for deadlines and the lease
    */
   public ProcessWorker(
       ProcessDefinition<S, E> definition,
@@ -88,7 +91,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
                     List.of())));
   }
 
-  // ---- on a thread of its own
+  // ---- background thread
 
   /** Starts the worker on a virtual thread, where it runs until it is closed. */
   public synchronized ProcessWorker<S, E> start() {
@@ -98,12 +101,12 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return this;
   }
 
-  /** Whether {@link #start} has been called. */
+  /** Returns whether {@link #start} has been called. */
   public boolean isStarted() {
     return thread != null;
   }
 
-  /** The name of its {@link ProcessDefinition}. */
+  /** Returns the name of this worker's {@link ProcessDefinition}. */
   public String name() {
     return definition.name();
   }
@@ -113,7 +116,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     while (!closed) {
       try {
         if (!runOnce(PATIENCE) && !isAtWork()) {
-          // However long the lease is, its holder may release it at any time.
+          // Poll often even if the lease is long, because its holder can release it at any time.
           Thread.sleep(
               Collections.min(List.of(definition.lease(), ProcessDefinition.LEASE)).dividedBy(4));
         }
@@ -123,7 +126,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
         return;
       } catch (RuntimeException e) {
         failure = e;
-        if (!closed) { // closing interrupts the turn
+        if (!closed) { // close() interrupts the current iteration
           failed(e);
         }
         if (closed || !pause(Backoff.FOREVER.pause(++failed))) {
@@ -153,9 +156,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   }
 
   /**
-   * The reason why a started worker cannot continue at the moment, or why one of its processes is
-   * stuck. The worker keeps trying, except after an {@link Error}: then it has ended, and another
-   * worker can take over immediately. A {@linkplain #stuck stuck} process waits for {@link #retry}.
+   * Returns the reason why a started worker currently cannot make progress, or why one of its
+   * processes is stuck. The worker retries automatically, except after an {@link Error}. In that
+   * case it stops, and another worker can take over immediately. A {@linkplain #stuck stuck}
+   * process waits for a call to {@link #retry}.
    */
   public Optional<RuntimeException> failure() {
     RuntimeException own = failure;
@@ -169,8 +173,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   }
 
   /**
-   * Sets a listener that receives each process that gets {@linkplain #stuck stuck}. It runs on the
-   * worker's thread. The worker also logs such processes.
+   * Sets a listener that is called on the worker's thread whenever a process gets {@linkplain
+   * #stuck stuck}. The worker also logs stuck processes.
    */
   public ProcessWorker<S, E> onStuck(Consumer<? super Stuck> listener) {
     dispatcher.stuckProcesses().listener(listener);
@@ -213,8 +217,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   }
 
   /**
-   * Ends the thread if there is one, and releases the lease, so that another worker can take over
-   * immediately.
+   * Stops the worker's thread, if it was started, and releases the lease so that another worker can
+   * take over immediately.
    */
   @Override
   public void close() {
@@ -242,18 +246,18 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     try {
       lease.release();
     } catch (EventLogException e) {
-      failure = e; // Another worker takes over when the lease is over.
+      failure = e; // Another worker takes over when the lease expires.
     }
   }
 
-  // ---- one turn
+  // ---- a single iteration
 
   /**
-   * Handles new events and due deadlines, or waits for them.
+   * Runs one iteration: processes new events and due deadlines, or waits for them.
    *
-   * @param patience the longest wait
-   * @return whether there was any input; also false when another worker is active
-   * @throws EventLogException when the store is unavailable; the next call continues
+   * @param patience the maximum time to wait
+   * @return whether there was any input; always false while another worker is active
+   * @throws EventLogException if the store is unavailable; the next call resumes the work
    */
   public synchronized boolean runOnce(Duration patience) throws InterruptedException {
     if (!lease.isHeld()) {
@@ -282,7 +286,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return moved || expired;
   }
 
-  /** Whether this worker is the active one. */
+  /** Returns whether this worker is the active worker. */
   public synchronized boolean isAtWork() {
     return lease.isHeld();
   }
@@ -296,7 +300,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return left.isNegative() ? Duration.ZERO : left.compareTo(patience) < 0 ? left : patience;
   }
 
-  /** Continues from the last written progress, unless this worker has done everything since. */
+  /** Recovers from the saved progress, unless this worker's in-memory state is up to date. */
   private void recover() {
     if (whole) {
       return;
@@ -307,25 +311,28 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     whole = true;
   }
 
-  /** Writes the progress. Call it when the commands of all steps so far are carried out. */
+  /** Saves the progress. The commands of all steps so far must have been executed. */
   private void save() {
     lease.write(dispatcher.progress(lease.progress(), position));
   }
 
   // ---- stuck processes
 
-  /** The stuck processes, which get no inputs until they are {@linkplain #retry retried}. */
+  /**
+   * Returns the stuck processes, which receive no inputs until they are {@linkplain #retry
+   * retried}.
+   */
   public synchronized List<Stuck> stuck() {
     return dispatcher.stuckProcesses().all();
   }
 
   /**
-   * Passes a stuck process all inputs that it has missed, in order. Call it on the worker that
-   * {@linkplain #isAtWork is active}.
+   * Retries a stuck process by delivering, in order, all inputs that it has missed. Call this
+   * method on the {@linkplain #isAtWork active} worker.
    *
-   * @param key the {@link Stuck#key}
-   * @return whether the process continues now
-   * @throws EventLogException when the store is unavailable; the process is still stuck then
+   * @param key the {@link Stuck#key} of the process
+   * @return whether the process is running again
+   * @throws EventLogException if the store is unavailable; the process then remains stuck
    */
   public synchronized boolean retry(String key) {
     if (!lease.isHeld()) {

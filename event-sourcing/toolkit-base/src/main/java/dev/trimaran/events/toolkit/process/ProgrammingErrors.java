@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * Recognizes exceptions of deciders that are bugs and not refusals. Once the code is fixed, the
- * command may succeed.
+ * Recognizes exceptions that indicate a bug in a decider rather than a rejected command. Such a
+ * command may succeed once the bug is fixed.
  */
 final class ProgrammingErrors {
 
@@ -22,8 +22,8 @@ final class ProgrammingErrors {
           MatchException.class);
 
   /**
-   * Applications also use these to refuse commands. Then the application's own code has thrown
-   * them.
+   * Exceptions that count as bugs only if the JDK threw them, because applications also throw them
+   * to reject commands.
    */
   private static final List<Class<? extends RuntimeException>> OF_THE_JDK =
       List.of(NoSuchElementException.class, UnsupportedOperationException.class);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The steps of one kind of process in the log: each process has a stream, {@code
+ * Stores the steps of one process definition. Each process has its own stream, such as {@code
  * process:transfer-7}.
  */
 final class StepLog {
@@ -30,12 +30,12 @@ final class StepLog {
     this.definition = definition;
   }
 
-  /** The context of a step and its commands. */
+  /** Returns the event context of a step and its commands. */
   static EventContext contextOf(RecordedEvent event) {
     return JSON.contextOf(event);
   }
 
-  /** The context for events that a step causes. */
+  /** Returns the context for the events that a step causes. */
   static EventContext causedBy(RecordedEvent event) {
     return JSON.contextOf(event).causedBy(event.id());
   }
@@ -45,15 +45,15 @@ final class StepLog {
   }
 
   /**
-   * Reads the steps of a process from a revision on.
+   * Reads the steps of a process, starting at a revision.
    *
-   * @return the last revision, as in {@link Page#last}
+   * @return the last revision, as defined by {@link Page#last}
    */
   long read(String process, long from, BiConsumer<ProcessStep, RecordedEvent> to) {
     return read(Read.stream(streamOf(process)), from, to);
   }
 
-  /** Reads the steps of all processes from a position on. */
+  /** Reads the steps of all processes, starting at a position. */
   void readAll(long from, BiConsumer<ProcessStep, RecordedEvent> to) {
     var steps = new EventQuery.Item(List.of("ProcessStep"), List.of("process:" + definition));
     read(Read.matching(new EventQuery(List.of(steps))), from, to);
@@ -73,9 +73,9 @@ final class StepLog {
   }
 
   /**
-   * Writes a step, unless another worker was faster; the next read shows that.
+   * Writes a step, unless another worker has written one first. The next read reveals the outcome.
    *
-   * @param last revision of the state that the step was decided with, as in {@link Page#last}
+   * @param last the revision that the step is based on, as defined by {@link Page#last}
    */
   void write(ProcessStep step, long last, EventContext context) {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class StuckProcesses {
 
   /**
-   * The most stuck processes. With more of them the cause is probably common to all, and the worker
-   * stops.
+   * The maximum number of stuck processes. Beyond this number the cause is probably common to all
+   * processes, so the worker stops making progress.
    */
   static final int MAX_STUCK = 1_000;
 
@@ -32,17 +32,17 @@ final class StuckProcesses {
     this.definition = definition;
   }
 
-  /** Sets the listener that receives each process that gets stuck. */
+  /** Sets the listener that is called when a process gets stuck. */
   void listener(Consumer<? super Stuck> to) {
     listener = to;
   }
 
-  /** Sends the reason of each process that gets stuck to a consumer. */
+  /** Sets the consumer that receives the exception when a process gets stuck. */
   void reasons(Consumer<? super RuntimeException> to) {
     reasons = to;
   }
 
-  /** One of the stuck processes; null when there is none. */
+  /** Returns the first stuck process, or null if there is none. */
   @Nullable Stuck first() {
     return first;
   }
@@ -81,7 +81,10 @@ final class StuckProcesses {
     }
   }
 
-  /** Whether a process is stuck, and has to wait for the event at this position too. */
+  /**
+   * Returns whether the process is stuck. If it is, the event at this position is marked as waiting
+   * too.
+   */
   boolean holds(String key, long position) {
     return stuck.computeIfPresent(
             key, (_, one) -> new Stuck(key, Math.min(position, one.position()), one.reason()))
@@ -92,7 +95,7 @@ final class StuckProcesses {
     return stuck.containsKey(key);
   }
 
-  /** Adds a process back that is still stuck after a retry. */
+  /** Puts back a process that is still stuck after a retry. */
   void restore(Stuck one) {
     stuck.put(one.key(), one);
     changed();

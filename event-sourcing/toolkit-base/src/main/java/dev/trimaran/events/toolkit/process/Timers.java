@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The open deadlines of all processes, ordered by time. */
+/** The pending deadlines of all processes, ordered by due time. */
 final class Timers {
 
   private final TreeSet<Deadline> ordered = new TreeSet<>();
@@ -27,17 +27,17 @@ final class Timers {
     ordered.addAll(open);
   }
 
-  /** The first deadline that is due by a time, or null. */
+  /** Returns the earliest deadline that is due at or before the given time, or null. */
   @Nullable Deadline due(Instant by) {
     return ordered.isEmpty() || ordered.getFirst().due().isAfter(by) ? null : ordered.getFirst();
   }
 
-  /** The time of the first deadline, or null. */
+  /** Returns the due time of the earliest deadline, or null if there is none. */
   @Nullable Instant first() {
     return ordered.isEmpty() ? null : ordered.getFirst().due();
   }
 
-  /** The position from which steps have to be read to find all these deadlines again. */
+  /** Returns the position from which steps must be read to recover all pending deadlines. */
   long since(long otherwise) {
     return ordered.stream().mapToLong(Deadline::position).min().orElse(otherwise);
   }

@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Decides which of several workers is active, with a stream to which the active one writes its
- * progress. Each write expects the revision of the last one, so a worker that was replaced finds
- * out with its next write. Another worker takes over when it has seen no write for the time of a
- * lease. It uses only its own clock, so clocks need not agree.
+ * Elects one active worker, using a stream to which the active worker writes its progress. Each
+ * write expects the revision of the previous write, so a worker that has been replaced finds out on
+ * its next write. A standby worker takes over when it has seen no write for the lease duration. It
+ * measures that time on its own clock, so clocks do not have to be synchronized.
  */
 final class WorkerLease {
 
   private static final JsonEvents JSON =
       JsonEvents.of(ProcessProgress.class).named(ProcessProgress.class, "ProcessProgress");
 
-  /** Not a revision of any stream. */
+  /** A sentinel that differs from every real revision. */
   private static final long UNSEEN = -2;
 
   private final EventLog log;
@@ -45,12 +45,12 @@ final class WorkerLease {
     this.clock = clock;
   }
 
-  /** Whether this worker is active. */
+  /** Returns whether this worker is active. */
   boolean isHeld() {
     return held;
   }
 
-  /** Makes this worker the active one if no other is. */
+  /** Tries to acquire the lease, and returns whether this worker is now active. */
   boolean claim() {
     Page newest = log.read(Read.stream(stream).upToDate().backwards().atMost(1));
     if (newest.last() != revision) {
@@ -68,17 +68,17 @@ final class WorkerLease {
     return free && write(progress);
   }
 
-  /** The last written progress. */
+  /** Returns the most recently saved progress. */
   ProcessProgress progress() {
     return progress;
   }
 
-  /** Whether this worker has to write again, because others would otherwise take over. */
+  /** Returns whether this worker should write again to renew its lease. */
   boolean isSilent() {
     return !clock.instant().isBefore(since.plus(lease.dividedBy(3)));
   }
 
-  /** Writes progress; false when another worker has taken over. */
+  /** Saves the progress. Returns false if another worker has taken over. */
   boolean write(ProcessProgress now) {
     return write(now, me);
   }
@@ -110,8 +110,7 @@ final class WorkerLease {
         };
     if (held && Long.bitCount(revision + 1) == 1) {
       log.append(
-          Append.limit(
-              stream, 1)); // written at first and then ever more rarely, because it may be lost
+          Append.limit(stream, 1)); // repeated at doubling intervals, in case the write is lost
     }
     return held;
   }

@@ -1,20 +1,25 @@
 /**
- * Long-running processes: they react to events with commands to other streams, or later.
+ * Process managers: long-running workflows that react to events by sending commands to other
+ * streams and by setting deadlines. In this package, "process" means one instance of a process
+ * manager.
  *
- * <p>A process is a {@link dev.trimaran.events.toolkit.decider.Decider}. Its commands are
- * {@linkplain dev.trimaran.events.toolkit.process.Input inputs}, its events are {@linkplain
- * dev.trimaran.events.toolkit.process.Action actions}. A {@link
- * dev.trimaran.events.toolkit.process.ProcessWorker} follows the log. It writes the decision on
- * each input to a stream of the process, and then carries it out:
+ * <p>A process is defined by a {@link dev.trimaran.events.toolkit.decider.Decider} whose commands
+ * are {@linkplain dev.trimaran.events.toolkit.process.Input inputs} and whose events are
+ * {@linkplain dev.trimaran.events.toolkit.process.Action actions}. A {@link
+ * dev.trimaran.events.toolkit.process.ProcessWorker} follows the log. For each input, the worker
+ * first records the chosen actions as a <em>step</em> in the process's own stream, and then
+ * executes them:
  *
  * <pre>
- *   event ----> decide ----> step in the log ----> commands, with ids that follow from the input
+ *   event ----> decide ----> step in the log ----> commands, with ids derived from the input
  *   deadline -----^                           \--> deadlines
- *   refusal ------^-------------------------------/
+ *   rejection ----^-------------------------------/
  * </pre>
  *
- * <p>After a crash the worker repeats unfinished work. That is safe: a step is recognized by the id
- * of its input, and commands by their own ids.
+ * <p>After a crash, the worker repeats any unfinished work. This is safe because steps are
+ * deduplicated by the id of their input, and commands by their own ids.
+ *
+ * <p>See {@code docs/internals/toolkit.md} for details.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.process;

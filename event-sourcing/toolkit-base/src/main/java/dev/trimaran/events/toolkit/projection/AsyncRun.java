@@ -20,21 +20,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A projection in the background. One thread holds the lease, and while it does, each partition has
- * a thread of its own. Without the lease it stands by, and takes over when the owner stops renewing
- * it.
+ * Runs a projection in the background. One thread acquires and renews the lease, and while it holds
+ * the lease, each partition runs on its own thread. Without the lease, the run stays on standby and
+ * takes over when the owner stops renewing.
  */
 final class AsyncRun implements RunningProjection {
 
-  /** How often a waiting caller checks the progress of another process. */
+  /** The interval at which {@link #await} polls the progress made by another process. */
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private static final Duration IDLE = Duration.ofSeconds(1);
 
-  /** How long the start waits for the tables, if the database or their creator does not answer. */
+  /**
+   * How long {@link #start} waits for the tables if the database or the process creating them is
+   * unresponsive.
+   */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  /** How often the start tries. An attempt also fails when two processes start at the same time. */
+  /**
+   * The number of startup attempts. An attempt can also fail because two processes start
+   * concurrently.
+   */
   private static final int START_ATTEMPTS = 3;
 
   private final ProjectionContext context;
@@ -45,22 +51,25 @@ final class AsyncRun implements RunningProjection {
   private final InterruptibleWaits waits = new InterruptibleWaits();
   private final Thread leader;
 
-  /** Released when the tables can be read, or when waiting for them is pointless. */
+  /** Released when the tables are readable, or when startup gives up waiting for them. */
   private final CountDownLatch started = new CountDownLatch(1);
 
   private volatile List<PartitionWorker> parts = List.of();
 
-  /** The parts of its latest time as the owner; unlike the former they stay when it ends. */
+  /**
+   * The workers from this run's most recent ownership. Unlike {@link #parts}, the list is kept
+   * after the ownership ends.
+   */
   private volatile List<PartitionWorker> worked = List.of();
 
   private volatile boolean standsBy;
 
-  /** The log is known to have every event before this position. */
+  /** The log is known to contain every event before this position. */
   private volatile long reached;
 
   private volatile @Nullable Throwable failure;
 
-  /** Whether no batch has succeeded since the last failure. */
+  /** True from a failure until the next successful batch. */
   private volatile boolean failing;
 
   AsyncRun(
@@ -73,10 +82,10 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Starts the run and waits for its tables. The run's own thread creates them, because an
-   * interrupt of the caller would make H2 close its file.
+   * Starts the run and waits for its tables. The tables are created on the run's own thread,
+   * because interrupting the caller would make H2 close its database file.
    *
-   * @throws ProjectionException when the schema is wrong; the run has ended then
+   * @throws ProjectionException if the schema is invalid, in which case the run has been closed
    */
   RunningProjection start() {
     leader.start();
@@ -89,7 +98,7 @@ final class AsyncRun implements RunningProjection {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    started.countDown(); // from now on, the run reports every failure itself
+    started.countDown(); // later failures are reported instead of thrown
     if (failure instanceof ProjectionException reason && reason.isOfSchema()) {
       close();
       throw reason;
@@ -97,7 +106,7 @@ final class AsyncRun implements RunningProjection {
     return this;
   }
 
-  /** Creates a platform thread, because SQLite's driver pins the carrier of a virtual one. */
+  /** Creates a platform thread, because the SQLite driver pins the carrier of a virtual thread. */
   private Thread thread(String what, Runnable work) {
     String name = "projection-" + projection.name() + "-" + what;
     return Thread.ofPlatform().daemon().name(name).unstarted(work);
@@ -119,7 +128,7 @@ final class AsyncRun implements RunningProjection {
           failed = 0;
           waits.sleep(pauseOfStandby());
         } catch (FencedException _) {
-          standsBy = true; // another process has it now
+          standsBy = true; // another process has taken over
           waits.sleep(pauseOfStandby());
         } catch (SQLException | RuntimeException | Error e) {
           if (started.getCount() > 0
@@ -140,7 +149,7 @@ final class AsyncRun implements RunningProjection {
     }
   }
 
-  /** Ends the start of a standby once the owner has created the tables. */
+  /** Completes a standby's startup once the owner has created the tables. */
   private void checkTablesOfOwner() throws SQLException {
     Ownership current = generations.find(projection);
     if (current != null && generations.isReadable(current)) {
@@ -153,7 +162,7 @@ final class AsyncRun implements RunningProjection {
     return Duration.ofMillis(Math.clamp(context.options().lease().toMillis() / 4, 1, 50));
   }
 
-  /** Works as the owner until another process takes over, or this run is closed. */
+  /** Runs the partition workers until another process takes over or this run is closed. */
   private void follow(ProjectionTask task) throws SQLException, InterruptedException {
     generations.divide(task, workers, waits);
     var crew = new InterruptibleWaits();
@@ -170,7 +179,8 @@ final class AsyncRun implements RunningProjection {
               () -> {
                 try {
                   work(part, crew);
-                } catch (Error e) { // the cause may be this process, so another one may take over
+                  // the error may be local to this process, so let another process take over
+                } catch (Error e) {
                   failed(e);
                   broken.set(e);
                 } finally {
@@ -210,9 +220,9 @@ final class AsyncRun implements RunningProjection {
     try {
       generations.release(owner);
     } catch (FencedException _) {
-      // another process has it already
+      // another process has already taken over
     } catch (SQLException e) {
-      failed(e); // the lease ends by itself
+      failed(e); // the lease will expire anyway
     }
   }
 
@@ -229,7 +239,7 @@ final class AsyncRun implements RunningProjection {
           return;
         } catch (SQLException | RuntimeException e) {
           failed(e);
-          report(0); // more has arrived meanwhile
+          report(0); // the lag may have grown
           crew.sleep(Backoff.FOREVER.pause(++failed));
         }
       }
@@ -254,7 +264,7 @@ final class AsyncRun implements RunningProjection {
     long end = 0;
     int quarantined = 0;
     for (PartitionWorker part : parts) {
-      if (part.position() >= 0) { // it has begun
+      if (part.position() >= 0) { // the worker has started
         position = Math.min(position, part.position());
         end = Math.max(end, part.end());
         quarantined += part.quarantined();
@@ -266,7 +276,10 @@ final class AsyncRun implements RunningProjection {
     }
   }
 
-  /** Empty before it has begun, and while it stands by: then the owner reports. */
+  /**
+   * Returns the status. It is empty before the run has started, and on standby, when the owner
+   * reports instead.
+   */
   Optional<ProjectionReport> status() {
     List<PartitionWorker> mine = worked;
     long position = mine.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
@@ -280,7 +293,7 @@ final class AsyncRun implements RunningProjection {
   private synchronized void moved() {
     failing = false;
     if (failure instanceof ProjectionException) {
-      failure = null; // its advice, such as a rebuild, has been followed
+      failure = null; // the cause has been fixed, for example by a rebuild
     }
     notifyAll();
   }
@@ -299,8 +312,9 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * The position of this run's own partitions, or of the process that owns the projection. When the
-   * log is shorter than that, it returns -1, and {@link #failure} has the reason.
+   * Returns the position of this run's partitions or, on standby, the position that the owner has
+   * reached. If the log is shorter than that position, returns -1, and {@link #failure} gives the
+   * reason.
    */
   @Override
   public long position() {
@@ -324,7 +338,9 @@ final class AsyncRun implements RunningProjection {
     }
   }
 
-  /** The position of the tables, or -1 when another version of the definition has filled them. */
+  /**
+   * Returns the position of the tables, and throws if another version of the definition built them.
+   */
   private long positionOfTables(Connection db) throws SQLException {
     Ownership known = ProjectionRegistry.find(db, projection.name());
     if (known != null && known.generation() > 0) {

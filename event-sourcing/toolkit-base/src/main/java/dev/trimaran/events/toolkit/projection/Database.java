@@ -9,7 +9,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The database of the read models, accessed in transactions. */
+/** Transactional access to the database that stores the read models. */
 final class Database {
 
   private final DataSource source;
@@ -19,7 +19,7 @@ final class Database {
     this.source = source;
   }
 
-  /** The work of a transaction. */
+  /** The work to run in a transaction. */
   interface Work<T extends @Nullable Object> {
     T in(Connection db) throws SQLException;
   }
@@ -29,7 +29,7 @@ final class Database {
     T of(ResultSet row) throws SQLException;
   }
 
-  /** Opens a connection without automatic commits. */
+  /** Opens a connection with auto-commit disabled. */
   Connection open() throws SQLException {
     Connection db = source.getConnection();
     try {
@@ -54,11 +54,11 @@ final class Database {
   }
 
   /**
-   * Creates the missing tables of the registry. Threads take turns, because SQLite fails one of two
-   * transactions that have read the schema and then change it.
+   * Creates any missing registry tables. The method is synchronized because SQLite fails one of two
+   * concurrent transactions that read the schema and then change it.
    *
-   * @throws ProjectionException when the next connection does not find them, or a later release has
-   *     created them
+   * @throws ProjectionException if the tables are not visible to another connection, or were
+   *     created by a newer release
    */
   synchronized void prepare() throws SQLException {
     read(db -> {
@@ -73,7 +73,7 @@ final class Database {
     }
   }
 
-  /** Whether two open connections have the same tables. */
+  /** Returns whether two open connections see the same tables. */
   private boolean isShared() throws SQLException {
     try (Connection one = open()) {
       if (!dialect(one).isInMemory(one)) {
@@ -85,7 +85,7 @@ final class Database {
     }
   }
 
-  /** Runs a transaction that changes rows. The tables of the registry must exist. */
+  /** Runs a transaction that modifies rows. The registry tables must exist. */
   <T extends @Nullable Object> T transaction(Work<T> work) throws SQLException {
     return read(db -> {
       dialect(db).announceWrite(db);
@@ -93,7 +93,7 @@ final class Database {
     });
   }
 
-  /** Runs a transaction that only reads, or creates the tables of the registry. */
+  /** Runs a transaction that only reads or that creates the registry tables. */
   <T extends @Nullable Object> T read(Work<T> work) throws SQLException {
     try (Connection db = open()) {
       try {
@@ -108,8 +108,8 @@ final class Database {
   }
 
   /**
-   * Rolls back. If that fails because the connection is gone, the original reason is still the one
-   * to report.
+   * Rolls back the transaction. If the rollback fails, for example because the connection is lost,
+   * the failure is added to the original exception as suppressed.
    */
   static void rollback(Connection db, Exception reason) {
     try {

@@ -19,8 +19,8 @@ enum Dialect {
   POSTGRESQL;
 
   /**
-   * Classes of SQLSTATE for problems of the server or conflicts with other transactions, not of the
-   * statement.
+   * SQLSTATE classes that indicate a server problem or a conflict with another transaction, rather
+   * than an error in the statement.
    */
   private static final Set<String> CIRCUMSTANCES = Set.of("08", "40", "53", "55", "57", "58");
 
@@ -31,12 +31,12 @@ enum Dialect {
   /** SQLite's BUSY, LOCKED, NOMEM, READONLY, INTERRUPT, IOERR, FULL, CANTOPEN, PROTOCOL. */
   private static final Set<Integer> SQLITE_CIRCUMSTANCES = Set.of(5, 6, 7, 8, 9, 10, 13, 14, 15);
 
-  /** Classes of SQLSTATE for a refused login and a missing database. */
+  /** SQLSTATE classes for failed authentication and for a database that does not exist. */
   private static final Set<String> LASTING = Set.of("28", "3D");
 
   /**
-   * A code of PostgreSQL's driver: the server needs a password and there is none, or does not
-   * support TLS.
+   * The PostgreSQL driver's code for a server that requires a password when none was given, or that
+   * does not support TLS.
    */
   private static final String REJECTED = "08004";
 
@@ -54,7 +54,7 @@ enum Dialect {
     };
   }
 
-  /** Whether this is SQLite without a file. */
+  /** Returns whether the connection is to an in-memory SQLite database. */
   boolean isInMemory(Connection db) throws SQLException {
     return this == SQLITE
         && Database.query(db, "PRAGMA database_list", row -> String.valueOf(row.getString(3)))
@@ -72,8 +72,8 @@ enum Dialect {
   }
 
   /**
-   * Ends a transaction of an owner that hangs, because it holds locks that its successor needs.
-   * Only PostgreSQL supports that.
+   * Makes the database abort the transaction if its owner hangs, because the transaction holds
+   * locks that the next owner needs. Only PostgreSQL supports this.
    */
   void limitStandstill(Connection db, Duration lease) throws SQLException {
     if (this == POSTGRESQL) {
@@ -83,8 +83,8 @@ enum Dialect {
   }
 
   /**
-   * Limits how long statements of a transaction wait for a lock. The other databases always have
-   * such a limit.
+   * Sets the lock timeout for the current transaction on PostgreSQL. The other databases always
+   * have a lock timeout.
    */
   void limitWaiting(Connection db, Duration longest) throws SQLException {
     if (this == POSTGRESQL) {
@@ -93,8 +93,8 @@ enum Dialect {
   }
 
   /**
-   * Takes SQLite's write lock at the beginning. A transaction that first reads and then writes
-   * fails immediately if another one has written in between.
+   * Acquires SQLite's write lock at the start of a transaction. Otherwise a transaction that reads
+   * and then writes fails immediately if another transaction has written in between.
    */
   void announceWrite(Connection db) throws SQLException {
     if (this == SQLITE) {
@@ -102,14 +102,14 @@ enum Dialect {
     }
   }
 
-  /** Whether statements on the schema end their transaction. */
+  /** Returns whether DDL statements implicitly commit the transaction. */
   boolean schemaCommits() {
     return this == H2;
   }
 
   /**
-   * Takes a lock, because in PostgreSQL one of two transactions fails that create the same tables
-   * at the same time.
+   * Serializes schema changes, because PostgreSQL fails one of two transactions that create the
+   * same table concurrently.
    */
   void lockSchema(Connection db) throws SQLException {
     if (this == POSTGRESQL) {
@@ -118,8 +118,9 @@ enum Dialect {
   }
 
   /**
-   * Creates a table or an index if it is missing. H2 checks that before it waits for other
-   * transactions, and fails if one of them has created it; the second attempt finds it.
+   * Creates a table or index if it does not exist. H2 checks for existence before it waits for
+   * other transactions, and then fails if one of them created the object. A second attempt sees the
+   * object and succeeds.
    */
   void createMissing(Connection db, String sql) throws SQLException {
     try {
@@ -132,7 +133,7 @@ enum Dialect {
     }
   }
 
-  /** Makes {@code view} show a table from now on. */
+  /** Points {@code view} at the given table. */
   void show(Connection db, String view, String table) throws SQLException {
     switch (this) {
       case SQLITE -> {
@@ -145,7 +146,7 @@ enum Dialect {
     }
   }
 
-  /** Removes what {@link #show} has created. */
+  /** Drops the view or synonym that {@link #show} created. */
   void hide(Connection db, String view) throws SQLException {
     if (this == H2) {
       execute(db, "DROP SYNONYM IF EXISTS " + view);
@@ -155,7 +156,10 @@ enum Dialect {
     }
   }
 
-  /** Replaces a view, which keeps its grants. That only works if its columns have not changed. */
+  /**
+   * Replaces a view and preserves its grants. If the columns have changed, the view is recreated
+   * and the grants are lost.
+   */
   private void showKeepingRights(Connection db, String view, String table) throws SQLException {
     Savepoint before = db.setSavepoint();
     String created = "VIEW " + view + " AS SELECT * FROM " + table;
@@ -171,14 +175,15 @@ enum Dialect {
     }
   }
 
-  /** Whether a failure, or one of its causes, is transient, so that a later attempt may succeed. */
+  /** Returns whether the failure or one of its causes is transient, so that a retry may succeed. */
   static boolean isTransient(Throwable failure) {
     return anyCause(failure, Dialect::saysTransient);
   }
 
   /**
-   * Whether an operator has to repair something first, although no event is the cause. This decides
-   * even if another exception in the chain is transient, such as the timeout of a connection pool.
+   * Returns whether the failure requires an operator's intervention even though no event caused it.
+   * This takes precedence over a transient exception in the same chain, such as a connection pool
+   * timeout.
    */
   static boolean needsRepair(Throwable failure) {
     return anyCause(failure, Dialect::saysNeedsRepair);
@@ -209,7 +214,7 @@ enum Dialect {
         || SQLITE_CIRCUMSTANCES.contains(sqliteCode(failure));
   }
 
-  /** SQLite's primary error code, without the extended part; 0 for other databases. */
+  /** Returns SQLite's primary result code without the extended bits, or 0 for other databases. */
   private static int sqliteCode(SQLException failure) {
     boolean own = failure.getClass().getName().startsWith("org.sqlite.");
     return own ? failure.getErrorCode() & 0xff : 0;

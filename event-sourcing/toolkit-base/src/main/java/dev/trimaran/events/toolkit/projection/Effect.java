@@ -1,24 +1,24 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * An action outside the database that an event causes.
+ * A side effect outside the database that an event causes, delivered through an outbox.
  *
- * @param key unique for this effect, and the same at each delivery; use it as the receiver's
- *     idempotency key
- * @param topic the kind of the action, as the handler has named it
- * @param stream of the event; effects of a stream are delivered in order
- * @param attempt from 1
+ * @param key a unique key that stays the same when the effect is redelivered; use it as the
+ *     receiver's idempotency key
+ * @param topic the kind of effect, as named by the handler
+ * @param stream the stream of the causing event; the effects of one stream are delivered in order
+ * @param attempt the number of this delivery attempt, starting at 1
  */
 public record Effect(String key, String topic, String payload, String stream, int attempt) {
 
-  /** Carries out effects. */
+  /** Performs effects. */
   @FunctionalInterface
   public interface Receiver {
 
     /**
-     * Carries out an effect.
+     * Performs an effect.
      *
-     * @throws Exception when it failed; the effect is delivered again after a pause
+     * @throws Exception if the effect failed; it is redelivered after a delay
      */
     void deliver(Effect effect) throws Exception;
   }

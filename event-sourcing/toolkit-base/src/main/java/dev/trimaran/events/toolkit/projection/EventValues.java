@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The values of an event by name, for parameters of SQL statements. */
+/** Looks up the fields of an event by name, to bind them to SQL parameters. */
 final class EventValues {
 
   private static final JsonMapper MAPPER =
@@ -20,7 +20,7 @@ final class EventValues {
     this.data = MAPPER.readTree(event.event().data());
   }
 
-  /** The value of a name; null when the event does not have it. */
+  /** Returns the value with the given name, or null if the event has no such field. */
   @Nullable Object of(String name) {
     return switch (name) {
       case "$stream" -> event.stream();

@@ -3,7 +3,9 @@ package dev.trimaran.events.toolkit.projection;
 import java.sql.SQLException;
 import java.util.Locale;
 
-/** Another process owns the projection now, so the transaction has to be rolled back. */
+/**
+ * Thrown when another process has taken over the projection. The transaction must be rolled back.
+ */
 final class FencedException extends SQLException {
 
   private static final long serialVersionUID = 1;

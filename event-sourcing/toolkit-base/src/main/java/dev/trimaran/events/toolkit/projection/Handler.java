@@ -1,17 +1,17 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * Changes the read model because of an event. It must have no other side effects, because it may
- * run more than once.
+ * Applies an event to a read model. A handler must have no other side effects, because it may be
+ * called more than once for the same event.
  */
 @FunctionalInterface
 public interface Handler<E> {
 
   /**
-   * Handles an event. Changes through {@code db} are committed together with the checkpoint.
+   * Handles an event. Changes made through {@code db} are committed together with the checkpoint.
    *
-   * @throws Exception when it cannot handle the event. The event is tried again, and after too many
-   *     failures its stream is put into quarantine
+   * @throws Exception if the event cannot be handled. The event is retried, and its stream is
+   *     quarantined if the retries fail too
    */
   void on(E event, ReadModel db) throws Exception;
 }

@@ -11,8 +11,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A projection without a thread of its own: the callers that wait for it do its work. Several
- * processes may run it; each takes the ownership from the other when it has work to do.
+ * Runs a projection on the threads that call {@link #await}, without a background thread. Several
+ * processes can run the same projection. Each process takes over ownership whenever it has work to
+ * do.
  */
 final class InlineRun implements RunningProjection {
 
@@ -24,10 +25,10 @@ final class InlineRun implements RunningProjection {
   private @Nullable PartitionWorker part;
   private @Nullable Throwable failure;
 
-  /** The part of its latest work; unlike the former it stays when the run is closed. */
+  /** The most recently used worker. Unlike {@link #part}, it is kept after the run is closed. */
   private volatile @Nullable PartitionWorker worked;
 
-  /** Whether no step has succeeded since the last failure. */
+  /** True from a failure until the next successful step. */
   private volatile boolean failing;
 
   InlineRun(ProjectionContext context, TableGenerations generations, Projection projection) {
@@ -62,7 +63,7 @@ final class InlineRun implements RunningProjection {
         }
         return true;
       } catch (FencedException _) {
-        part = null; // another process has done the work meanwhile
+        part = null; // another process has taken over in the meantime
         worked = null;
       } catch (SQLException e) {
         failure = e;
@@ -83,7 +84,10 @@ final class InlineRun implements RunningProjection {
     context.reporter().progressed(projection.name(), events, behind, mine.quarantined());
   }
 
-  /** Empty before its first work. Does not wait for a caller that works. */
+  /**
+   * Returns the status, which is empty until the run has done some work. Never blocks, even during
+   * {@link #await}.
+   */
   Optional<ProjectionReport> status() {
     PartitionWorker mine = worked;
     long position = mine == null ? -1 : mine.position();

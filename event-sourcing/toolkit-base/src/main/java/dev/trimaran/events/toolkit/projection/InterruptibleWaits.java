@@ -9,8 +9,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The waits of worker threads, which can be interrupted to end the threads. Threads are interrupted
- * nowhere else, because H2 closes its file when a thread is interrupted while it uses the database.
+ * Blocking operations of worker threads that {@link #close} can interrupt. Workers are never
+ * interrupted anywhere else, because H2 closes its database file if a thread is interrupted while
+ * using it.
  */
 final class InterruptibleWaits {
 
@@ -35,7 +36,7 @@ final class InterruptibleWaits {
     }
   }
 
-  /** Waits for a latch, up to a time. */
+  /** Waits for a latch, for at most the given time. */
   void await(CountDownLatch latch, Duration wait) throws InterruptedException {
     enter();
     try {
@@ -55,8 +56,7 @@ final class InterruptibleWaits {
   private synchronized void leave() {
     waiting.remove(Thread.currentThread());
     if (closed) {
-      var unused =
-          Thread.interrupted(); // the interrupt came too late to end the wait; enter() reports it
+      var unused = Thread.interrupted(); // clear a late interrupt; the next enter() throws
     }
   }
 

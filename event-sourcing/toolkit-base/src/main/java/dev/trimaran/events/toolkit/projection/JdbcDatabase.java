@@ -11,23 +11,26 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data source for an address, which opens a new connection each time. That is enough for
- * projections, which keep their connections. An application with a connection pool uses that
- * instead.
+ * A data source that opens a new connection to a JDBC URL on every request. This is sufficient for
+ * projections, which keep their connections open. If the application has a connection pool, use the
+ * pool instead.
  *
- * @param url such as {@code jdbc:sqlite:read-models.db}; its driver must be on the class path
+ * @param url the JDBC URL, such as {@code jdbc:sqlite:read-models.db}; the driver must be on the
+ *     class path
  */
 public record JdbcDatabase(String url) implements DataSource {
 
-  /** A name and password before the host, as in addresses of other programs. */
+  /** Matches {@code user:password@} before the host, as used in non-JDBC database URLs. */
   private static final Pattern LOGIN = Pattern.compile("^(jdbc:\\w+:(?://)?)[^?;]*@");
 
   /**
-   * @throws ProjectionException when no driver accepts the address
+   * Creates a data source for the URL.
+   *
+   * @throws ProjectionException if no driver accepts the URL
    */
   public JdbcDatabase {
     if (url.startsWith("jdbc:postgresql:") && LOGIN.matcher(url).lookingAt()) {
-      throw refused(url, null); // its driver would log the password
+      throw refused(url, null); // the driver would log the password
     }
     try {
       var unused = DriverManager.getDriver(url);

@@ -15,14 +15,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A projection that handles only new events, in each process that runs it, without a checkpoint.
- * Each event is tried once, in a transaction of its own.
+ * Runs a projection that handles only new events and keeps no checkpoint. Every process that runs
+ * it receives all events. Each event is attempted once, in its own transaction.
  */
 final class LiveRun implements RunningProjection {
 
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  /** The owner of a live projection's transactions, which need none. */
+  /** A placeholder, because a live projection has no owner. */
   static final Ownership NOBODY = new Ownership("", 0, 0, 0);
 
   private final ProjectionContext context;
@@ -71,7 +71,7 @@ final class LiveRun implements RunningProjection {
           long behind = Math.max(0, page.last() + 1 - page.next());
           context.reporter().progressed(projection.name(), page.events().size(), behind, 0);
           failed = 0;
-        } catch (RuntimeException | Error e) { // a failure of the log: the cursor has not moved
+        } catch (RuntimeException | Error e) { // reading failed, so the cursor has not moved
           context.reporter().stopped(projection.name(), e);
           context.reporter().failed(projection.name(), e);
           failure = e;
@@ -90,13 +90,13 @@ final class LiveRun implements RunningProjection {
       projection.apply(event, context.events(), model);
       model.flush();
       db.commit();
-    } catch (Exception | Error e) { // whatever a handler throws: the next event may succeed
+    } catch (Exception | Error e) { // skip the event, whatever the handler threw
       context.reporter().passedOver(projection.name(), event, e);
       failure = e;
     }
   }
 
-  /** It is always running: it passes over events that fail. */
+  /** Returns the status, which is always RUNNING because failed events are skipped. */
   Optional<ProjectionReport> status() {
     return Optional.of(new ProjectionReport(projection.name(), State.RUNNING, position, 0));
   }

@@ -7,16 +7,20 @@ import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.time.Duration;
 
 /**
- * The options of projections.
+ * Options that control how projections run.
  *
- * @param lease the time after which another process replaces a silent owner; also the longest idle
- *     time of a transaction on PostgreSQL
- * @param batch the most events of a transaction, 1 to {@link Read#MAX_EVENTS}
- * @param poison how often, and with which pauses, a failing event is tried before its stream is put
- *     into quarantine
+ * @param lease the time after which another process replaces an unresponsive owner; on PostgreSQL,
+ *     also the maximum time that a transaction may be idle
+ * @param batch the maximum number of events per transaction, from 1 to {@link Read#MAX_EVENTS}
+ * @param poison the number of attempts for a failing event, and the delays between them, before its
+ *     stream is quarantined
  */
 public record Options(Duration lease, int batch, Backoff poison) {
 
+  /**
+   * The defaults: a 10-second lease, batches of {@link Read#MAX_EVENTS} events, and 5 attempts with
+   * delays from 100 ms up to 2 seconds.
+   */
   public static final Options DEFAULT =
       new Options(
           Duration.ofSeconds(10),

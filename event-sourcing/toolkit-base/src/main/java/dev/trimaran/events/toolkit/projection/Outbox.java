@@ -13,21 +13,21 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Delivers the effects in {@code trimaran_outbox}. Any number of processes may do so, since each
- * claims an effect for a while before it delivers it. When a process dies its claims expire, and
- * the effects are delivered again with the same keys.
+ * Delivers the effects stored in {@code trimaran_outbox}. Any number of processes can deliver
+ * concurrently, because each process claims an effect for a limited time before delivering it. If a
+ * process crashes, its claims expire and the effects are redelivered with the same keys.
  */
 final class Outbox {
 
-  /** How long a receiver may take before another process tries. */
+  /** How long a receiver may take before another process redelivers the effect. */
   private static final Duration CLAIM = Duration.ofMinutes(1);
 
   private static final Backoff PAUSES =
       new Backoff(Duration.ofMillis(200), Duration.ofMinutes(5), Integer.MAX_VALUE);
 
   /**
-   * The due effects in order, of present and former generations, without those behind one that is
-   * not due.
+   * Selects the due effects of the current and earlier generations, in order. An effect is excluded
+   * while an earlier effect of the same stream is not yet due.
    */
   private static final String DUE =
       """
@@ -49,8 +49,8 @@ final class Outbox {
   private final String projection;
 
   /**
-   * Remembers an interrupt until the end, because H2 closes its file when a thread is interrupted
-   * while it uses the database.
+   * Defers an interrupt until delivery finishes, because H2 closes its database file if a thread is
+   * interrupted while using it.
    */
   private boolean interrupted;
 
@@ -88,7 +88,7 @@ final class Outbox {
     return done;
   }
 
-  /** Claims an effect; returns false if another process was faster. */
+  /** Claims an effect. Returns false if another process claimed it first. */
   private boolean claim(Connection db, Row row) throws SQLException {
     String set = "UPDATE trimaran_outbox SET attempts = attempts + 1, due_ms = ?" + ONE;
     return change(db, set + " AND due_ms = " + row.due(), row, clock.millis() + CLAIM.toMillis());
@@ -97,7 +97,7 @@ final class Outbox {
   private boolean deliver(Connection db, Row row, Effect.Receiver receiver) throws SQLException {
     try {
       receiver.deliver(row.effect());
-    } catch (Exception e) { // whatever it was, it is recorded and tried again
+    } catch (Exception e) { // record any failure and retry later
       interrupted = e instanceof InterruptedException;
       long due = clock.millis() + PAUSES.pause(row.effect().attempt()).toMillis();
       String failure = Quarantine.shortened(e.toString());
@@ -123,7 +123,7 @@ final class Outbox {
   }
 
   private Row row(ResultSet row) throws SQLException {
-    // The event's id would not do: events of several streams may have the same.
+    // The key uses the position, because events in different streams can have the same id.
     String key = String.format(Locale.ROOT, "%s/%d/%d", projection, row.getLong(2), row.getInt(3));
     var effect =
         new Effect(key, row.getString(5), row.getString(6), row.getString(4), row.getInt(7) + 1);

@@ -1,11 +1,11 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * The right to write to a generation of a read model, until another process takes it with a higher
- * epoch.
+ * Permission to write to one generation of a read model. It is valid until another process takes
+ * over with a higher epoch.
  *
- * @param generation of the tables, from 1; 0 before there are any
- * @param version of the definition that filled them
+ * @param generation the generation of the tables, starting at 1, or 0 if no tables exist yet
+ * @param version the version of the definition that built the tables
  */
 record Ownership(String projection, int generation, int version, long epoch) {
 

@@ -13,18 +13,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the log for the streams of one partition. For one thread; any thread may read its
- * position.
+ * Applies the events of one partition's streams to a read model. Not thread-safe, except that any
+ * thread may read the position.
  */
 final class PartitionWorker implements AutoCloseable {
 
   /**
-   * So many positions without events may pass before a checkpoint is saved; after a crash they are
-   * read again.
+   * The number of positions without relevant events after which the checkpoint is saved anyway.
+   * This bounds how much is read again after a crash.
    */
   private static final long UNSAVED = 1000;
 
-  /** The pause before the next attempt when no node serves the log. */
+  /** The delay before retrying when no node of the event store is available. */
   private static final Duration AWAY = Duration.ofMillis(50);
 
   private static final Backoff PATIENCE =
@@ -48,30 +48,36 @@ final class PartitionWorker implements AutoCloseable {
     this.query = task.projection().query(task.context().events());
   }
 
-  /** The first position that it has not handled; -1 before it has begun. */
+  /**
+   * Returns the first position that has not been processed, or -1 before the worker has started.
+   */
   long position() {
     return position;
   }
 
-  /** The first position after the log, as of the last page; 0 before the first page. */
+  /**
+   * Returns the position after the last event in the log as of the last page, or 0 before the first
+   * page.
+   */
   long end() {
     return end;
   }
 
-  /** The number of streams in quarantine. */
+  /** Returns the number of quarantined streams. */
   int quarantined() {
     return quarantined;
   }
 
-  /** A stream in quarantine; null when there is none. */
+  /** Returns one of the quarantined streams, or null if there is none. */
   @Nullable Quarantined leftOut() {
     return leftOut;
   }
 
   /**
-   * Runs until all events before a position are handled and the checkpoint has that position.
+   * Runs until all events before the given position have been processed and the checkpoint has been
+   * saved.
    *
-   * @throws SQLException when the database fails for too long
+   * @throws SQLException if the database keeps failing after repeated attempts
    */
   void runTo(long until) throws SQLException, InterruptedException {
     int failed = 0;
@@ -101,15 +107,14 @@ final class PartitionWorker implements AutoCloseable {
   }
 
   /**
-   * Applies the next events, at most one batch, or waits for them. The first step only reads the
-   * position, which may already be far enough for a waiting caller.
+   * Applies at most one batch of events, or waits for new events. The first call only loads the
+   * checkpoint, which may already be the position that the caller is waiting for.
    *
-   * @param until the first position that is not handled
-   * @return how many events it has handled
-   * @throws FencedException when another process has taken over
-   * @throws SQLException when the database fails; the next step begins at the position in the
-   *     database
-   * @throws ProjectionException when an event fails in a rebuild
+   * @param until the position to stop at, exclusive
+   * @return the number of events processed
+   * @throws FencedException if another process has taken over
+   * @throws SQLException if the database fails; the next call restarts from the stored checkpoint
+   * @throws ProjectionException if an event fails during a rebuild
    */
   int step(long until, Duration wait) throws SQLException, InterruptedException {
     try {
@@ -158,7 +163,7 @@ final class PartitionWorker implements AutoCloseable {
       note(writer);
     }
     boolean idle = next == position;
-    position = next; // without events for this partition the checkpoint may follow later
+    position = next; // the stored checkpoint may lag if this partition had no events
     if (idle || (writer != null && next - writer.position() >= UNSAVED)) {
       save();
     }

@@ -5,10 +5,10 @@ import java.time.Duration;
 /**
  * The progress of a rebuild.
  *
- * @param position the first one that is not handled
- * @param head the position of the read model in use
- * @param perSecond positions a second, on average so far
- * @param left the time until it reaches the head at that rate
+ * @param position the first position that the rebuild has not processed
+ * @param head the position that the active read model has reached
+ * @param perSecond the average throughput so far, in positions per second
+ * @param left the estimated time to reach the head at that throughput
  */
 public record Progress(long position, long head, double perSecond, Duration left) {
 

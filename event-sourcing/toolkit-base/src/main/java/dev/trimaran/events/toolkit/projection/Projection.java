@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read model: its tables, and what each event changes in them.
+ * The definition of a read model: its tables, and how each event changes them. A definition is
+ * immutable, and each configuration method returns a modified copy.
  *
  * <pre>{@code
  * Projection.named("balances")
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *             event.amount(), event.account()))
  * }</pre>
  *
- * <p>The projection's own tables are written in braces, because a rebuild fills a second set of
- * them. Other readers use {@code balances}, a view of the current set.
+ * <p>Write the names of the projection's own tables in braces, so that a rebuild can redirect the
+ * statements to a new set of tables. All other code queries {@code balances}, which is a view of
+ * the current table.
  */
 public final class Projection {
 
@@ -54,7 +56,8 @@ public final class Projection {
   /**
    * Creates a projection without handlers.
    *
-   * @param name of its checkpoint
+   * @param name the name under which the checkpoint is stored: a letter followed by up to 99
+   *     letters, digits, underscores, dots or dashes
    */
   public static Projection named(String name) {
     Checks.argument(
@@ -64,12 +67,14 @@ public final class Projection {
   }
 
   /**
-   * Sets the statements that create its tables, in braces, and their indexes. The name of an index
-   * contains its table: {@code CREATE INDEX {balances}_amount ON {balances} (amount)}. Each rebuild
-   * creates new ones, and names of indexes are unique in a database.
+   * Adds the statements that create the projection's tables and indexes. Table names are written in
+   * braces. An index name must include the name of its table, as in {@code CREATE INDEX
+   * {balances}_amount ON {balances} (amount)}, because each rebuild creates new indexes and index
+   * names must be unique within a database.
    *
-   * @param statements each may be a script of several statements, separated by semicolons
-   * @throws ProjectionException when an index is named otherwise, or a table name is too long
+   * @param statements the statements; each string may contain several, separated by semicolons
+   * @throws ProjectionException if an index name does not include its table, or a table name is too
+   *     long
    */
   public Projection schema(String... statements) {
     List<String> more = new ArrayList<>(schema);
@@ -98,8 +103,9 @@ public final class Projection {
   }
 
   /**
-   * Sets the handler for events of a class, or of all records of a sealed interface. The first
-   * handler that fits an event gets it.
+   * Sets the handler for events of a class, or for all records of a sealed interface. Each event
+   * goes to one handler: the handler for its exact class if there is one, and otherwise the first
+   * matching handler.
    */
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> more = new LinkedHashMap<>(classes);
@@ -107,7 +113,10 @@ public final class Projection {
     return new Projection(name, version, schema, more, types);
   }
 
-  /** Sets the handler for events of a type without a class. It gets them as they are in the log. */
+  /**
+   * Sets the handler for an event type that has no Java class. The handler receives the raw
+   * recorded events.
+   */
   public Projection onType(String type, Handler<RecordedEvent> handler) {
     Map<String, Handler<RecordedEvent>> more = new LinkedHashMap<>(types);
     more.put(type, handler);
@@ -115,10 +124,10 @@ public final class Projection {
   }
 
   /**
-   * Sets the version of this definition. Tables that another version has filled are not changed
-   * until {@link Projector#rebuild} replaces them.
+   * Sets the version of this definition. Tables built by a different version are not updated until
+   * {@link Projector#rebuild} replaces them.
    *
-   * @param number default 1
+   * @param number the version; the default is 1
    */
   public Projection version(int number) {
     return new Projection(name, number, schema, classes, types);
@@ -136,15 +145,15 @@ public final class Projection {
     return schema;
   }
 
-  /** The tables that its schema creates. */
+  /** Returns the names of the tables that the schema creates. */
   List<String> tables() {
     return TableNames.created(schema);
   }
 
   /**
-   * Checks that this definition may write to tables that a version has filled.
+   * Checks that this definition may write to tables built by the given version.
    *
-   * @throws ProjectionException when the versions differ
+   * @throws ProjectionException if the versions differ
    */
   void requireVersion(int filledBy) {
     requireNotOlderThan(filledBy);
@@ -160,8 +169,8 @@ public final class Projection {
   }
 
   /**
-   * Checks that this definition may replace tables that a version has filled. During a rolling
-   * deployment the old instances must leave the tables of the new ones alone.
+   * Checks that this definition may replace tables built by the given version. During a rolling
+   * deployment, old instances must not modify the tables of new instances.
    */
   void requireNotOlderThan(int filledBy) {
     if (version < filledBy) {
@@ -178,7 +187,7 @@ public final class Projection {
     }
   }
 
-  /** The query for the events that it handles. */
+  /** Returns the query for the events that this projection handles. */
   EventQuery query(EventSerializer events) {
     List<String> wanted = new ArrayList<>(types.keySet());
     classes.keySet().forEach(event -> wanted.addAll(events.typesOf(event)));

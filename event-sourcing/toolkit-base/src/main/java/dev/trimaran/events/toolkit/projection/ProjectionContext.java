@@ -17,7 +17,7 @@ record ProjectionContext(
     Options options,
     ProjectionReporter reporter) {
 
-  /** Without a listener for reports. */
+  /** Creates a context without listeners. */
   ProjectionContext(
       EventLog log,
       EventSerializer events,
@@ -32,12 +32,12 @@ record ProjectionContext(
   }
 
   /**
-   * Checks that the log is at least as long as a read model needs; returns false while no node
-   * answers.
+   * Checks that the log contains all events that a read model has already processed. Returns false
+   * if the event store is currently unavailable.
    *
-   * @param known the read model has handled all events before this position
-   * @throws ProjectionException when the log is shorter: it was restored from an older backup, or
-   *     is another log
+   * @param known the first position that the read model has not processed
+   * @throws ProjectionException if the log is shorter, which means that it was restored from an
+   *     older backup or is a different log
    */
   boolean reaches(String projection, long known) {
     if (known == 0) {

@@ -2,12 +2,12 @@ package dev.trimaran.events.toolkit.projection;
 
 import org.jspecify.annotations.Nullable;
 
-/** A projection failed; the message or the cause has the reason. */
+/** Thrown when a projection fails. The message or the cause gives the reason. */
 public final class ProjectionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** Whether the tables of a definition cannot be created. */
+  /** Whether the failure is that the projection's tables cannot be created. */
   private boolean ofSchema;
 
   static ProjectionException ofSchema(String projection, ProjectionException reason) {

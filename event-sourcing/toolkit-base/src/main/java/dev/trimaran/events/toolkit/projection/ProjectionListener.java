@@ -1,24 +1,27 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * Receives the progress and the failures of a {@link Projector}'s projections, for metrics and
- * alarms. The threads that write the tables call it, several at the same time, so its methods
- * return quickly. Their exceptions are logged.
+ * Receives progress and failure notifications for a {@link Projector}'s projections, for metrics
+ * and alerts. The methods are called concurrently by the threads that write the tables, so they
+ * must be thread-safe and return quickly. Exceptions that they throw are logged.
  */
 public interface ProjectionListener {
 
   /**
-   * A worker has handled events, or has waited about a second for some.
+   * Called after a worker has processed events or has waited about one second for new events.
    *
-   * @param events since the last call; those of streams in quarantine count too
-   * @param behind events of all streams that the projection has not read yet
-   * @param quarantined streams that the projection leaves out now
+   * @param events the number of events since the last call, including events of quarantined streams
+   * @param behind the number of events, across all streams, that the projection has not read yet
+   * @param quarantined the number of streams currently in quarantine
    */
   default void progressed(String projection, int events, long behind, int quarantined) {}
 
-  /** An event or the whole projection has failed. Each attempt that fails again calls this too. */
+  /** Called when an event or the whole projection fails, and again for each failed retry. */
   default void failed(String projection, Throwable reason) {}
 
-  /** The projection has ended in this process: it was closed, or another process runs it now. */
+  /**
+   * Called when the projection stops in this process, because it was closed or another process took
+   * over.
+   */
   default void ended(String projection) {}
 }

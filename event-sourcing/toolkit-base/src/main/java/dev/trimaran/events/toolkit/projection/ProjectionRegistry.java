@@ -16,11 +16,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of each projection, the current generation of its tables, and the checkpoint of each
- * partition, in the tables {@code trimaran_projections} and {@code trimaran_checkpoints}.
+ * Stores each projection's owner, current table generation and per-partition checkpoints in the
+ * tables {@code trimaran_projections} and {@code trimaran_checkpoints}.
  *
- * <p>The lease only limits how often the ownership changes. The epoch in each checkpoint prevents
- * that two owners write, so different clocks cost time but never damage rows.
+ * <p>The lease only limits how often ownership changes. Safety comes from the epoch in each
+ * checkpoint, which prevents two owners from writing. Clock skew can therefore delay a projection
+ * but never corrupt its rows.
  */
 final class ProjectionRegistry {
 
@@ -70,8 +71,8 @@ final class ProjectionRegistry {
           """);
 
   /**
-   * The format of the tables above. A release that changes them raises it and converts older
-   * tables. Tables without a number have the first format.
+   * The format version of the registry tables. A release that changes the tables must increment it
+   * and migrate older tables. Tables without a stored version have format 1.
    */
   static final int FORMAT = 1;
 
@@ -86,9 +87,9 @@ final class ProjectionRegistry {
   }
 
   /**
-   * Creates the missing ones of the tables above.
+   * Creates any missing registry tables.
    *
-   * @throws ProjectionException when they have a later format
+   * @throws ProjectionException if the existing tables have a newer format
    */
   static void create(Connection db, Dialect dialect) throws SQLException {
     dialect.lockSchema(db);
@@ -101,7 +102,7 @@ final class ProjectionRegistry {
       try {
         claim(db, "INSERT INTO trimaran_format VALUES (?)", FORMAT);
       } catch (SQLTransientException _) {
-        // another process starts at the same moment and writes the same row
+        // another process is starting concurrently and inserts the same row
       }
     } else if (format.getFirst() > FORMAT) {
       throw new ProjectionException(
@@ -114,7 +115,7 @@ final class ProjectionRegistry {
     }
   }
 
-  /** Whether a connection finds the tables. */
+  /** Returns whether the registry tables are visible to this connection. */
   static boolean isThere(Connection db) throws SQLException {
     try {
       find(db, "");
@@ -128,11 +129,11 @@ final class ProjectionRegistry {
   }
 
   /**
-   * Takes a projection. Former owners cannot write to it any more.
+   * Acquires ownership of a projection and fences off all previous owners.
    *
-   * @param owner the new owner
-   * @param force whether to take it even during another owner's lease
-   * @return null when another process has it
+   * @param owner the id of the new owner
+   * @param force whether to take over even if another owner's lease has not expired
+   * @return the ownership, or null if another process holds the lease
    */
   @Nullable Ownership take(Connection db, Projection projection, String owner, boolean force)
       throws SQLException {
@@ -148,8 +149,8 @@ final class ProjectionRegistry {
       if (find(db, name) != null) {
         return null;
       }
-      // An owner from before a reset may still write with its old epoch. The first one is random,
-      // so that they differ.
+      // An owner from before a reset may still try to write with its old epoch. The initial epoch
+      // is random so that it does not collide with the old epoch.
       long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
       String insert = "INSERT INTO trimaran_projections VALUES (?, ?, 0, ?, ?, ?)";
       claim(db, insert, name, projection.version(), epoch, owner, now + lease.toMillis());
@@ -163,7 +164,10 @@ final class ProjectionRegistry {
     return taken;
   }
 
-  /** The present state of a projection, whoever owns it; null when there is none of that name. */
+  /**
+   * Returns the current ownership of a projection, regardless of its owner, or null if the
+   * projection is unknown.
+   */
   static @Nullable Ownership find(Connection db, String name) throws SQLException {
     List<Ownership> found =
         query(
@@ -175,7 +179,8 @@ final class ProjectionRegistry {
   }
 
   /**
-   * Inserts a row. It fails if another process inserts the same one, and can then be tried again.
+   * Inserts a row. Throws a transient exception if another process inserts the same row
+   * concurrently.
    */
   private static void claim(Connection db, String insert, Object... values) throws SQLException {
     try {
@@ -189,7 +194,7 @@ final class ProjectionRegistry {
     }
   }
 
-  /** The time to renew a lease that begins or is renewed now. */
+  /** Returns the time at which a lease that is acquired or renewed now should next be renewed. */
   Instant nextRenewal() {
     return clock.instant().plus(lease.dividedBy(3));
   }
@@ -215,7 +220,7 @@ final class ProjectionRegistry {
     }
   }
 
-  /** Makes a generation the current one, which is read and written from now on. */
+  /** Makes a generation the current generation, which is used for all further reads and writes. */
   static void activate(Connection db, Ownership owner, Projection projection) throws SQLException {
     String sql =
         """
@@ -227,7 +232,7 @@ final class ProjectionRegistry {
     }
   }
 
-  /** The generations of a projection that have a checkpoint or a table. */
+  /** Returns the generations of a projection that have a checkpoint or a table. */
   static List<Integer> generations(Connection db, String projection) throws SQLException {
     return query(
         db,
@@ -243,8 +248,8 @@ final class ProjectionRegistry {
   // ---- checkpoints
 
   /**
-   * Whether the owner still owns a generation. It locks the checkpoints, so that stays true until
-   * the transaction ends.
+   * Returns whether the ownership is still valid. This locks the checkpoints, so the result holds
+   * until the transaction ends.
    */
   static boolean holds(Connection db, Ownership owner) throws SQLException {
     String sql =
@@ -255,7 +260,7 @@ final class ProjectionRegistry {
     return update(db, sql, owner.projection(), owner.generation(), owner.epoch()) > 0;
   }
 
-  /** Removes the checkpoints of a generation, if they are still owned. */
+  /** Deletes the checkpoints of a generation if the ownership is still valid. */
   static int clear(Connection db, Ownership owner) throws SQLException {
     return update(
         db,
@@ -266,8 +271,8 @@ final class ProjectionRegistry {
   }
 
   /**
-   * Creates the checkpoints of a generation without any: one for each partition, at the same
-   * position.
+   * Creates one checkpoint per partition, all at the same position, for a generation that has no
+   * checkpoints.
    */
   static void createCheckpoints(Connection db, Ownership owner, int parts, long position)
       throws SQLException {
@@ -283,7 +288,7 @@ final class ProjectionRegistry {
     }
   }
 
-  /** For each partition of a generation, the first position that it has not handled. */
+  /** Returns the first unprocessed position of each partition of a generation. */
   static List<Long> positions(Connection db, String projection, int generation)
       throws SQLException {
     return query(
@@ -297,7 +302,10 @@ final class ProjectionRegistry {
         generation);
   }
 
-  /** The current generation has handled all events before this position, in all partitions. */
+  /**
+   * Returns the position before which all partitions of the current generation have processed every
+   * event.
+   */
   static long completed(Connection db, String projection) throws SQLException {
     Ownership owner = find(db, projection);
     List<Long> positions =

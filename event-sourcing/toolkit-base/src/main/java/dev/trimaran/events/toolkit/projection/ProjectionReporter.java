@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reports failures of projections in the log, and failures and progress to listeners. */
+/** Logs projection failures, and notifies listeners of failures and progress. */
 final class ProjectionReporter {
 
   private static final System.Logger LOG = System.getLogger(Projector.class.getName());
@@ -20,7 +20,7 @@ final class ProjectionReporter {
     this.listeners = listeners;
   }
 
-  /** Without listeners. */
+  /** Creates a reporter without listeners. */
   ProjectionReporter() {
     this((_, _) -> {}, List.of());
   }
@@ -46,7 +46,7 @@ final class ProjectionReporter {
     failed(projection, reason);
   }
 
-  /** Reports that a live projection has skipped an event for good. */
+  /** Reports that a live projection has permanently skipped an event. */
   void passedOver(String projection, RecordedEvent event, Throwable reason) {
     String message = "projection " + projection + " skipped ";
     LOG.log(System.Logger.Level.ERROR, message + Quarantine.describe(event, reason), reason);

@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The state of a projection in its database.
+ * The state of a projection as stored in its database.
  *
- * @param version of the definition that filled its tables
- * @param generation of the tables in use
- * @param tables the names that readers use
- * @param position the first one that is not handled
- * @param parts workers that divide the streams among them
- * @param quarantined streams in quarantine
- * @param effects number of effects that are not delivered yet
+ * @param version the version of the definition that built the tables
+ * @param generation the generation of the tables in use
+ * @param tables the table names that readers query
+ * @param position the first position that has not been processed
+ * @param parts the number of partitions, each of which has its own worker
+ * @param quarantined the quarantined streams
+ * @param effects the number of effects that have not been delivered yet
  */
 public record ProjectionState(
     String name,

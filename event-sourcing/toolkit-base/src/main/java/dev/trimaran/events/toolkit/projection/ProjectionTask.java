@@ -4,11 +4,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task of filling one generation of a read model.
+ * The task of populating one generation of a read model.
  *
- * @param waiting null for the current generation. For one that is built beside it: the streams that
- *     are in quarantine in the current one, each with its first waiting position. Only events of
- *     these streams may still cause effects, and only they may fail again
+ * @param waiting null if the task writes the current generation. For a rebuild, maps each stream
+ *     that is quarantined in the current generation to the position of its first waiting event.
+ *     During a rebuild, only those waiting events may cause effects or fail
  */
 record ProjectionTask(
     ProjectionContext context,
@@ -16,7 +16,10 @@ record ProjectionTask(
     Ownership owner,
     @Nullable Map<String, Long> waiting) {
 
-  /** Whether the current generation has handled an event, or will. */
+  /**
+   * Returns whether this is a rebuild and the current generation has handled, or will handle, the
+   * event.
+   */
   boolean handledElsewhere(String stream, long position) {
     return waiting != null && waiting.getOrDefault(stream, Long.MAX_VALUE) > position;
   }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
- * Keeps read models in a database up to date with a log.
+ * Keeps read models in a database up to date with an event log.
  *
  * <pre>{@code
  * var projector = Projector.of(store.log(), store.events(), dataSource);
@@ -27,7 +27,7 @@ import javax.sql.DataSource;
  * }
  * }</pre>
  *
- * <p>Each worker uses one connection, and each projection sometimes uses one more.
+ * <p>Each worker holds one database connection, and each projection occasionally uses one more.
  */
 public final class Projector {
 
@@ -35,7 +35,7 @@ public final class Projector {
   private final InstantSource clock;
   private final TableGenerations generations;
 
-  /** The names of all projections started here. Projectors derived from this one share the set. */
+  /** The names of all projections that were started. Derived projectors share this set. */
   private final Set<String> started;
 
   private Projector(ProjectionContext context, InstantSource clock, Set<String> started) {
@@ -51,7 +51,9 @@ public final class Projector {
   }
 
   /**
-   * @param clock for leases
+   * Creates a projector with the given options.
+   *
+   * @param clock the clock used for leases
    */
   public static Projector of(
       EventLog log,
@@ -67,15 +69,15 @@ public final class Projector {
   }
 
   /**
-   * Sets a listener that receives each stream that is put into {@linkplain Quarantined quarantine},
-   * with the projection's name. It runs on the thread that writes the tables. The projector also
-   * logs such streams, and {@link RunningProjection#failure} returns them.
+   * Returns a projector that calls the listener with the projection's name whenever a stream is
+   * {@linkplain Quarantined quarantined}. The listener runs on the thread that writes the tables.
+   * Quarantined streams are also logged, and reported by {@link RunningProjection#failure}.
    */
   public Projector onQuarantine(BiConsumer<String, Quarantined> listener) {
     return new Projector(context.with(context.reporter().with(listener)), clock, started);
   }
 
-  /** The same projector with one more listener, which receives progress and failures. */
+  /** Returns a projector that also reports progress and failures to the given listener. */
   public Projector reportingTo(ProjectionListener listener) {
     return new Projector(context.with(context.reporter().and(listener)), clock, started);
   }
@@ -83,10 +85,10 @@ public final class Projector {
   // ---- running
 
   /**
-   * Runs a projection on the threads that call {@link RunningProjection#await}. After an append the
-   * caller waits for its position, which updates the read model, and then reads its own write. The
-   * tables exist when this method returns. If they cannot be created, {@code await} tries again and
-   * throws the reason.
+   * Runs a projection on the threads that call {@link RunningProjection#await}. To read its own
+   * write, a caller passes the position of its append to {@code await}, which brings the read model
+   * up to date. The tables normally exist when this method returns. If they could not be created,
+   * {@code await} retries and throws the failure.
    */
   public RunningProjection inline(Projection projection) {
     var run = new InlineRun(context, generations, projection);
@@ -95,19 +97,20 @@ public final class Projector {
 
   /**
    * Runs a projection in the background, in one process at a time. The tables can be queried when
-   * this method returns, although they may not show all events yet. If the database is unavailable,
-   * it returns anyway: {@link RunningProjection#failure} has the reason, and the run keeps trying.
+   * this method returns, although they may not reflect all events yet. If the database is
+   * unavailable, the method still returns and the projection keeps retrying; {@link
+   * RunningProjection#failure} gives the reason.
    *
-   * @throws ProjectionException when the tables cannot be created because the schema is wrong
+   * @throws ProjectionException if the tables cannot be created because the schema is invalid
    */
   public RunningProjection async(Projection projection) {
     return async(projection, 1);
   }
 
   /**
-   * Runs a projection in the background with several workers. Events of one stream are handled in
-   * order, but not those of different streams. So rows that several streams change must not depend
-   * on their order.
+   * Runs a projection in the background with 1 to 64 parallel workers. The events of one stream are
+   * handled in order, but events of different streams are not. Updates to a row that several
+   * streams share must therefore be independent of order.
    */
   public RunningProjection async(Projection projection, int workers) {
     var run = new AsyncRun(context, generations, checked(projection), checked(workers));
@@ -120,12 +123,12 @@ public final class Projector {
     return new ReportingRun(run, status, context.log()).start();
   }
 
-  /** Whether this projector has ever started a projection of this name, in any mode. */
+  /** Returns whether this projector has ever started a projection with this name, in any mode. */
   public boolean hasStarted(Projection projection) {
     return started.contains(projection.name());
   }
 
-  /** Whether an older version of a projection has filled its tables. */
+  /** Returns whether the projection's tables were built by an older version of its definition. */
   public boolean needsRebuild(Projection projection) {
     try {
       Ownership current = generations.find(projection);
@@ -136,9 +139,9 @@ public final class Projector {
   }
 
   /**
-   * Whether a {@link RunningProjection#failure} is permanent until an operator repairs the
-   * projection, its tables or the login. Others, such as an unavailable database, are retried.
-   * {@code docs/internals/toolkit.md} lists both.
+   * Returns whether a {@link RunningProjection#failure} will persist until an operator fixes the
+   * projection, its tables or the database credentials. Other failures, such as an unavailable
+   * database, resolve through retries. {@code docs/internals/toolkit.md} lists both kinds.
    */
   public static boolean isPermanent(Throwable failure) {
     return (failure instanceof ProjectionException || failure instanceof SQLException)
@@ -146,7 +149,8 @@ public final class Projector {
   }
 
   /**
-   * Runs a projection without tables that handles only new events, in each process that starts it.
+   * Runs a projection that has no tables and handles only new events. Every process that starts it
+   * receives the events.
    */
   public RunningProjection live(Projection projection) {
     var run = new LiveRun(context, projection);
@@ -154,14 +158,15 @@ public final class Projector {
   }
 
   /**
-   * Rebuilds a projection: fills new tables beside those in use, then swaps them. Readers only
-   * notice the new content, and effects are not repeated. When it fails, nothing has changed.
+   * Rebuilds a projection by populating new tables alongside the active tables and then swapping
+   * them. Readers see no interruption, and effects are not repeated. A failed rebuild leaves the
+   * active tables unchanged.
    *
-   * @param workers that divide the streams among them
-   * @param watcher receives the progress several times a second
-   * @throws ProjectionException when a newer version has filled the tables, when an event fails
-   *     that the current tables have handled, when the database fails, or when new events arrive
-   *     faster than the workers handle them for ten minutes
+   * @param workers the number of parallel workers, from 1 to 64
+   * @param watcher receives the progress several times per second
+   * @throws ProjectionException if a newer version built the tables, if an event fails that the
+   *     active tables have already processed, if the database fails, or if new events arrive faster
+   *     than the workers process them for ten minutes
    */
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
@@ -172,7 +177,9 @@ public final class Projector {
     }
   }
 
-  /** Rejects a projection without handlers, or with one for an unknown class, before it starts. */
+  /**
+   * Rejects a projection that has no handlers, or a handler for an unknown class, before it starts.
+   */
   private Projection checked(Projection projection) {
     var unused = projection.query(context.events());
     return projection;
@@ -188,15 +195,19 @@ public final class Projector {
   // ---- quarantine
 
   /**
-   * Retries the events of a stream in quarantine, in order.
+   * Retries the waiting events of a quarantined stream, in order.
    *
-   * @throws ProjectionException when one fails; it and all later ones stay in quarantine
+   * @throws ProjectionException if an event fails; that event and all later events stay in
+   *     quarantine
    */
   public void retry(Projection projection, String stream) {
     release(projection, stream, false);
   }
 
-  /** As {@link #retry}, without the event that failed; rebuilds leave it out too. */
+  /**
+   * Skips the failed event of a quarantined stream and then {@linkplain #retry retries} the
+   * remaining events. Later rebuilds skip the event too.
+   */
   public void skip(Projection projection, String stream) {
     release(projection, stream, true);
   }
@@ -212,10 +223,11 @@ public final class Projector {
   // ---- effects
 
   /**
-   * Delivers the due effects of a projection, in order for each stream. Call it repeatedly, from
-   * any number of processes.
+   * Delivers the due effects of a projection, in order within each stream. Call this method
+   * periodically. Any number of processes can call it concurrently.
    *
-   * @return how many succeeded; failed ones are delivered again after a pause
+   * @return the number of effects delivered successfully; failed effects are redelivered after a
+   *     delay
    */
   public int deliver(Projection projection, Effect.Receiver receiver) {
     try {
@@ -228,7 +240,7 @@ public final class Projector {
 
   // ---- state
 
-  /** All projections in a database. */
+  /** Returns the state of every projection in a database. */
   public static List<ProjectionState> list(DataSource database) {
     try {
       return known(database).read(ProjectionState::all);
@@ -238,10 +250,10 @@ public final class Projector {
   }
 
   /**
-   * Removes a projection with its tables, so that it starts from the first event when it runs
-   * again. Its effects are then delivered again, with the same keys.
+   * Deletes a projection's tables and checkpoints, so that it starts from the first event the next
+   * time it runs. Its effects are then delivered again, with the same keys.
    *
-   * @return false when there is none of that name
+   * @return false if no projection has this name
    */
   public static boolean reset(DataSource database, String projection) {
     try {

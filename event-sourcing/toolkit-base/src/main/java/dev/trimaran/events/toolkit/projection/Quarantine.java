@@ -9,15 +9,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The streams that wait because one of their events failed, in the table {@code
- * trimaran_quarantine}.
+ * Accesses the table {@code trimaran_quarantine}, which lists the streams that are suspended
+ * because one of their events failed.
  */
 final class Quarantine {
 
-  /** The most characters of a failure that are kept. */
+  /** The maximum length of a stored failure message, in characters. */
   private static final int LONGEST_FAILURE = 1000;
 
-  /** The failure of an event that was not tried yet, because a retry was interrupted before it. */
+  /**
+   * The stored failure text for an event that has not been attempted, because a retry was
+   * interrupted before reaching it.
+   */
   static final String CUT_OFF = "waits for another retry";
 
   private Quarantine() {}
@@ -35,7 +38,7 @@ final class Quarantine {
         generation);
   }
 
-  /** For each stream, its first waiting position. */
+  /** Returns the position of the first waiting event of each quarantined stream. */
   static Map<String, Long> positions(Connection db, String projection, int generation)
       throws SQLException {
     return list(db, projection, generation).stream()
@@ -80,7 +83,7 @@ final class Quarantine {
         stream);
   }
 
-  /** An event that every generation leaves out. */
+  /** An event that every generation skips. */
   record Skipped(String stream, long revision) {}
 
   static List<Skipped> skipped(Connection db, String projection) throws SQLException {

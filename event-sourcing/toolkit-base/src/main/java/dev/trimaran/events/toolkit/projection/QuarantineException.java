@@ -1,8 +1,8 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * A read model continues without the events of a stream, because one of them failed. {@link
- * Projector#list} returns all such streams.
+ * Reports that a read model is running without the events of a stream, because one of those events
+ * failed. {@link Projector#list} returns all quarantined streams.
  */
 public final class QuarantineException extends RuntimeException {
 

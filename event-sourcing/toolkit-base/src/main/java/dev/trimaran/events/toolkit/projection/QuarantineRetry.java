@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a stream out of quarantine: it handles the waiting events in order, up to the read model's
- * position, while no other process writes to the read model.
+ * Releases a stream from quarantine by applying its waiting events in order, up to the read model's
+ * position. No other process writes to the read model during that time.
  */
 final class QuarantineRetry {
 
@@ -32,8 +32,11 @@ final class QuarantineRetry {
   }
 
   /**
-   * @param skip whether to leave out the failed event
-   * @throws ProjectionException when an event fails again; it and all later ones stay in quarantine
+   * Runs the retry.
+   *
+   * @param skip whether to skip the failed event
+   * @throws ProjectionException if an event fails; that event and all later events stay in
+   *     quarantine
    */
   void run(boolean skip) throws SQLException {
     Ownership owner = generations.takeByForce(projection, "retry-" + UUID.randomUUID());
@@ -75,8 +78,8 @@ final class QuarantineRetry {
   }
 
   /**
-   * Handles one event in each transaction, which also records where to continue. So it can be
-   * interrupted anywhere.
+   * Applies the waiting events, one per transaction. Each transaction also records where to resume,
+   * so the replay can be interrupted at any point.
    */
   private void replay(ReadModelWriter writer, Ownership owner, Quarantined waits)
       throws SQLException {
@@ -85,7 +88,7 @@ final class QuarantineRetry {
     Instant renewal = context.registry().nextRenewal();
     while (!waiting.isOver()) {
       List<RecordedEvent> events = waiting.next();
-      renewal = renewed(owner, renewal); // many pages may have no event for it
+      renewal = renewed(owner, renewal); // many pages may have no event of this stream
       for (RecordedEvent event : events) {
         renewal = renewed(owner, renewal);
         replayOne(writer, owner, event);
@@ -100,7 +103,7 @@ final class QuarantineRetry {
     }
   }
 
-  /** Renews the lease when it is due; returns the time of the next renewal. */
+  /** Renews the lease if a renewal is due, and returns the time of the next renewal. */
   private Instant renewed(Ownership owner, Instant due) throws SQLException {
     if (!context.registry().isDue(due)) {
       return due;

@@ -1,11 +1,11 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * A stream in quarantine, because one of its events failed. This event and all later ones of the
- * stream wait; other streams continue.
+ * A stream that is quarantined because one of its events failed. That event and all later events of
+ * the stream wait, while other streams continue.
  *
- * @param revision of the first waiting event, the one that failed
- * @param position of the first waiting event
- * @param error description of the failure
+ * @param revision the revision of the first waiting event, which is the event that failed
+ * @param position the log position of that event
+ * @param error a description of the failure
  */
 public record Quarantined(String stream, long revision, long position, String error) {}

@@ -17,15 +17,15 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of a read model, in the transaction of the event that is being handled. SQL names the
- * projection's own tables in braces: {@code {balances}}.
+ * A handler's access to the tables of a read model, within the transaction of the current event. In
+ * SQL, write the names of the projection's own tables in braces: {@code {balances}}.
  */
 public final class ReadModel {
 
-  /** The most prepared statements that are kept. The least recently used one is closed first. */
+  /** The maximum number of cached prepared statements. The least recently used is closed first. */
   static final int MAX_STATEMENTS = 256;
 
-  /** The most changes of one statement that are sent together. */
+  /** The maximum number of executions of one statement in a JDBC batch. */
   private static final int MAX_QUEUED = 1024;
 
   private static final String EFFECT =
@@ -64,10 +64,11 @@ public final class ReadModel {
   }
 
   /**
-   * Changes rows. The change is sent to the database later, together with others of the same
-   * statement, but always before the next query.
+   * Executes an INSERT, UPDATE or DELETE statement. The statement is batched and sent to the
+   * database later, but always before the next query.
    *
-   * @param values for the question marks; an {@code Optional} becomes its value, or NULL
+   * @param values the values for the {@code ?} placeholders; an {@code Optional} is bound as its
+   *     value, or as NULL if it is empty
    */
   public void update(String sql, @Nullable Object... values) throws SQLException {
     PreparedStatement statement = prepared(sql);
@@ -80,7 +81,7 @@ public final class ReadModel {
     queued++;
   }
 
-  /** Reads rows, with all changes so far. */
+  /** Runs a query. The result reflects all updates made so far. */
   public <T> List<T> query(String sql, Row<T> row, @Nullable Object... values) throws SQLException {
     send();
     PreparedStatement statement = prepared(sql);
@@ -89,30 +90,30 @@ public final class ReadModel {
   }
 
   /**
-   * The connection of the transaction, for everything else. Do not commit, roll back or close it.
-   * {@link #sql} replaces names in braces.
+   * Returns the transaction's connection, for direct JDBC access. Do not commit, roll back or close
+   * it. Use {@link #sql} to resolve table names in braces.
    */
   public Connection connection() throws SQLException {
     send();
     return db;
   }
 
-  /** Replaces table names in braces by those of the current tables. */
+  /** Returns the SQL text with each table name in braces replaced by the physical table name. */
   public String sql(String text) {
     return TableNames.physical(text, tables, owner.generation());
   }
 
-  /** The event that is being handled, with its stream, position and time. */
+  /** Returns the event being handled, including its stream, position and timestamp. */
   public RecordedEvent event() {
     return Objects.requireNonNull(event, "no event is being handled");
   }
 
   /**
-   * Requests an action outside the database. It becomes a row in an outbox, and {@link
-   * Projector#deliver} delivers it after the commit. A rebuild does not repeat it.
+   * Requests a side effect outside the database. The effect is stored in an outbox table, and
+   * {@link Projector#deliver} delivers it after the commit. A rebuild does not repeat it.
    *
-   * @throws ProjectionException when the projection is live, because each process that runs it
-   *     would deliver the effect
+   * @throws ProjectionException if the projection is live, because every process that runs it would
+   *     deliver the effect
    */
   public void effect(String topic, String payload) {
     if (owner.equals(LiveRun.NOBODY)) {
@@ -137,7 +138,7 @@ public final class ReadModel {
         });
   }
 
-  /** Changes rows immediately, and returns how many. */
+  /** Executes a statement immediately and returns the number of affected rows. */
   int execute(String sql, Object... values) throws SQLException {
     send();
     PreparedStatement statement = prepared(sql);
@@ -189,7 +190,7 @@ public final class ReadModel {
   }
 
   private String checked(String sql) {
-    if (dialect != Dialect.H2) { // H2 drops braces, which tables of earlier releases rely on
+    if (dialect != Dialect.H2) { // H2 ignores braces, and tables from earlier releases rely on that
       TableNames.requireResolved(sql, tables);
     }
     if (dialect == Dialect.SQLITE && SqlText.statements(sql).size() > 1) {
@@ -206,7 +207,7 @@ public final class ReadModel {
     }
   }
 
-  /** Unwraps an {@code Optional}; null when it is empty. */
+  /** Unwraps an {@code Optional}, returning null if it is empty. */
   private static @Nullable Object plain(@Nullable Object value) {
     return switch (value) {
       case Optional<?> some -> plain(some.orElse(null));

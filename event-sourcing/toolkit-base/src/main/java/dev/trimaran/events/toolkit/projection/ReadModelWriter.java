@@ -13,11 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events into a read model, each batch in one transaction with the checkpoint. After an
- * exception create a new one, which reads from the database whether the last commit succeeded.
+ * Applies events to a read model, committing each batch in one transaction with the checkpoint.
+ * After an exception, create a new writer, which reads the checkpoint to learn whether the last
+ * commit succeeded.
  *
- * <p>A failed batch is written again in halves. That finds the failing event in a few transactions,
- * and commits all events before it.
+ * <p>A failed batch is split in half and retried. This bisection finds the failing event in a few
+ * transactions and commits all events before it.
  */
 final class ReadModelWriter implements AutoCloseable {
 
@@ -39,7 +40,7 @@ final class ReadModelWriter implements AutoCloseable {
   private final Set<Quarantine.Skipped> skipped = new HashSet<>();
   private long position;
 
-  /** Opens a connection, which is closed with the writer. */
+  /** Creates a writer that takes ownership of the connection and closes it in {@link #close}. */
   ReadModelWriter(ProjectionTask task, Partition partition, InterruptibleWaits waits, Connection db)
       throws SQLException {
     this.task = task;
@@ -47,7 +48,8 @@ final class ReadModelWriter implements AutoCloseable {
     this.waits = waits;
     this.db = db;
     Ownership owner = task.owner();
-    // The tables that the generation has, which an earlier release may have recognized differently.
+    // Use the recorded table list, because an earlier release may have parsed the schema
+    // differently.
     List<String> tables = Tables.of(db, owner.projection(), owner.generation());
     this.model = new ReadModel(db, task.context().database().dialect(db), owner, tables);
     List<Long> positions = ProjectionRegistry.positions(db, owner.projection(), owner.generation());
@@ -62,15 +64,15 @@ final class ReadModelWriter implements AutoCloseable {
     db.commit();
   }
 
-  /** The first position that is not handled. */
+  /** Returns the first position that has not been processed. */
   long position() {
     return position;
   }
 
   /**
-   * Writes the changes of these events.
+   * Applies the events and advances the checkpoint.
    *
-   * @param next the first position that is not handled afterwards
+   * @param next the new checkpoint position
    */
   void write(List<RecordedEvent> events, long next) throws SQLException, InterruptedException {
     Exception failure = attempt(events, next, null);
@@ -83,7 +85,7 @@ final class ReadModelWriter implements AutoCloseable {
     }
   }
 
-  /** Retries a failed event alone, and puts its stream into quarantine after too many failures. */
+  /** Retries a failed event on its own, and quarantines its stream if every attempt fails. */
   private void retryAlone(RecordedEvent event, long next, Exception first)
       throws SQLException, InterruptedException {
     if (task.handledElsewhere(event.stream(), event.position())) {
@@ -113,22 +115,22 @@ final class ReadModelWriter implements AutoCloseable {
     task.context().reporter().quarantined(task.projection().name(), exiled, failure);
   }
 
-  /** A stream in quarantine; null when there is none. */
+  /** Returns one of the quarantined streams, or null if there is none. */
   @Nullable Quarantined leftOut() {
     return quarantined.isEmpty() ? null : quarantined.values().iterator().next();
   }
 
-  /** The number of streams in quarantine. */
+  /** Returns the number of quarantined streams. */
   int quarantined() {
     return quarantined.size();
   }
 
-  /** Further work within a transaction. */
+  /** Additional work to run in the same transaction. */
   interface TransactionStep {
     void in(Connection db) throws SQLException;
   }
 
-  /** Handles the events of a stream again from now on. */
+  /** Resumes applying the events of a quarantined stream. */
   void resumeStream(String stream) {
     quarantined.remove(stream);
   }
@@ -136,8 +138,8 @@ final class ReadModelWriter implements AutoCloseable {
   /**
    * Runs one transaction.
    *
-   * @return null when it is committed; the failure when an event has caused one
-   * @throws SQLException when it failed for another reason
+   * @return null if the transaction committed, or the exception if an event caused it to fail
+   * @throws SQLException if the transaction failed for another reason
    */
   @Nullable Exception attempt(List<RecordedEvent> events, long next, @Nullable TransactionStep step)
       throws SQLException {
@@ -208,6 +210,6 @@ final class ReadModelWriter implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    db.close(); // it has no open transaction: each was committed or rolled back
+    db.close(); // every transaction has already been committed or rolled back
   }
 }

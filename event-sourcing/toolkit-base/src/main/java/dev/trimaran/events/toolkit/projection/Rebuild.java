@@ -18,29 +18,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Fills a new generation of tables beside the one in use, then swaps them.
+ * Populates a new generation of tables alongside the current generation, and then swaps them.
  *
  * <pre>
- *   catch up with the current generation, never passing it   it continues
- *   take the projection                                      it stops, but is still read
- *   catch up to its position, show the new tables            its workers continue with the new one
+ *   the rebuild                                    the current generation
+ *   1. catches up with the current generation      is still written and read
+ *   2. takes ownership of the projection           is no longer written, but still read
+ *   3. catches up exactly and switches the views   is replaced; its workers use the new tables
  * </pre>
  *
- * <p>The new generation never passes the old one, so exactly one of them handles an event first and
- * causes its effects.
+ * <p>The new generation never overtakes the current generation, so exactly one of them is the first
+ * to handle an event and causes its effects.
  */
 final class Rebuild {
 
-  /** So many positions may be left when the projection is taken; they only take a moment. */
+  /**
+   * The maximum lag, in positions, at which the rebuild takes ownership. The remainder is processed
+   * quickly.
+   */
   private static final long CLOSE = 2000;
 
-  /** How often readers' locks may prevent the swap before the rebuild fails. */
+  /** The retry schedule for a swap that is blocked by readers' locks. */
   private static final Backoff SWAPS =
       new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1), 100);
 
-  /**
-   * How long the rebuild may fail to come closer to the current generation before it is given up.
-   */
+  /** How long the rebuild may run without reducing its lag before it is aborted. */
   private static final Duration LONGEST_CHASE = Duration.ofMinutes(10);
 
   private static final Duration REPORT = Duration.ofMillis(200);
@@ -103,7 +105,9 @@ final class Rebuild {
     generations.retire(projection, current.generation(), waits);
   }
 
-  /** Comes close to the current generation, which keeps moving. */
+  /**
+   * Catches up to within {@link #CLOSE} positions of the current generation, which keeps advancing.
+   */
   private void catchUp(Ownership current, Ownership next)
       throws SQLException, InterruptedException {
     long closest = Long.MAX_VALUE;
@@ -142,7 +146,7 @@ final class Rebuild {
     return stands;
   }
 
-  /** Swaps the generations; returns false when that is not possible at the moment. */
+  /** Swaps the generations. Returns false if the swap should be retried later. */
   private boolean swap(Ownership current, Ownership next)
       throws SQLException, InterruptedException {
     Ownership taken = generations.takeAnyVersion(projection, "rebuild-" + UUID.randomUUID());
@@ -160,7 +164,7 @@ final class Rebuild {
       report(Collections.max(stands), Collections.max(stands));
       done = true;
     } catch (FencedException _) {
-      return false; // it took longer than the lease, and the current generation continues
+      return false; // the lease expired, so the current generation has resumed
     } catch (SQLException e) {
       if (!Dialect.isTransient(e)) {
         throw e;
@@ -177,7 +181,7 @@ final class Rebuild {
     return new ProjectionTask(context, projection, next, generations.waiting(current));
   }
 
-  /** Brings each partition to its position, all in parallel. */
+  /** Advances each partition to its target position, in parallel. */
   private void fill(Ownership current, Ownership next, List<Long> until)
       throws SQLException, InterruptedException {
     ProjectionTask task = task(current, next);
@@ -208,7 +212,7 @@ final class Rebuild {
           }
         }
       } finally {
-        crew.close(); // ends the others when one has failed
+        crew.close(); // stops the other workers if one has failed
       }
     }
   }

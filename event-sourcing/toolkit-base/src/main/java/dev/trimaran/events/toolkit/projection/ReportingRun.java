@@ -9,19 +9,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A run that tells the event store how far it is. A thread of its own does that, so no worker waits
- * for a report, and a worker that hangs shows as a position that stands still.
+ * Wraps a running projection and periodically reports its progress to the event store. Reports are
+ * sent from a separate thread, so workers never wait for them, and a hung worker shows up as a
+ * position that stops advancing.
  */
 final class ReportingRun implements RunningProjection {
 
   private static final System.Logger LOG = System.getLogger(Projector.class.getName());
 
-  /** Pauses double from the first to the longest, so that a new run shows soon. */
+  /**
+   * The reporting interval starts here and doubles up to the maximum, so a new run becomes visible
+   * quickly.
+   */
   private static final long FIRST_PAUSE_MS = 100;
 
   private static final long LONGEST_PAUSE_MS = 2_000;
 
-  /** How long closing waits for the last report. */
+  /** How long {@link #close} waits for the final report. */
   private static final Duration LAST_REPORT = Duration.ofSeconds(1);
 
   private final RunningProjection run;
@@ -31,7 +35,10 @@ final class ReportingRun implements RunningProjection {
   private final Thread thread = Thread.ofVirtual().name("projection-reports").unstarted(this::tell);
 
   /**
-   * @param status never waits; empty while the run has nothing to say
+   * Creates the wrapper.
+   *
+   * @param status supplies the current report without blocking, or an empty value if there is
+   *     nothing to report
    */
   ReportingRun(RunningProjection run, Supplier<Optional<ProjectionReport>> status, EventLog log) {
     this.run = run;

@@ -3,29 +3,29 @@ package dev.trimaran.events.toolkit.projection;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A read model that follows the log. */
+/** A handle to a projection that is following the log. */
 public interface RunningProjection extends AutoCloseable {
 
   /**
-   * Waits until the read model shows an event and all before it. Events of streams in quarantine
-   * count as shown.
+   * Waits until the read model reflects the given event and all earlier events. Events of
+   * quarantined streams count as processed.
    *
-   * @param position of the event, from the result of its append
-   * @return false after the timeout
-   * @throws ProjectionException when an inline projection cannot continue
+   * @param position the position of the event, as returned by its append
+   * @return true if the position was reached, or false if the timeout elapsed first
+   * @throws ProjectionException if an inline projection cannot continue
    */
   boolean await(long position, Duration timeout) throws InterruptedException;
 
-  /** The first position that it does not show yet. */
+  /** Returns the first position that the read model does not reflect yet. */
   long position();
 
   /**
-   * The failure that stops the projection at the moment; it retries by itself. A {@link
-   * QuarantineException} when it continues without a stream whose event has failed.
+   * Returns the failure that currently blocks the projection, which retries automatically. If the
+   * projection is running but has quarantined a stream, returns a {@link QuarantineException}.
    */
   Optional<Throwable> failure();
 
-  /** Stops it after the present batch. */
+  /** Stops the projection after the current batch. */
   @Override
   void close();
 }

@@ -1,7 +1,8 @@
 /**
- * Read models in a database: tables that follow from the events. The application defines what an
- * event changes ({@link dev.trimaran.events.toolkit.projection.Projection}); {@link
- * dev.trimaran.events.toolkit.projection.Projector} ensures that each event changes it once.
+ * Projections, which keep read models (database tables) up to date with the event log. The
+ * application defines how each event changes the tables ({@link
+ * dev.trimaran.events.toolkit.projection.Projection}), and {@link
+ * dev.trimaran.events.toolkit.projection.Projector} applies each event exactly once.
  *
  * <pre>{@code
  * log -> partition 0 -> one transaction: checkpoint, rows, effects -> balances_g1 <- view balances
@@ -9,23 +10,23 @@
  *     -> rebuild, without effects ---------------------------------> balances_g2 <- - - + swap
  * }</pre>
  *
- * <p>The changes of a batch and its checkpoint are committed in one transaction. So after a crash
- * the worker continues exactly behind the last committed event.
+ * <p>The changes for a batch of events are committed in the same transaction as the checkpoint.
+ * After a crash, the worker therefore resumes directly after the last committed event.
  *
- * <p><b>Invariant:</b> every transaction that writes to a read model also moves a checkpoint with
- * the owner's epoch. A process that takes a projection over raises the epoch. A former owner that
- * wakes up then finds no checkpoint with its epoch, and its transaction is rolled back.
+ * <p><b>Invariant:</b> every transaction that writes to a read model also updates a checkpoint that
+ * carries the owner's epoch. The epoch is a fencing token: a process that takes over a projection
+ * increments it. If the previous owner resumes after a pause, it finds no checkpoint with its own
+ * epoch, and its transaction is rolled back.
  *
- * <p>An event that fails repeatedly puts its stream into quarantine, and all other streams
- * continue. A rebuild fills a second generation of tables, to which readers are switched at the
- * end.
+ * <p>If an event fails repeatedly, its stream is quarantined and all other streams continue. A
+ * rebuild fills a new generation of tables and then switches readers over to them.
  *
- * <p>Bottom up: {@code Database} and {@code Dialect} handle the three databases; {@code
- * ProjectionRegistry} has the owners and checkpoints; {@code PartitionWorker} applies the events of
- * one partition; {@code AsyncRun}, {@code InlineRun}, {@code LiveRun} and {@code Rebuild} run the
- * workers.
+ * <p>The classes, from the lowest layer up: {@code Database} and {@code Dialect} hide the
+ * differences between the three supported databases. {@code ProjectionRegistry} stores owners and
+ * checkpoints. {@code PartitionWorker} applies the events of one partition. {@code AsyncRun},
+ * {@code InlineRun}, {@code LiveRun} and {@code Rebuild} implement the ways to run a projection.
  *
- * <p>More in {@code docs/internals/toolkit.md}.
+ * <p>See {@code docs/internals/toolkit.md} for details.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.projection;
