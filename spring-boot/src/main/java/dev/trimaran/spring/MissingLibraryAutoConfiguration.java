@@ -44,7 +44,7 @@ class MissingLibraryAutoConfiguration {
         throw new InvalidConfigurationPropertyValueException(
             "trimaran." + name,
             value,
-            "The library that it configures is not on the class path: add the dependency"
+            "The library for this property is not on the class path: add the dependency"
                 + " dev.trimaran:"
                 + artifact);
       }

@@ -84,7 +84,7 @@ class CacheManagerAutoConfiguration {
       return Runtime.getRuntime().maxMemory() / 4;
     }
     if (configured.toBytes() <= 0) {
-      throw invalid("max-size", configured, "caches need some memory, such as 64MB");
+      throw invalid("max-size", configured, "the size must be positive, for example 64MB");
     }
     return configured.toBytes();
   }
@@ -92,7 +92,9 @@ class CacheManagerAutoConfiguration {
   private static @Nullable Duration checked(String property, @Nullable Duration time) {
     if (time != null && !time.isPositive()) {
       throw invalid(
-          property, time, "a time to live is positive; leave it out for entries that stay");
+          property,
+          time,
+          "the time to live must be positive; omit it for entries that never expire");
     }
     return time;
   }

@@ -146,7 +146,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
 
   /** A result that is too large for the cache must not fail the method that returned it. */
   private void notCached(CacheFullException cause) {
-    LOG.warn("a value is not stored in the cache '{}': {}", getName(), cause.getMessage());
+    LOG.warn("cannot store a value in the cache '{}': {}", getName(), cause.getMessage());
   }
 
   @Override

@@ -96,14 +96,13 @@ public final class GoldenEvents {
           && !matchesEarlier(golden, data, old -> events.with(old).toJson(sample).data())) {
         faults.add(
             String.format(
-                    Locale.ROOT,
-                    "%s: the sample is written as %s, but version %d has %s: if the record has"
-                        + " changed, say",
-                    file.getFileName(),
-                    data,
-                    written.version(),
-                    golden)
-                + " how with JsonEvents.changed, which begins a new version");
+                Locale.ROOT,
+                "%s: the sample is written as %s, but version %d has %s: if the record has changed,"
+                    + " declare a new version with JsonEvents.changed",
+                file.getFileName(),
+                data,
+                written.version(),
+                golden));
       }
     } else if (write) {
       ObjectNode golden = mapper.createObjectNode();
@@ -111,7 +110,7 @@ public final class GoldenEvents {
       save(file, golden);
     } else {
       faults.add(
-          "%s is missing: run this test once with -D%s=true, and keep the file"
+          "%s is missing: run this test once with -D%s=true and commit the file"
               .formatted(file.getFileName(), WRITE));
     }
   }
@@ -133,9 +132,9 @@ public final class GoldenEvents {
         save(file, golden);
       } else {
         faults.add(
-            "%s: this event is %s today, but was to be %s: mend the steps, or run with -D%s=true and"
+            "%s: this event is read as %s, but %s was expected: fix the upcasters, or run with -D%s=true"
                     .formatted(file.getFileName(), today, golden.get("today"), WRITE)
-                + " review the difference");
+                + " and review the difference");
       }
     }
   }
@@ -144,7 +143,7 @@ public final class GoldenEvents {
   private JsonNode today(JsonMapper json, Path file, ObjectNode golden) {
     Matcher name = FILE_NAME.matcher(file.getFileName().toString());
     if (!name.matches()) {
-      throw new IllegalArgumentException("a golden file is named TYPE.VERSION.json");
+      throw new IllegalArgumentException("a golden file must be named TYPE.VERSION.json");
     }
     // Parsed again, because a step may change the data.
     var data = (ObjectNode) json.readTree(mapper.writeValueAsBytes(golden.path("written")));

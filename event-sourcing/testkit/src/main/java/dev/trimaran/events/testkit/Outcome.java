@@ -16,7 +16,9 @@ public final class Outcome<S, E> {
   public final Outcome<S, E> then(E... events) {
     if (end.refusal() != null) {
       throw new AssertionError(
-          end.description() + "it was refused, but was to be carried out: " + end.refusal(),
+          end.description()
+              + "expected the command to succeed, but it was rejected: "
+              + end.refusal(),
           end.refusal());
     }
     Difference.check(end.description(), List.of(events), end.events());

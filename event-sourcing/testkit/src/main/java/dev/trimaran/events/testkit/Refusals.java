@@ -8,15 +8,15 @@ final class Refusals {
   static void check(Story.End<?, ?> end, Class<? extends RuntimeException> by, String message) {
     String expected =
         end.description()
-            + "it was to be refused by "
+            + "expected the command to be rejected with "
             + by.getSimpleName()
-            + (message.isEmpty() ? "" : " with \"" + message + "\"");
+            + (message.isEmpty() ? "" : " containing \"" + message + "\"");
     RuntimeException refusal = end.refusal();
     if (refusal == null) {
-      throw new AssertionError(expected + ", but was carried out: " + end.events());
+      throw new AssertionError(expected + ", but it succeeded: " + end.events());
     }
     if (!by.isInstance(refusal) || !String.valueOf(refusal.getMessage()).contains(message)) {
-      throw new AssertionError(expected + ", but was refused by " + refusal, refusal);
+      throw new AssertionError(expected + ", but it was rejected with " + refusal, refusal);
     }
   }
 }

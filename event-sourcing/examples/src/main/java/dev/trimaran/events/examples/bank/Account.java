@@ -39,7 +39,7 @@ public sealed interface Account {
 
   private static AccountEvent decide(AccountCommand command, long balance) {
     return switch (command) {
-      case Open _ -> throw new IllegalStateException("the account is open already");
+      case Open _ -> throw new IllegalStateException("the account is already open");
       case Deposit(long cents) -> new Deposited(cents);
       case Withdraw(long cents) -> new Withdrawn(covered(cents, balance));
       case Transfer(String transfer, String from, String to, long cents) ->
@@ -52,7 +52,7 @@ public sealed interface Account {
 
   private static long covered(long cents, long balance) {
     if (cents > balance) {
-      throw new IllegalStateException("only " + balance + " cents are there");
+      throw new IllegalStateException("insufficient funds: the balance is " + balance + " cents");
     }
     return cents;
   }

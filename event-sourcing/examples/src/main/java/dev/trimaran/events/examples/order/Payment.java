@@ -49,7 +49,7 @@ public final class Payment {
       case Happened(Paid _), Happened(Cancelled _) -> List.of(new End());
       case Happened(Reminded _) -> List.of();
       case Refused(Object command, String reason) ->
-          throw new IllegalStateException(command + " was refused: " + reason);
+          throw new IllegalStateException(command + " was rejected: " + reason);
     };
   }
 }

@@ -90,7 +90,7 @@ final class Samples {
       if (page.end()) {
         return events;
       }
-      assertThat(page.next()).as("a page moves on").isNotEqualTo(read.from());
+      assertThat(page.next()).as("each page must advance the cursor").isNotEqualTo(read.from());
       read = read.from(page.next());
     }
   }

@@ -86,14 +86,16 @@ public final class SqlProjection {
         start = token.end();
       } else if (header.put(kind, directive.group("words")) != null) {
         throw new ProjectionException(
-            "there are two lines '-- %s': a file describes one projection".formatted(kind));
+            "there are two '-- %s' lines, but a file can define only one projection"
+                .formatted(kind));
       }
     }
     sections.add(new Section(types, script.substring(start)));
     String name = header.get("projection");
     if (name == null || sections.size() == 1) {
       throw new ProjectionException(
-          "a projection in SQL has a line '-- projection NAME' and lines '-- on EVENT_TYPE'");
+          "a SQL projection needs a '-- projection NAME' line and at least one '-- on EVENT_TYPE'"
+              + " line");
     }
     Projection projection =
         named(name)
@@ -117,11 +119,11 @@ public final class SqlProjection {
     }
     if (LIKE_DIRECTIVE.matcher(line).matches()) {
       throw new ProjectionException(
-          """
-          '%s' is not understood: write '-- on TYPE, TYPE' in lower case at the start of the line, \
-          with double quotes around a type that has spaces or punctuation, or begin a comment with \
-          another word\
-          """
+"""
+'%s' is not a valid directive: write '-- on TYPE, TYPE' in lowercase at the start of the \
+line, and put double quotes around a type that contains spaces or punctuation. If the line \
+is an ordinary comment, start it with a different word\
+"""
               .formatted(line.strip()));
     }
     return null;
@@ -149,7 +151,7 @@ public final class SqlProjection {
     for (Statement statement : statements) {
       if (!statement.names().isEmpty()) {
         throw new ProjectionException(
-            ":%s is a value of an event, so its statement needs a line '-- on EVENT_TYPE' above it"
+            ":%s refers to an event field, so its statement needs an '-- on EVENT_TYPE' line above it"
                 .formatted(statement.names().getFirst()));
       }
     }
@@ -189,7 +191,8 @@ public final class SqlProjection {
     try {
       return Integer.parseInt(text);
     } catch (NumberFormatException _) {
-      throw new ProjectionException("'-- version " + text + "' is not followed by a number");
+      throw new ProjectionException(
+          "'-- version " + text + "' is invalid: the version must be a number");
     }
   }
 
@@ -204,7 +207,7 @@ public final class SqlProjection {
     for (Matcher token = PARAMETER.matcher(SqlText.withoutQuotes(text)); token.find(); ) {
       if (token.group().equals("?")) {
         throw new ProjectionException(
-            "a question mark has no value in: %s; name a value of the event, as :account"
+            "'?' placeholders are not supported in: %s; use a named event field, such as :account"
                 .formatted(text));
       }
       if (token.group(1) != null) {

@@ -231,7 +231,7 @@ final class TableGenerations {
           context.database().dialect(db).lockSchema(db);
           if (!inUse(db, current)) {
             throw new ProjectionException(
-                "another rebuild of " + projection.name() + " was faster");
+                "another rebuild of " + projection.name() + " finished first");
           }
           detach(db, projection);
           for (int generation : ProjectionRegistry.generations(db, projection.name())) {

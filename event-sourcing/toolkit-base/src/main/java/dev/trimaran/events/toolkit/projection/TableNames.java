@@ -89,7 +89,7 @@ final class TableNames {
       Optional<String> table = among(tables, bare.group(1));
       if (table.isPresent()) {
         throw new ProjectionException(
-            "write {%s} instead of %s in: %s; the bare name is the view that others read"
+            "write {%s} instead of %s in: %s; without braces, the name refers to the view for readers"
                 .formatted(table.get(), table.get(), sql));
       }
     }

@@ -62,8 +62,8 @@ final class Tables {
       TableNames.requireResolved(physical, tables);
       String advice =
           generation > 1 && NAMED_OBJECT.matcher(SqlText.withoutQuotes(statement)).find()
-              ? "; the name of a constraint, sequence or trigger needs its table in braces, as"
-                  + " {balances}_key, because a rebuild creates another"
+              ? "; the name of a constraint, sequence or trigger must include its table in braces,"
+                  + " as in {balances}_key, because a rebuild creates a second one"
               : "";
       execute(db, physical, "the database rejects the statement " + statement + advice);
     }
@@ -86,7 +86,7 @@ final class Tables {
     execute(
         db,
         "SELECT 1 FROM (SELECT 1 AS one) AS " + table,
-        table + " is a reserved word or no valid name in this database, so rename the table");
+        table + " is a reserved word or an invalid name in this database, so rename the table");
     String[] types = {"TABLE", "BASE TABLE"};
     try (ResultSet existing = db.getMetaData().getTables(null, db.getSchema(), "%", types)) {
       while (existing.next()) {
@@ -105,13 +105,14 @@ final class Tables {
     List<String> others =
         query(
             db,
-            "SELECT projection FROM trimaran_tables WHERE LOWER(name) = LOWER(?) AND projection <> ?",
+            "SELECT projection FROM trimaran_tables WHERE LOWER(name) = LOWER(?) AND projection <>"
+                + " ?",
             row -> row.getString(1),
             table,
             projection.name());
     if (!others.isEmpty()) {
       throw new ProjectionException(
-          "table %s of projection %s belongs to projection %s: give it another name, or reset that one"
+          "table %s of projection %s belongs to projection %s: rename the table or reset its owner"
               .formatted(table, projection.name(), others.getFirst()));
     }
   }

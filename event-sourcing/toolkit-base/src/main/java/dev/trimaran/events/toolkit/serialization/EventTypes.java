@@ -32,7 +32,8 @@ final class EventTypes {
   EventTypes renamed(Class<?> event, String name) {
     var types = new EventTypes();
     if (!names.containsKey(event)) {
-      throw new SerializationException(event.getName() + " is renamed but not among the events");
+      throw new SerializationException(
+          "cannot name " + event.getName() + " because it is not a registered event class");
     }
     names.forEach((known, old) -> types.add(known.equals(event) ? name : old, known));
     return types;
@@ -63,7 +64,8 @@ final class EventTypes {
     if (!family.isSealed()) {
       if (family.isInterface()) {
         throw new SerializationException(
-            family.getName() + " is an open interface: seal it, or name the records themselves");
+            family.getName()
+                + " is not sealed: seal the interface, or register its records individually");
       }
       return List.of(family);
     }
@@ -84,7 +86,9 @@ final class EventTypes {
     String name = names.get(event);
     if (name == null) {
       throw new SerializationException(
-          event.getName() + " is not among the events that are known: " + names.values());
+          event.getName()
+              + " is not a registered event class; the registered types are "
+              + names.values());
     }
     return name;
   }

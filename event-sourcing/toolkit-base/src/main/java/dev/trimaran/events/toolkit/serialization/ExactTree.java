@@ -41,7 +41,7 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
     JsonNode node = node(parser);
     return wanted.isInstance(node)
         ? wanted.cast(node)
-        : context.reportInputMismatch(wanted, "%s is no %s", node, wanted.getSimpleName());
+        : context.reportInputMismatch(wanted, "%s is not of type %s", node, wanted.getSimpleName());
   }
 
   @Override

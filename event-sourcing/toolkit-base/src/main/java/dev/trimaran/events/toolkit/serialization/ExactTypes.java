@@ -166,7 +166,7 @@ final class ExactTypes {
   private static void refuseCode(Class<?> type, String where) {
     if (type == Runnable.class || type.getName().startsWith("java.util.function.")) {
       throw new SerializationException(
-          "%s is a %s, which could be written but never read: keep the values that it is made of"
+          "%s is a %s, which could be written but never read back: store plain values instead"
               .formatted(where, type.getName()));
     }
   }

@@ -209,13 +209,13 @@ public final class JsonEvents implements EventSerializer {
           RoundTripDifference.between(mapper, event, mapper.readValue(data, event.getClass()));
     } catch (JacksonException e) {
       throw new SerializationException(
-          "%s would be written but never read: %s"
+          "%s can be written as JSON but not read back: %s"
               .formatted(event.getClass().getName(), e.getOriginalMessage()),
           e);
     }
     if (difference != null) {
       throw new SerializationException(
-          "%s: give that component a type that determines its values, such as a record or a sealed interface"
+          "%s: give that component a more specific type, such as a record or a sealed interface"
               .formatted(difference));
     }
   }
@@ -243,10 +243,10 @@ public final class JsonEvents implements EventSerializer {
       if (ExactTree.of(mapper, data) instanceof ObjectNode fields) {
         return today(event, new VersionedEvent(type, version, fields));
       }
-      throw new SerializationException(where(event) + " is no JSON object");
+      throw new SerializationException(where(event) + " is not a JSON object");
     } catch (JacksonException e) {
       throw new SerializationException(
-          "%s is no %s: %s".formatted(where(event), type, e.getOriginalMessage()), e);
+          "%s cannot be read as %s: %s".formatted(where(event), type, e.getOriginalMessage()), e);
     }
   }
 
@@ -256,7 +256,7 @@ public final class JsonEvents implements EventSerializer {
   private List<Object> today(@Nullable RecordedEvent recorded, VersionedEvent event) {
     List<Object> today = new ArrayList<>();
     for (VersionedEvent now : upcasters.today(event)) {
-      String where = recorded == null ? "a kept value" : where(recorded);
+      String where = recorded == null ? "a stored value" : where(recorded);
       Class<?> known = known(where, now.type(), now.version());
       if (known != null) {
         if (recorded != null) {
@@ -285,11 +285,11 @@ public final class JsonEvents implements EventSerializer {
         fields.computeIfAbsent(known, _ -> Fields.of(mapper, known)).lacking(has, writer != null);
     if (lacking != null) {
       throw new SerializationException(
-          """
-          %s is no %s, for it lacks %s and has %s: another application has events of that name%s. Give \
-          yours another with JsonEvents.named; if it is an earlier one of yours, say with \
-          JsonEvents.changed what it lacks\
-          """
+"""
+%s cannot be read as %s because it lacks %s and has %s: another application may use the \
+same type name%s. Give your event a different name with JsonEvents.named or, if this is an \
+older version of your event, supply the missing fields with JsonEvents.changed\
+"""
               .formatted(
                   where(event),
                   known.getName(),
@@ -304,16 +304,15 @@ public final class JsonEvents implements EventSerializer {
     Class<?> known = types.classOf(type);
     if (known == null && strict) {
       throw new SerializationException(
-          "%s has the type %s, which is unknown: declare what it has become, or"
-                  .formatted(where, type)
-              + " that it was removed");
+          "%s has the unknown type %s: register its class, or declare it as renamed or removed"
+              .formatted(where, type));
     }
     if (known != null && version > upcasters.version(type)) {
       throw new SerializationException(
           String.format(
               Locale.ROOT,
-              "%s is a %s of version %d, and only version %d is known: it comes from a newer"
-                  + " application",
+              "%s is a %s of version %d, but the latest known version is %d: it was written by a"
+                  + " newer application",
               where,
               type,
               version,
@@ -333,7 +332,7 @@ public final class JsonEvents implements EventSerializer {
       return new VersionedEvent(type, upcasters.version(type), data);
     }
     throw new SerializationException(
-        "%s has no components in JSON, so a process cannot keep it: make it a record"
+        "%s is not written as a JSON object, so a process cannot store it: make it a record"
             .formatted(value.getClass().getName()));
   }
 
@@ -347,7 +346,8 @@ public final class JsonEvents implements EventSerializer {
       return today(null, kept);
     } catch (JacksonException e) {
       throw new SerializationException(
-          "a kept value is no %s: %s".formatted(kept.type(), e.getOriginalMessage()), e);
+          "a stored value cannot be read as %s: %s".formatted(kept.type(), e.getOriginalMessage()),
+          e);
     }
   }
 

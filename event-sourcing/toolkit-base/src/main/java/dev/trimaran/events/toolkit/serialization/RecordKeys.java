@@ -133,7 +133,7 @@ final class RecordKeys {
       }
       KeyDeserializer own = JDKKeyDeserializers.findStringBasedKeyDeserializer(context, type);
       return own == null
-          ? context.handleWeirdKey(type.getRawClass(), key, "it is no key of this type")
+          ? context.handleWeirdKey(type.getRawClass(), key, "not a valid map key of this type")
           : own.deserializeKey(key, context);
     }
   }

@@ -69,7 +69,7 @@ final class RoundTripDifference {
     try {
       return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
     } catch (NoSuchMethodException e) {
-      throw new IllegalStateException("every class has it", e);
+      throw new IllegalStateException("cannot find the equals method", e);
     }
   }
 

@@ -55,7 +55,8 @@ final class Upcasters {
       throw new SerializationException(
           String.format(
               Locale.ROOT,
-              "%s is known up to version %d, so the next step leads on from there, not from %d",
+              "%s is currently at version %d, so the next upcaster must start from that version,"
+                  + " not from %d",
               name,
               version(name),
               from));
@@ -71,7 +72,7 @@ final class Upcasters {
   Upcasters renamed(String old, String now) {
     if (old.equals(nameToday(now)) || (steps.containsKey(old) && steps.containsKey(now))) {
       throw new SerializationException(
-          "%s cannot go on as %s, which has a history of its own".formatted(old, now));
+          "cannot rename %s to %s, which already has its own version history".formatted(old, now));
     }
     var names = new HashMap<>(renamed);
     names.put(old, now);
@@ -143,7 +144,7 @@ final class Upcasters {
         throw new SerializationException(
             String.format(
                 Locale.ROOT,
-                "%s of version %d became %s, but was declared to become %s",
+                "the upcaster for %s version %d returned %s, but was declared to return %s",
                 name,
                 event.version(),
                 next.type(),
@@ -153,7 +154,8 @@ final class Upcasters {
         throw new SerializationException(
             String.format(
                 Locale.ROOT,
-                "%s of version %d became version %d, which is no step forward",
+                "the upcaster for %s version %d returned version %d, but must return a higher"
+                    + " version",
                 name,
                 event.version(),
                 next.version()));

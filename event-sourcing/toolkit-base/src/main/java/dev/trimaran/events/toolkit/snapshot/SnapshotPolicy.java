@@ -19,7 +19,7 @@ public interface SnapshotPolicy {
 
   /** Saves a snapshot after so many events. */
   static SnapshotPolicy everyEvents(int number) {
-    Checks.argument(number > 0, "a snapshot is of at least one event");
+    Checks.argument(number > 0, "the number of events between snapshots must be at least 1");
     return (events, _) -> events >= number;
   }
 
@@ -28,7 +28,7 @@ public interface SnapshotPolicy {
    * when events differ in size.
    */
   static SnapshotPolicy everyBytes(long number) {
-    Checks.argument(number > 0, "a snapshot is of at least one byte");
+    Checks.argument(number > 0, "the number of bytes between snapshots must be at least 1");
     return (_, bytes) -> bytes >= number;
   }
 }

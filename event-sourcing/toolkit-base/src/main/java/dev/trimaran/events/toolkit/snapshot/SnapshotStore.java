@@ -102,7 +102,7 @@ public final class SnapshotStore {
         return failed(
             String.format(
                 Locale.ROOT,
-                "%s has a snapshot of format %d, and this release knows up to %d",
+                "%s has a snapshot of format %d, but this release supports formats up to %d",
                 kept,
                 saved.format(),
                 FORMAT));
@@ -123,7 +123,7 @@ public final class SnapshotStore {
   private <S> @Nullable Snapshot<S> failed(String reason) {
     var level =
         failures.getAndIncrement() == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
-    LOG.log(level, "all events are read instead, since {0}", reason);
+    LOG.log(level, "reading all events instead of a snapshot because {0}", reason);
     return null;
   }
 
@@ -163,7 +163,7 @@ public final class SnapshotStore {
       }
       return true;
     } catch (RuntimeException e) { // the store, the mapper, or what the state's class does
-      failed("none could be kept: " + e.getMessage());
+      failed("the snapshot could not be saved: " + e.getMessage());
       return false;
     }
   }

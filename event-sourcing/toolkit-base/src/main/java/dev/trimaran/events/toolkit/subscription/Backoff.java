@@ -21,8 +21,9 @@ public record Backoff(Duration first, Duration longest, int attempts) {
   public static final Backoff NONE = new Backoff(Duration.ZERO, Duration.ZERO, 1);
 
   public Backoff {
-    Checks.argument(attempts >= 1, "there is at least one attempt");
-    Checks.argument(!first.isNegative() && !longest.isNegative(), "a pause is not negative");
+    Checks.argument(attempts >= 1, "attempts must be at least 1");
+    Checks.argument(
+        !first.isNegative() && !longest.isNegative(), "retry delays must not be negative");
     first = Timeouts.clamp(first);
     longest = Timeouts.clamp(longest);
   }

@@ -51,7 +51,8 @@ public final class Subscription {
   public Subscription(EventLog log, Read first, Backoff backoff) {
     Checks.argument(
         first.selection() instanceof Selection.Matching && first.direction() == Direction.FORWARDS,
-        "a subscription reads a query forwards; a single stream is read by its revisions");
+        "a subscription must read a query forwards; to follow a single stream, read it by"
+            + " revision");
     this.log = log;
     this.read = first;
     this.backoff = backoff;

@@ -20,7 +20,7 @@ import java.util.List;
 final class Deletions {
 
   private static final String DOUBT =
-      "it may have been deleted: look at what is there before you delete it again";
+      "the stream may have been deleted: read it before you retry the deletion";
 
   private static final Method<DeleteStreamRequest, AppendEventsResponse> DELETE =
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), DOUBT, Duration.ZERO);
@@ -58,7 +58,10 @@ final class Deletions {
       Duration left = timeout.minusNanos(System.nanoTime() - start);
       if (!left.isPositive()) {
         throw new EventLogException(
-            Kind.UNAVAILABLE, "nothing was deleted: others write to " + stream + " all the time");
+            Kind.UNAVAILABLE,
+            "nothing was deleted because concurrent writes to "
+                + stream
+                + " continued until the timeout");
       }
       AppendResult result = request(stream, found, left);
       if (!(result instanceof AppendResult.Refused refused)) {
@@ -91,7 +94,7 @@ final class Deletions {
     if (result instanceof AppendResult.Refused && !answer.certain()) {
       throw new EventLogException(
           Kind.INDEFINITE,
-          "%s is not at that revision any more, and an answer was lost; %s"
+          "%s is no longer at the expected revision, and an earlier response was lost; %s"
               .formatted(stream, DOUBT));
     }
     return result;

@@ -93,7 +93,8 @@ final class LogMessages {
                   .toList());
       case CONDITION_FAILED ->
           new AppendResult.ConditionFailed(response.getConditionFailed().getPosition());
-      case RESULT_NOT_SET -> throw new IllegalStateException("the node's answer has no result");
+      case RESULT_NOT_SET ->
+          throw new IllegalStateException("the node's response contains no result");
     };
   }
 

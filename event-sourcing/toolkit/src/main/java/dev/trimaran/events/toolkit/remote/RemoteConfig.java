@@ -38,17 +38,17 @@ public record RemoteConfig(
 
   public RemoteConfig {
     nodes = nodes.stream().map(String::strip).toList();
-    Checks.argument(!nodes.isEmpty(), "a cluster has at least one node");
+    Checks.argument(!nodes.isEmpty(), "at least one node is required");
     for (String node : nodes) {
       Checks.argument(
           node.matches("(\\[[0-9a-fA-F:.]+]|[^:/\\s]+):\\d{1,5}"),
-          "a node is host:port, not '" + node + "'");
+          "a node address must be host:port, not '" + node + "'");
       int port = Integer.parseInt(node.substring(node.lastIndexOf(':') + 1));
       Checks.argument(
           port >= 1 && port <= 65_535, "the port of '" + node + "' must be from 1 to 65535");
     }
-    Checks.argument(timeout.isPositive(), "the timeout is positive");
-    Checks.argument(attemptTimeout.isPositive(), "the attempt timeout is positive");
+    Checks.argument(timeout.isPositive(), "the timeout must be positive");
+    Checks.argument(attemptTimeout.isPositive(), "the attempt timeout must be positive");
   }
 
   /**

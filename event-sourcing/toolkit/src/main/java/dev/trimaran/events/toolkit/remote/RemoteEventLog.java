@@ -49,12 +49,12 @@ public final class RemoteEventLog implements EventLog {
   private static final Method<AppendEventsRequest, AppendEventsResponse> APPEND =
       new Method<>(
           EventLogGrpc.getAppendEventsMethod(),
-          "it may have been written: send it again with the same ids",
+          "the events may have been written: retry the append with the same ids",
           Duration.ZERO);
   private static final Method<TruncateStreamRequest, TruncateStreamResponse> TRUNCATE =
       new Method<>(
           EventLogGrpc.getTruncateStreamMethod(),
-          "it may have been truncated: look at what is there before you truncate it again",
+          "the stream may have been truncated: read it before you retry the truncation",
           Duration.ZERO);
   private static final Method<ReadEventsRequest, ReadEventsResponse> READ =
       new Method<>(EventLogGrpc.getReadEventsMethod(), "", Duration.ZERO);
@@ -99,8 +99,8 @@ public final class RemoteEventLog implements EventLog {
    * @param timeout of a call, all attempts together
    */
   public static RemoteEventLog over(List<ManagedChannel> channels, Duration timeout) {
-    Checks.argument(!channels.isEmpty(), "a cluster has at least one node");
-    Checks.argument(timeout.isPositive(), "the timeout is positive");
+    Checks.argument(!channels.isEmpty(), "at least one channel is required");
+    Checks.argument(timeout.isPositive(), "the timeout must be positive");
     return new RemoteEventLog(
         NodeChannels.over(channels), timeout, timeout.dividedBy(channels.size()));
   }
@@ -136,7 +136,7 @@ public final class RemoteEventLog implements EventLog {
    */
   @Override
   public void truncate(String stream, long before) {
-    Checks.argument(before >= 0, "revisions are counted from 0");
+    Checks.argument(before >= 0, "the revision to truncate before must not be negative");
     long start = System.nanoTime();
     long last = read(Read.stream(stream).backwards().atMost(1).upToDate()).last();
     Duration left = timeout.minusNanos(System.nanoTime() - start);
@@ -168,7 +168,7 @@ public final class RemoteEventLog implements EventLog {
 
   @Override
   public boolean awaitBeyond(long position, Duration longest) throws InterruptedException {
-    Checks.argument(!longest.isNegative(), "a time to wait is not negative");
+    Checks.argument(!longest.isNegative(), "the timeout must not be negative");
     long start = System.nanoTime();
     while (true) {
       Duration left = longest.minusNanos(System.nanoTime() - start);

@@ -136,10 +136,11 @@ final class RetryingCalls {
 
   private static String gaveUp(
       Method<?, ?> method, int attempts, Duration timeout, Kind kind, StatusRuntimeException e) {
-    String remedy = kind == Kind.INDEFINITE ? method.doubt() : "nothing was done: try again later";
+    String remedy =
+        kind == Kind.INDEFINITE ? method.doubt() : "the request had no effect: try again later";
     return String.format(
         Locale.ROOT,
-        "no node has answered in %s and %d attempts, the last of which failed for %s; %s",
+        "no node responded within %s after %d attempts (last error: %s); %s",
         timeout,
         attempts,
         text(e),
@@ -148,8 +149,8 @@ final class RetryingCalls {
 
   private static String text(StatusRuntimeException e) {
     if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-      return "the server does not know this call: is it the port of Trimaran's events, 2113 unless"
-          + " configured otherwise, and not of an older release?";
+      return "the server does not support this call: check that the address is Trimaran's event"
+          + " store port (2113 by default) and that the server is not an older release";
     }
     String description = e.getStatus().getDescription();
     return description == null ? e.getStatus().getCode().toString() : description;
