@@ -11,8 +11,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Refuses properties whose library is not on the class path. Without this check an application
- * would run with another cache than the one that it configures.
+ * Rejects properties whose library is not on the class path. Without this check, an application
+ * could silently run with a different cache than the one it configured.
  */
 @AutoConfiguration
 class MissingLibraryAutoConfiguration {
@@ -38,7 +38,7 @@ class MissingLibraryAutoConfiguration {
       this.artifact = artifact;
     }
 
-    /** Throws when the property is one of this library, which is not there. */
+    /** Throws if the property belongs to this library, which is known to be missing. */
     void refuse(String name, String value) {
       if (name.startsWith(property)) {
         throw new InvalidConfigurationPropertyValueException(
@@ -51,7 +51,9 @@ class MissingLibraryAutoConfiguration {
     }
   }
 
-  /** Runs before there are beans, so that this is the error, not a bean that is missing. */
+  /**
+   * Runs before any bean is created, so that the user sees this error instead of a missing bean.
+   */
   @Bean
   static BeanFactoryPostProcessor trimaranLibraryCheck(Environment environment) {
     return factory -> {

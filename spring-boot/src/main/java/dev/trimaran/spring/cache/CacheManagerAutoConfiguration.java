@@ -26,8 +26,8 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The cache manager of applications with {@code @EnableCaching}, in place of the one that Spring
- * Boot would choose; {@code spring.cache.type} chooses another.
+ * Provides the cache manager for applications with {@code @EnableCaching}, replacing Spring Boot's
+ * default. Set {@code spring.cache.type} to use a different cache manager.
  */
 @AutoConfiguration(
     beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Memory, hits, misses and evictions of embedded caches.
+ * Publishes the memory usage, hits, misses and evictions of embedded caches.
  *
- * @param caches by the names of their beans
+ * @param caches the statistics of each cache, by bean name
  */
 record CacheMeters(Map<String, Supplier<CacheStats>> caches) implements MeterBinder {
 

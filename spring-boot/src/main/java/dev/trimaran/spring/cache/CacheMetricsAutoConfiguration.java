@@ -17,7 +17,9 @@ import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Metrics of embedded caches and of Spring's in them, where the application has Micrometer. */
+/**
+ * Publishes metrics for embedded caches and their Spring caches if Micrometer is on the class path.
+ */
 @AutoConfiguration(after = CacheManagerAutoConfiguration.class)
 @ConditionalOnClass({Cache.class, MeterRegistry.class})
 class CacheMetricsAutoConfiguration {
@@ -31,7 +33,7 @@ class CacheMetricsAutoConfiguration {
     return new CacheMeters(all);
   }
 
-  /** The meters that Spring Boot has for every cache: {@code cache.gets} and others. */
+  /** Provides Spring Boot's standard per-cache meters, such as {@code cache.gets}. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(CacheMeterBinderProvider.class)
   static class OfEach {
@@ -68,7 +70,9 @@ class CacheMetricsAutoConfiguration {
       return of(TrimaranCache::misses);
     }
 
-    /** Only all caches together have that: {@link CacheMeters}. */
+    /**
+     * Returns null, because evictions are counted only across all caches; see {@link CacheMeters}.
+     */
     @Override
     protected @Nullable Long evictionCount() {
       return null;

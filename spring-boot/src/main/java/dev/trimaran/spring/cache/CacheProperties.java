@@ -8,12 +8,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Spring's caches in an embedded cache.
+ * Properties for Spring caches backed by the embedded cache.
  *
- * @param maxSize How much memory all caches may take together; a quarter of the heap unless set.
- * @param timeToLive How long an entry lives, in caches without a time of their own; without end
- *     unless set.
- * @param caches Settings of single caches, by name.
+ * @param maxSize Maximum memory for all caches combined. Defaults to a quarter of the maximum heap
+ *     size.
+ * @param timeToLive Time to live for entries of caches that do not set their own. By default,
+ *     entries never expire.
+ * @param caches Settings for individual caches, by cache name.
  */
 @ConfigurationProperties(prefix = "trimaran.cache", ignoreUnknownFields = false)
 record CacheProperties(
@@ -22,9 +23,9 @@ record CacheProperties(
     @DefaultValue Map<String, One> caches) {
 
   /**
-   * One cache.
+   * Settings for one cache.
    *
-   * @param timeToLive How long an entry of this cache lives.
+   * @param timeToLive Time to live for entries of this cache.
    */
   record One(@Nullable Duration timeToLive) {}
 }

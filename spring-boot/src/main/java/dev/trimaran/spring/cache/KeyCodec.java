@@ -21,24 +21,27 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Keys as bytes. Equal keys have equal bytes and others never do, else a method would return what
- * was cached for other arguments. {@code toString} does not do: {@code ("a, b", "c")} and {@code
- * ("a", "b, c")} have the same text.
+ * Encodes cache keys as bytes. Two keys have the same encoding only if they are equal, since a
+ * collision would make a method return a result cached for different arguments. {@code toString} is
+ * not sufficient, because {@code ("a, b", "c")} and {@code ("a", "b, c")} produce the same string.
  *
  * <pre>
  *   find("eu", 42)      (2 String2:eu Integer2:42
- *   find(PageRequest)   #7: the seventh key of a class that only its own equals compares
+ *   find(PageRequest)   #7     (other classes are compared with equals and given a number)
  * </pre>
  */
 final class KeyCodec implements Codec<Object> {
 
   /**
-   * Of keys with a number, so many are known. Then the one that was not used for longest is
-   * forgotten, and what is cached for it is never found again.
+   * The maximum number of keys that are mapped to numbers. Beyond that, the least recently used
+   * mapping is evicted, and its cached value becomes unreachable.
    */
   static final int MAX_NUMBERED = 10_000;
 
-  /** Types whose texts are equal exactly when they are; so are those of {@code java.time}. */
+  /**
+   * Types whose values are equal exactly when their strings are equal. The same holds for {@code
+   * java.time}.
+   */
   private static final Set<Class<?>> PLAIN =
       Set.of(
           String.class,
@@ -55,7 +58,7 @@ final class KeyCodec implements Codec<Object> {
           UUID.class,
           Locale.class);
 
-  /** The arguments that a key of several holds; Spring has no method for them. */
+  /** The field that holds the arguments of a {@code SimpleKey}. Spring has no accessor for it. */
   private static final Field ARGUMENTS =
       Objects.requireNonNull(
           ReflectionUtils.findField(SimpleKey.class, "params"), "SimpleKey has no field params");
@@ -83,7 +86,7 @@ final class KeyCodec implements Codec<Object> {
     return text.toString().getBytes(UTF_8);
   }
 
-  /** Only a listener to changes would need the key itself. */
+  /** Returns the encoded form. Only a change listener would need the original key. */
   @Override
   public Object decode(byte[] bytes) {
     return new String(bytes, UTF_8);

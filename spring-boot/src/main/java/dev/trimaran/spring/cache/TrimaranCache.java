@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 
 /**
- * One of Spring's caches: a database of the embedded cache. It keeps {@code null} too. Of all
- * threads that ask for a missing key with a loader, as {@code @Cacheable(sync = true)} does, one
- * loads it.
+ * A Spring cache backed by one database of the embedded cache. It can store {@code null} values. If
+ * several threads request the same missing key with a loader, as {@code @Cacheable(sync = true)}
+ * does, only one of them runs the loader.
  */
 public final class TrimaranCache extends AbstractValueAdaptingCache {
 
@@ -52,17 +52,17 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
     return cache;
   }
 
-  /** Lookups that found a value. */
+  /** Returns the number of lookups that found a value. */
   public long hits() {
     return hits.sum();
   }
 
-  /** Lookups that found none. */
+  /** Returns the number of lookups that found no value. */
   public long misses() {
     return misses.sum();
   }
 
-  /** Values that were stored, those of loaders included. */
+  /** Returns the number of values stored, including values produced by loaders. */
   public long puts() {
     return puts.sum();
   }
@@ -74,7 +74,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
     return found.orElse(null);
   }
 
-  /** What a loader has thrown, on its way through the cache. */
+  /** Carries a loader's exception through the embedded cache. */
   private static final class LoadFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -168,7 +168,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
         return null;
       }
       ValueWrapper known = toValueWrapper(cache.get(key).orElse(null));
-      if (known != null) { // else it has gone since
+      if (known != null) { // otherwise the entry was just removed, so try again
         return known;
       }
     }

@@ -1,6 +1,7 @@
 /**
- * Spring's caches in one embedded cache, from the properties {@code trimaran.cache.*}. Each is a
- * database of its own, so it can be emptied by itself, and all share one limit in bytes.
+ * Implements Spring's cache abstraction on one embedded cache, configured by the {@code
+ * trimaran.cache.*} properties. Each Spring cache is a separate database, so it can be cleared
+ * independently. All caches share one memory limit.
  */
 @NullMarked
 package dev.trimaran.spring.cache;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The outcome of two concurrent commands. Each expectation is checked for both orders, and throws
- * an {@link AssertionError} when it fails in one of them.
+ * The outcome of two concurrent commands. Each assertion is checked for both commit orders, and
+ * throws an {@link AssertionError} if it fails for either order.
  */
 public final class ConcurrentOutcome<S, E> {
 
@@ -15,7 +15,7 @@ public final class ConcurrentOutcome<S, E> {
     this.ends = List.of(one, other);
   }
 
-  /** Expects exactly these events, in any order. */
+  /** Asserts that exactly these events were produced, in any order. */
   @SafeVarargs
   public final ConcurrentOutcome<S, E> then(E... events) {
     for (Story.End<S, E> end : ends) {
@@ -24,7 +24,10 @@ public final class ConcurrentOutcome<S, E> {
     return this;
   }
 
-  /** The expected events in the order in which they happened, then those that did not happen. */
+  /**
+   * Sorts the expected events into the order in which they occurred, followed by any that did not
+   * occur.
+   */
   private static <E> List<E> inOrderOf(List<E> happened, List<E> expected) {
     List<E> left = new ArrayList<>(expected);
     List<E> ordered = new ArrayList<>();
@@ -37,19 +40,24 @@ public final class ConcurrentOutcome<S, E> {
     return ordered;
   }
 
-  /** Expects that the second command is refused with an exception of this class. */
+  /**
+   * Asserts that the command that commits second is rejected with an exception of the given class.
+   */
   public ConcurrentOutcome<S, E> thenSecondRefused(Class<? extends RuntimeException> by) {
     return thenSecondRefused(by, "");
   }
 
-  /** Expects that the second command is refused with a message that contains this text. */
+  /**
+   * Asserts that the command that commits second is rejected with a message containing the given
+   * text.
+   */
   public ConcurrentOutcome<S, E> thenSecondRefused(String message) {
     return thenSecondRefused(RuntimeException.class, message);
   }
 
   /**
-   * Expects that the second command is refused with an exception of this class whose message
-   * contains this text.
+   * Asserts that the command that commits second is rejected with an exception of the given class
+   * whose message contains the given text.
    */
   public ConcurrentOutcome<S, E> thenSecondRefused(
       Class<? extends RuntimeException> by, String message) {
@@ -57,7 +65,7 @@ public final class ConcurrentOutcome<S, E> {
     return this;
   }
 
-  /** Expects this final state. */
+  /** Asserts that the final state equals the given state. */
   public ConcurrentOutcome<S, E> thenState(S state) {
     ends.forEach(end -> Difference.check(end.description(), List.of(state), List.of(end.state())));
     return this;

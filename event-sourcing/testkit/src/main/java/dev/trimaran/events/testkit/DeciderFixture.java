@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tests a decider with past events, a command and the expected events. It needs no store.
+ * A given-when-then fixture for testing a decider without an event store.
  *
  * <pre>{@code
  * DeciderFixture.of(account)
@@ -24,12 +24,12 @@ public final class DeciderFixture<C, S, E> {
     this.given = List.copyOf(given);
   }
 
-  /** Starts without past events. */
+  /** Creates a fixture with no past events. */
   public static <C, S, E> DeciderFixture<C, S, E> of(Decider<C, S, E> decider) {
     return new DeciderFixture<>(decider, List.of());
   }
 
-  /** Adds past events. */
+  /** Returns a fixture with these events added to the past events. */
   @SafeVarargs
   public final DeciderFixture<C, S, E> given(E... events) {
     List<E> more = new ArrayList<>(given);
@@ -37,15 +37,15 @@ public final class DeciderFixture<C, S, E> {
     return new DeciderFixture<>(decider, more);
   }
 
-  /** Decides a command. */
+  /** Passes a command to the decider and returns the outcome. */
   public Outcome<S, E> when(C command) {
     return new Outcome<>(new Story<>(decider, given).play(command));
   }
 
   /**
-   * Decides two concurrent commands on the same state. One is written first; the other meets a
-   * conflict and is decided again on the new state, as in {@code EventStore}. Both orders are
-   * tested, and the expectations must hold for both.
+   * Simulates two concurrent commands that start from the same state. One command commits first.
+   * The other gets a conflict and is retried on the new state, as it would be in {@code
+   * EventStore}. Both orders are run, and the assertions must hold for both.
    */
   public ConcurrentOutcome<S, E> whenConcurrently(C one, C other) {
     return new ConcurrentOutcome<>(

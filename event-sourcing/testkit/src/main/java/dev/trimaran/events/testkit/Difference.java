@@ -9,7 +9,10 @@ final class Difference {
 
   private Difference() {}
 
-  /** Throws when they are not equal; the message begins with {@code description}. */
+  /**
+   * Throws an {@link AssertionError} if the lists differ. The message starts with {@code
+   * description}.
+   */
   static void check(String description, List<?> expected, List<?> actual) {
     if (!expected.equals(actual)) {
       throw new AssertionError(
@@ -19,7 +22,9 @@ final class Difference {
     }
   }
 
-  /** One line for each value. Values of the longest common subsequence have no sign. */
+  /**
+   * Formats a diff with one line per value. Values in the longest common subsequence are unmarked.
+   */
   private static String lines(List<?> expected, List<?> actual) {
     int[][] common = common(expected, actual);
     var text = new StringBuilder();
@@ -41,7 +46,7 @@ final class Difference {
     return text.toString();
   }
 
-  /** For each pair of indexes, the length of the longest common subsequence of the rest. */
+  /** Computes the length of the longest common subsequence for every pair of suffixes. */
   private static int[][] common(List<?> expected, List<?> actual) {
     int[][] common = new int[expected.size() + 1][actual.size() + 1];
     for (int i = expected.size() - 1; i >= 0; i--) {
@@ -56,8 +61,8 @@ final class Difference {
   }
 
   /**
-   * Describes two different values in the same place; for two values of one record only the
-   * components that differ.
+   * Describes two different values at the same index. For two instances of the same record, it also
+   * lists the components that differ.
    */
   private static String changed(Object expected, Object actual) {
     var text = new StringBuilder("\n  - " + expected + "\n  + " + actual);

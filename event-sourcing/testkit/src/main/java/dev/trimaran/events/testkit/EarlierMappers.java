@@ -20,15 +20,19 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reconstructs an application's mapper as it was under earlier releases of the toolkit, so that
- * golden files written then can be compared in their own notation. The application's own modules
- * and settings are kept. A release that changes the notation adds its predecessor here.
+ * Reconstructs an application's mapper as it behaved under earlier toolkit releases, so that golden
+ * files from those releases can be compared in their original notation. The application's own
+ * modules and settings are preserved. A release that changes the notation must add the previous
+ * behavior here.
  */
 final class EarlierMappers {
 
   private EarlierMappers() {}
 
-  /** The earlier forms of a mapper; the mapper itself if it is not derived from the toolkit's. */
+  /**
+   * Returns the earlier variants of a mapper, or just the mapper if it is not derived from the
+   * toolkit's mapper.
+   */
   static List<JsonMapper> of(JsonMapper mapper) {
     List<JacksonModule> modules = new ArrayList<>();
     mapper.rebuild().withModules(modules::add);

@@ -21,20 +21,22 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Proves that every event ever written can still be read. The application has a file for each
- * version of each type, {@code Opened.2.json}, with an event as it was written then and its present
- * form. The data of a version never changes. The present form may change, which a review of the
- * file shows.
+ * A golden-file test that verifies that every version of every event can still be read. The
+ * application keeps one file per type and version, such as {@code Opened.2.json}. Each file
+ * contains an event as that version wrote it, and the result of upcasting it to the current
+ * version. The written JSON must never change. The upcast result may change, and the change then
+ * shows up in code review.
  *
  * <pre>{@code
  * GoldenEvents.in(Path.of("src/test/resources/events"), events)
  *     .check(new Opened("ada", "EUR"), new Deposited(50));
  * }</pre>
  *
- * <p>Files written by an earlier release of the toolkit keep passing, although that release wrote
- * some values in another notation.
+ * <p>Files written by an earlier toolkit release continue to pass, even if that release used a
+ * different notation for some values.
  *
- * <p>{@code -Dgolden.write=true} writes missing files, and updates the present form of old events.
+ * <p>Run the test with {@code -Dgolden.write=true} to create missing files and update the upcast
+ * results.
  */
 public final class GoldenEvents {
 
@@ -55,21 +57,25 @@ public final class GoldenEvents {
     this.write = write;
   }
 
-  /** Uses the files of a directory, relative to the tested module. */
+  /**
+   * Creates a test that uses the golden files in a directory. A relative path is resolved against
+   * the module under test.
+   */
   public static GoldenEvents in(Path directory, JsonEvents events) {
     return new GoldenEvents(directory, events, Boolean.getBoolean(WRITE));
   }
 
-  /** Sets whether to write files, in place of the system property. */
+  /** Sets whether files are written, overriding the system property. */
   public GoldenEvents writing(boolean files) {
     return new GoldenEvents(directory, events, files);
   }
 
   /**
-   * Checks all files, and that each sample is written like the event in the file of its version.
+   * Checks that every golden file can still be read, and that each sample serializes to the JSON in
+   * the file for its current version.
    *
-   * @param samples one event of each present type
-   * @throws AssertionError that lists all differences
+   * @param samples one event of each current type
+   * @throws AssertionError if there are differences; the message lists all of them
    */
   public void check(Object... samples) {
     List<String> faults = new ArrayList<>();
@@ -115,7 +121,7 @@ public final class GoldenEvents {
     }
   }
 
-  /** Checks that an old event has the present form that its file has. */
+  /** Checks that an old event still upcasts to the result recorded in its file. */
   private void checkFile(Path file, List<String> faults) {
     ObjectNode golden = parse(file);
     JsonNode today;
@@ -139,7 +145,7 @@ public final class GoldenEvents {
     }
   }
 
-  /** The present form of the event in a file, as a mapper reads and writes it. */
+  /** Upcasts the event in a file and returns the result as JSON, using the given mapper. */
   private JsonNode today(JsonMapper json, Path file, ObjectNode golden) {
     Matcher name = FILE_NAME.matcher(file.getFileName().toString());
     if (!name.matches()) {
@@ -159,7 +165,7 @@ public final class GoldenEvents {
   // ---- files of earlier releases
 
   /**
-   * Whether an earlier release would have written what a file has.
+   * Returns whether an earlier release would have written the file's content.
    *
    * @param now the same value in the notation of this release
    */
@@ -172,13 +178,15 @@ public final class GoldenEvents {
           return true;
         }
       } catch (RuntimeException _) {
-        // That release could not convert this value, so it has not written the file.
+        // That release could not convert this value, so it cannot have written the file.
       }
     }
     return false;
   }
 
-  /** Equality, except that the file may lack the fields of getters that were added since. */
+  /**
+   * Compares for equality, except that the file may omit fields for getters that were added later.
+   */
   private static boolean matches(JsonNode golden, JsonNode earlier, JsonNode now) {
     if (golden.isArray() && earlier.isArray() && golden.size() == earlier.size()) {
       return IntStream.range(0, golden.size())
@@ -187,7 +195,7 @@ public final class GoldenEvents {
     if (!golden.isObject() || !earlier.isObject()) {
       return golden.equals(earlier);
     }
-    // Keys of a map may have had another notation, and then none of them is optional.
+    // Map keys may have had a different notation, in which case no key is optional.
     boolean sameNames = now.isObject() && earlier.propertyNames().containsAll(now.propertyNames());
     return earlier.propertyNames().containsAll(golden.propertyNames())
         && earlier.propertyNames().stream()

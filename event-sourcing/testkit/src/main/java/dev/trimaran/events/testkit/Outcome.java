@@ -2,7 +2,7 @@ package dev.trimaran.events.testkit;
 
 import java.util.List;
 
-/** The outcome of a command. Each expectation throws an {@link AssertionError} when it fails. */
+/** The outcome of a command. Each assertion throws an {@link AssertionError} if it fails. */
 public final class Outcome<S, E> {
 
   private final Story.End<S, E> end;
@@ -11,7 +11,7 @@ public final class Outcome<S, E> {
     this.end = end;
   }
 
-  /** Expects exactly these events, in this order. */
+  /** Asserts that the command produced exactly these events, in this order. */
   @SafeVarargs
   public final Outcome<S, E> then(E... events) {
     if (end.refusal() != null) {
@@ -25,32 +25,32 @@ public final class Outcome<S, E> {
     return this;
   }
 
-  /** Expects that the command succeeds without events. */
-  @SuppressWarnings("unchecked") // An empty array of anything holds no wrong element.
+  /** Asserts that the command succeeded without producing events. */
+  @SuppressWarnings("unchecked") // The array is empty, so the cast is safe.
   public Outcome<S, E> thenNothing() {
     return then((E[]) new Object[0]);
   }
 
-  /** Expects that the command is refused with an exception of this class. */
+  /** Asserts that the command was rejected with an exception of the given class. */
   public Outcome<S, E> thenRefused(Class<? extends RuntimeException> by) {
     return thenRefused(by, "");
   }
 
-  /** Expects that the command is refused with a message that contains this text. */
+  /** Asserts that the command was rejected with a message containing the given text. */
   public Outcome<S, E> thenRefused(String message) {
     return thenRefused(RuntimeException.class, message);
   }
 
   /**
-   * Expects that the command is refused with an exception of this class whose message contains this
-   * text.
+   * Asserts that the command was rejected with an exception of the given class whose message
+   * contains the given text.
    */
   public Outcome<S, E> thenRefused(Class<? extends RuntimeException> by, String message) {
     Refusals.check(end, by, message);
     return this;
   }
 
-  /** Expects this final state. */
+  /** Asserts that the final state equals the given state. */
   public Outcome<S, E> thenState(S state) {
     Difference.check(end.description(), List.of(state), List.of(end.state()));
     return this;

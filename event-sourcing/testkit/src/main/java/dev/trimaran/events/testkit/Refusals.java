@@ -1,6 +1,6 @@
 package dev.trimaran.events.testkit;
 
-/** Checks that a command was refused as expected. */
+/** Checks that a command was rejected as expected. */
 final class Refusals {
 
   private Refusals() {}

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The past events of a test, and the commands that its decider gets. */
+/** Runs a test scenario: applies the past events and then passes commands to the decider. */
 final class Story<C, S, E> {
 
   /**
-   * The end of a test.
+   * The result of a scenario.
    *
-   * @param given events before the first command
-   * @param commands in the order in which they were carried out or refused
-   * @param events that they caused
-   * @param refusal of the last command, null when it was carried out
+   * @param given the events before the first command
+   * @param commands the commands, in the order in which they were handled
+   * @param events the events that the commands produced
+   * @param refusal the exception that rejected the last command, or null if it succeeded
    */
   record End<S, E>(
       List<?> given,
@@ -23,7 +23,7 @@ final class Story<C, S, E> {
       S state,
       @Nullable RuntimeException refusal) {
 
-    /** The past events and the commands, as the beginning of a message. */
+    /** Formats the past events and the commands as the start of a failure message. */
     String description() {
       var text = new StringBuilder("given");
       given.forEach(event -> text.append("\n    ").append(event));
@@ -53,8 +53,8 @@ final class Story<C, S, E> {
   }
 
   /**
-   * Decides both commands on the same state, writes the faster one, and decides the slower one
-   * again.
+   * Decides both commands on the same state, commits the faster command, and then retries the
+   * slower command.
    */
   End<S, E> playConflict(C faster, C slower) {
     decided(slower);

@@ -15,7 +15,7 @@ import dev.trimaran.events.examples.bank.AccountEvent.Withdrawn;
 import dev.trimaran.events.toolkit.decider.Decider;
 import java.util.List;
 
-/** The state of an account that decisions need. */
+/** The state of a bank account, limited to the data needed to handle commands. */
 public sealed interface Account {
 
   /** The account does not exist. */
@@ -23,7 +23,7 @@ public sealed interface Account {
 
   record Active(String owner, long balance) implements Account {}
 
-  /** The rules of accounts. */
+  /** The business rules for accounts. */
   Decider<AccountCommand, Account, AccountEvent> DECIDER =
       Decider.of(new Missing(), Account::decide, Account::evolve);
 

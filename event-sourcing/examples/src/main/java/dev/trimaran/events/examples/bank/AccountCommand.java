@@ -9,7 +9,7 @@ public sealed interface AccountCommand {
 
   record Withdraw(long cents) implements AccountCommand {}
 
-  /** Begins a transfer, which {@link Transfers} completes. */
+  /** Starts a transfer, which {@link Transfers} completes. */
   record Transfer(String transfer, String from, String to, long cents) implements AccountCommand {}
 
   record Receive(String transfer, String from, long cents) implements AccountCommand {}

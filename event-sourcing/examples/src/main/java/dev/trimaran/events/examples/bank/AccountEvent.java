@@ -15,6 +15,6 @@ public sealed interface AccountEvent {
 
   record TransferReceived(String transfer, long cents) implements AccountEvent {}
 
-  /** The other account refused the money, which is back. */
+  /** The receiving account rejected the transfer, and the money was refunded. */
   record TransferReturned(String transfer, long cents, String reason) implements AccountEvent {}
 }

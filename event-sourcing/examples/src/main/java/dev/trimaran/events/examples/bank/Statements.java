@@ -10,10 +10,10 @@ import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.ReadModel;
 import java.sql.SQLException;
 
-/** The customers' statements: the lines of each account, in a database table. */
+/** A read model of account statements, with one table row per statement line. */
 public final class Statements {
 
-  /** For a projector: {@code projector.async(Statements.PROJECTION)}. */
+  /** The projection. Run it with {@code projector.async(Statements.PROJECTION)}. */
   public static final Projection PROJECTION =
       Projection.named("statements")
           .schema(

@@ -17,16 +17,20 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import java.util.List;
 
 /**
- * Brings money from one account to another. The accounts change one after the other, so a transfer
- * is a process: money that has left one account reaches the other or comes back.
+ * A process manager that transfers money between accounts. The two accounts are updated in separate
+ * steps, and the process guarantees that money debited from one account is either credited to the
+ * other or refunded.
  */
 public final class Transfers {
 
-  /** The rules of transfers. They need no state, because each event has all data. */
+  /**
+   * The business rules for transfers. They need no state, because each event carries all required
+   * data.
+   */
   public static final Decider<Input<AccountEvent>, Transfers, Action> DECIDER =
       Decider.of(new Transfers(), (input, _) -> react(input), (state, _) -> state);
 
-  /** For a worker: {@code store.worker(Transfers.PROCESS).start()}. */
+  /** The process definition. Run it with {@code store.worker(Transfers.PROCESS).start()}. */
   public static final ProcessDefinition<Transfers, AccountEvent> PROCESS =
       ProcessDefinition.of("transfer", DECIDER)
           .follows(TransferSent.class, TransferSent::transfer)

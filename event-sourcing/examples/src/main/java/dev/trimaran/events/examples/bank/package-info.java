@@ -1,4 +1,6 @@
-/** A bank: accounts, and transfers between them that are completed or undone. */
+/**
+ * A bank example: accounts, and transfers between accounts that either complete or are refunded.
+ */
 @NullMarked
 package dev.trimaran.events.examples.bank;
 

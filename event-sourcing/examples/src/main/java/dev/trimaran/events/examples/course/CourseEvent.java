@@ -12,7 +12,9 @@ public sealed interface CourseEvent {
 
   record Left(String course, String student) implements CourseEvent {}
 
-  /** The serializer. Tags make each event findable by its course and its student. */
+  /**
+   * The serializer, which tags each event with its course and student so that queries can find it.
+   */
   JsonEvents JSON =
       JsonEvents.of(CourseEvent.class)
           .tagged(Announced.class, event -> List.of(course(event.course())))

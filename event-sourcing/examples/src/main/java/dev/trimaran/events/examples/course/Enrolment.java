@@ -9,32 +9,33 @@ import dev.trimaran.events.toolkit.decider.Query;
 import java.util.List;
 
 /**
- * A student takes a seat in a course. Two rules must hold at once: the course has a seat left, and
- * the student is in no more than {@link #MOST_COURSES}. No single stream has all events that they
- * depend on. So the decision uses a query, and is refused if a matching event is written meanwhile.
+ * A command that enrolls a student in a course. Two rules must both hold: the course has a free
+ * seat, and the student takes at most {@link #MOST_COURSES} courses. No single stream contains all
+ * relevant events, so the decision is based on a query and is retried if a matching event is
+ * written concurrently.
  */
 public record Enrolment(String course, String student) {
 
   public static final int MOST_COURSES = 3;
 
   /**
-   * The state that both rules need.
+   * The state needed to check both rules.
    *
-   * @param seats of the course, 0 when there is no such course
-   * @param taken of them
-   * @param courses number of the student's courses
-   * @param enrolled whether the student is in this course
+   * @param seats the capacity of the course, or 0 if the course does not exist
+   * @param taken the number of occupied seats
+   * @param courses the number of courses that the student is enrolled in
+   * @param enrolled whether the student is already enrolled in this course
    */
   public record Places(int seats, int taken, int courses, boolean enrolled) {}
 
-  /** Carries out the enrolment. */
+  /** Executes this command against the store. */
   public void in(EventStore store) {
     Query concerned =
         Query.tagged(CourseEvent.course(course)).or(Query.tagged(CourseEvent.student(student)));
     store.decide(concerned, decider(), this);
   }
 
-  /** The decider for this course and student. */
+  /** Returns the decider for this course and student. */
   Decider<Enrolment, Places, CourseEvent> decider() {
     return Decider.of(new Places(0, 0, 0, false), Enrolment::decide, this::evolve);
   }

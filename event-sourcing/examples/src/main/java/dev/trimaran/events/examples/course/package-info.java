@@ -1,4 +1,7 @@
-/** Courses with few seats: rules that concern several things at once. */
+/**
+ * A course enrollment example, with rules that span several streams (a dynamic consistency
+ * boundary).
+ */
 @NullMarked
 package dev.trimaran.events.examples.course;
 

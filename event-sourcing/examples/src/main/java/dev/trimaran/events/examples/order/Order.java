@@ -18,7 +18,7 @@ public enum Order {
   PAID,
   CANCELLED;
 
-  /** The rules of orders. */
+  /** The business rules for orders. */
   public static final Decider<OrderCommand, Order, OrderEvent> DECIDER =
       Decider.of(NEW, Order::decide, (_, event) -> after(event));
 
@@ -29,7 +29,7 @@ public enum Order {
       case Remind(String id) when order == OPEN -> List.of(new Reminded(id));
       case Cancel(String id, String reason) when order == OPEN ->
           List.of(new Cancelled(id, reason));
-      case Remind _, Cancel _ -> List.of(); // It has been settled in the meantime.
+      case Remind _, Cancel _ -> List.of(); // The order has already been paid or canceled.
       case Place _, Pay _ -> throw new IllegalStateException("the order is " + order);
     };
   }

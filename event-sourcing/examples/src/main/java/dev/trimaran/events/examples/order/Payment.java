@@ -18,19 +18,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Waits for the payment of an order: it sends one reminder, and cancels an order that is not paid
- * within a week.
+ * A process manager that waits for an order to be paid. It sends a reminder after three days and
+ * cancels the order after a week.
  */
 public final class Payment {
 
   private static final String FRIENDLY = "friendly reminder";
   private static final String LAST = "last day";
 
-  /** The rules of payments. */
+  /** The business rules for payments. */
   public static final Decider<Input<OrderEvent>, Payment, Action> DECIDER =
       Decider.of(new Payment(), (input, _) -> react(input), (state, _) -> state);
 
-  /** For a worker: {@code store.worker(Payment.PROCESS).start()}. */
+  /** The process definition. Run it with {@code store.worker(Payment.PROCESS).start()}. */
   public static final ProcessDefinition<Payment, OrderEvent> PROCESS =
       ProcessDefinition.of("payment", DECIDER)
           .follows(OrderEvent.class, OrderEvent::order)

@@ -1,4 +1,4 @@
-/** Orders that must be paid in time. */
+/** An order example, with a process manager that enforces a payment deadline. */
 @NullMarked
 package dev.trimaran.events.examples.order;
 

@@ -33,7 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Expectations, appends to several streams, and the stored fields of an event. */
+/** Tests expected revisions, multi-stream appends, and the stored fields of an event. */
 interface AppendContract extends LogUnderTest {
 
   @Test

@@ -17,7 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Waiting for new events. */
+/** Tests waiting for new events. */
 interface AwaitContract extends LogUnderTest {
 
   @Test

@@ -30,8 +30,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * Dynamic consistency boundaries: an append is refused if the log has matching events that the
- * decision has not seen.
+ * Tests dynamic consistency boundaries: an append is rejected if the log has matching events that
+ * the decision did not see.
  */
 interface ConditionContract extends LogUnderTest {
 

@@ -21,7 +21,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Deleted and truncated streams. */
+/** Tests deleting and truncating streams. */
 interface DeletionContract extends LogUnderTest {
 
   private static List<Long> revisions(List<RecordedEvent> events) {

@@ -1,8 +1,9 @@
 package dev.trimaran.events.testkit.contract;
 
 /**
- * The tests that every event log has to pass. All of them can use the same log, one after the
- * other, because each has its own names and tags. Nobody else may write to it meanwhile.
+ * The contract tests that every event log must pass. The tests can run sequentially against the
+ * same log, because each test uses its own stream names and tags. Nothing else may write to the log
+ * while they run.
  *
  * <pre>{@code
  * class MyEventLogTest extends EventLogContract {

@@ -5,6 +5,6 @@ import dev.trimaran.events.toolkit.log.EventLog;
 /** Provides the log that the contracts test. */
 public interface LogUnderTest {
 
-  /** The open log, the same one during a test. */
+  /** Returns the open log. It must be the same instance throughout a test. */
   EventLog log();
 }

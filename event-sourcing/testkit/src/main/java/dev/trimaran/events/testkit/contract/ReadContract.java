@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Reading streams and queries, in both directions, page by page. */
+/** Tests paged reads of streams and queries in both directions. */
 interface ReadContract extends LogUnderTest {
 
   private static List<Long> revisions(List<RecordedEvent> events) {

@@ -20,7 +20,7 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Appends that are sent again. */
+/** Tests that retried appends are idempotent. */
 interface RepetitionContract extends LogUnderTest {
 
   private static AppendResult.Written again(AppendResult.Written first) {

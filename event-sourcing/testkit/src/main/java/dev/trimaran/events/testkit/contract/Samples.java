@@ -25,7 +25,7 @@ final class Samples {
 
   private Samples() {}
 
-  /** Returns a new name. */
+  /** Returns a unique name. */
   static String fresh(String kind) {
     return kind + "-" + UUID.randomUUID();
   }
@@ -56,24 +56,26 @@ final class Samples {
     return new Append(List.of(writes), null);
   }
 
-  /** An append that is refused if a matching event was recorded after a position. */
+  /**
+   * Returns an append that is rejected if a matching event was recorded after the given position.
+   */
   static Append unless(EventQuery query, long after, StreamAppend... writes) {
     return new Append(List.of(writes), new AppendCondition(query, after));
   }
 
-  /** Events with all of these tags. */
+  /** Returns a query for events that have all of these tags. */
   static EventQuery tagged(String... tags) {
     return new EventQuery(List.of(new EventQuery.Item(List.of(), List.of(tags))));
   }
 
-  /** Appends, and expects success. */
+  /** Appends and asserts that the append succeeded. */
   static AppendResult.Written written(EventLog log, Append append) {
     AppendResult result = log.append(append);
     assertThat(result).isInstanceOf(AppendResult.Written.class);
     return (AppendResult.Written) result;
   }
 
-  /** Appends, and expects a refusal. */
+  /** Appends and asserts that an expected revision did not match. */
   static List<AppendResult.Violation> violations(EventLog log, Append append) {
     AppendResult result = log.append(append);
     assertThat(result).isInstanceOf(AppendResult.Refused.class);
@@ -107,7 +109,7 @@ final class Samples {
     return events.stream().map(RecordedEvent::id).toList();
   }
 
-  /** The position of the log's last event, -1 for none. */
+  /** Returns the position of the last event in the log, or -1 if the log is empty. */
   static long lastPosition(EventLog log) {
     return log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
   }

@@ -1,6 +1,6 @@
 /**
- * The promises of every {@link dev.trimaran.events.toolkit.log.EventLog} as tests. Extend {@link
- * dev.trimaran.events.testkit.contract.EventLogContract} and provide a log.
+ * Contract tests for implementations of {@link dev.trimaran.events.toolkit.log.EventLog}. Extend
+ * {@link dev.trimaran.events.testkit.contract.EventLogContract} and provide the log to test.
  */
 @NullMarked
 package dev.trimaran.events.testkit.contract;

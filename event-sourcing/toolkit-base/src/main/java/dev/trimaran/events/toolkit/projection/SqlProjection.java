@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A projection that is written only in SQL. Comments name the events for each statement.
+ * Parses a projection that is written entirely in SQL. Comments specify which event types each
+ * statement handles.
  *
  * <pre>{@code
  * -- projection balances
@@ -26,10 +27,11 @@ import org.jspecify.annotations.Nullable;
  * UPDATE {balances} SET amount = amount + :amount WHERE account = :account;
  * }</pre>
  *
- * <p>Words after a colon are values of the event's JSON, deeper ones with dots ({@code
- * :owner.name}); {@code :$stream}, {@code :$revision}, {@code :$position}, {@code :$id}, {@code
- * :$type} and {@code :$created} are those of the event itself. Missing values are NULL. Events of
- * forgotten subjects are skipped.
+ * <p>A named parameter such as {@code :amount} is bound to that field of the event's JSON. Use dots
+ * for nested fields, as in {@code :owner.name}. The parameters {@code :$stream}, {@code
+ * :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code :$created} refer to the
+ * recorded event itself. A missing field is bound as NULL. Events whose data subject has been
+ * erased are skipped.
  */
 public final class SqlProjection {
 
@@ -48,7 +50,7 @@ public final class SqlProjection {
   private static final Pattern LIKE_DIRECTIVE =
       SqlText.pattern("\\s*--\\s*(projection|version|on)\\b.*");
 
-  /** Casts, the upper bound of an array slice, question marks, and names of values. */
+  /** Matches casts, the upper bound of an array slice, question marks and named parameters. */
   private static final Pattern PARAMETER =
       SqlText.pattern("::|(?<=[\\d\\[]):\\d|\\?\\??|:([\\w$]+(?:\\.[\\w$]+)*)");
 
@@ -57,22 +59,22 @@ public final class SqlProjection {
 
   private SqlProjection() {}
 
-  /** A statement with question marks, and the names of their values. */
+  /** A statement with {@code ?} placeholders, and the parameter name for each placeholder. */
   private record Statement(String sql, List<String> names) {}
 
-  /** The statements for some types of events. */
+  /** The statements under one {@code -- on} directive. */
   private record Section(List<String> types, String sql) {}
 
   /**
    * Parses a projection.
    *
-   * @throws ProjectionException when the text is malformed
+   * @throws ProjectionException if the text is malformed
    */
   public static Projection parse(String text) {
     String script = String.join("\n", text.replaceFirst("^\\uFEFF", "").lines().toList());
     Map<String, String> header = new HashMap<>();
     List<Section> sections = new ArrayList<>();
-    List<String> types = List.of(); // none for the schema, which is the first section
+    List<String> types = List.of(); // empty for the first section, which is the schema
     int start = 0;
     for (Matcher token = SqlText.OPAQUE.matcher(script); token.find(); ) {
       Matcher directive = directive(script, token);
@@ -107,7 +109,7 @@ public final class SqlProjection {
     return projection;
   }
 
-  /** Parses a comment that has a line of its own as a directive; null for all other tokens. */
+  /** Parses a comment on its own line as a directive. Returns null for any other token. */
   private static @Nullable Matcher directive(String script, MatchResult token) {
     if (!script.startsWith("--", token.start())) {
       return null;
@@ -158,7 +160,10 @@ is an ordinary comment, start it with a different word\
     return statements.stream().map(Statement::sql).toArray(String[]::new);
   }
 
-  /** The statements of each type. A type may be in several sections, which run in their order. */
+  /**
+   * Groups the statements by event type. If a type appears in several sections, they run in file
+   * order.
+   */
   private static Map<String, List<Statement>> byType(List<Section> sections) {
     Map<String, List<Statement>> byType = new LinkedHashMap<>();
     for (Section section : sections) {
@@ -222,7 +227,7 @@ is an ordinary comment, start it with a different word\
   private static void run(List<Statement> statements, RecordedEvent event, ReadModel db)
       throws Exception {
     if (Shredded.is(event)) {
-      return; // nothing is left of the data
+      return; // the event's data has been erased
     }
     var values = new EventValues(event);
     for (Statement statement : statements) {

@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The lexical structure of SQL that SQLite, H2 and PostgreSQL share. Code that searches SQL for a
- * keyword, a semicolon or a parameter searches a masked copy, in which comments and literals are
- * blanked and every other character keeps its index.
+ * Lexical analysis of the SQL syntax common to SQLite, H2 and PostgreSQL. To find a keyword,
+ * semicolon or parameter, callers search a masked copy of the text in which comments and literals
+ * are replaced with spaces, so that every other character keeps its index.
  */
 final class SqlText {
 
@@ -23,7 +23,7 @@ final class SqlText {
           """,
           Pattern.COMMENTS | Pattern.DOTALL);
 
-  /** The start of a trigger in SQLite, whose body has semicolons of its own. */
+  /** The start of a SQLite trigger, whose body contains semicolons. */
   private static final Pattern TRIGGER_BODY =
       pattern("^\\s*CREATE\\s+(?:TEMP\\w*\\s+)?TRIGGER\\b[^;]*\\bBEGIN\\b");
 
@@ -33,7 +33,7 @@ final class SqlText {
 
   private SqlText() {}
 
-  /** Compiles a pattern that ignores case and accepts the letters of every script. */
+  /** Compiles a case-insensitive pattern with Unicode character classes. */
   static Pattern pattern(String regex) {
     return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
   }
@@ -58,7 +58,9 @@ final class SqlText {
     return result.toString();
   }
 
-  /** Replaces the no-break spaces of SQL that was copied from a web page, except in quotes. */
+  /**
+   * Replaces no-break spaces outside quotes. They appear in SQL that was copied from a web page.
+   */
   private static String withPlainSpaces(String sql) {
     String code = withoutQuotes(sql);
     var result = new StringBuilder(sql);

@@ -11,17 +11,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sets of tables of a read model: {@code balances_g1}, {@code balances_g2}. Readers see one of
- * them, through views with the names that the projection uses.
+ * Manages the generations of a read model's tables, such as {@code balances_g1} and {@code
+ * balances_g2}. Readers see one generation, through views that have the table names used in the
+ * projection.
  */
 final class TableGenerations {
 
-  /** How long to wait for readers of tables that are removed. */
+  /** How long to wait for readers' locks when dropping tables. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
   /**
-   * How long to wait for readers in H2 that have resolved the name of a table but not begun to read
-   * it.
+   * The grace period for H2 readers that have resolved a table name but have not started reading
+   * yet.
    */
   private static final Duration GRACE = Duration.ofMillis(50);
 
@@ -32,7 +33,7 @@ final class TableGenerations {
     this.context = context;
   }
 
-  /** Creates the missing tables of the registry. */
+  /** Creates any missing registry tables. */
   void prepare() throws SQLException {
     if (!prepared) {
       context.database().prepare();
@@ -41,10 +42,10 @@ final class TableGenerations {
   }
 
   /**
-   * Takes a projection as {@link ProjectionRegistry#take}, and creates the first generation if
+   * Acquires a projection like {@link ProjectionRegistry#take}, and creates the first generation if
    * there is none.
    *
-   * @throws ProjectionException when the tables were filled by another version of the definition
+   * @throws ProjectionException if the tables were built by another version of the definition
    */
   @Nullable Ownership take(Projection projection, String owner, boolean force) throws SQLException {
     prepare();
@@ -61,12 +62,12 @@ final class TableGenerations {
         });
   }
 
-  /** Takes a projection even if another process has it. */
+  /** Acquires a projection even if another process owns it. */
   Ownership takeByForce(Projection projection, String owner) throws SQLException {
     return Objects.requireNonNull(take(projection, owner, true), "a forced take always succeeds");
   }
 
-  /** Takes a projection even if another process has it or another version has filled its tables. */
+  /** Acquires a projection even if another process owns it or another version built its tables. */
   Ownership takeAnyVersion(Projection projection, String owner) throws SQLException {
     prepare();
     return context
@@ -94,7 +95,7 @@ final class TableGenerations {
     return first;
   }
 
-  /** Completes an interrupted swap, in databases where a swap is not one transaction. */
+  /** Completes an interrupted swap in databases where a swap takes several transactions. */
   private void mend(Connection db, Projection projection) throws SQLException {
     Dialect dialect = context.database().dialect(db);
     if (dialect.schemaCommits()) {
@@ -102,7 +103,7 @@ final class TableGenerations {
     }
   }
 
-  /** Removes views that depend on tables that are not in use. */
+  /** Drops views that depend on inactive tables. */
   private void detach(Connection db, Projection projection) throws SQLException {
     mend(db, projection);
     if (context.database().dialect(db).schemaCommits()) {
@@ -110,16 +111,19 @@ final class TableGenerations {
     }
   }
 
-  /** Releases a projection if it is still owned. */
+  /** Releases a projection unless another process has already taken it over. */
   void giveBack(Ownership owner) throws SQLException {
     try {
       release(owner);
     } catch (FencedException _) {
-      // another process has it already
+      // another process has already taken over
     }
   }
 
-  /** The current generation, whoever owns it. */
+  /**
+   * Returns the current generation, regardless of its owner, creating the first generation if
+   * necessary.
+   */
   Ownership current(Projection projection) throws SQLException {
     Ownership known = find(projection);
     if (known == null) {
@@ -129,7 +133,7 @@ final class TableGenerations {
     return known;
   }
 
-  /** The current generation, whoever owns it; null when there is none yet. */
+  /** Returns the current generation, regardless of its owner, or null if there is none yet. */
   @Nullable Ownership find(Projection projection) throws SQLException {
     prepare();
     Ownership known =
@@ -139,7 +143,10 @@ final class TableGenerations {
     return known == null || known.generation() == 0 ? null : known;
   }
 
-  /** Whether readers find the tables of a generation. In H2 they appear one after the other. */
+  /**
+   * Returns whether all tables of a generation are visible to readers. In H2 they become visible
+   * one at a time.
+   */
   boolean isReadable(Ownership generation) throws SQLException {
     try {
       return context
@@ -179,8 +186,8 @@ final class TableGenerations {
   }
 
   /**
-   * Brings all partitions of a generation to one position, then divides it into another number of
-   * partitions.
+   * Changes the number of partitions of a generation, after advancing all existing partitions to
+   * the same position.
    */
   void divide(ProjectionTask task, int parts, InterruptibleWaits waits)
       throws SQLException, InterruptedException {
@@ -212,7 +219,7 @@ final class TableGenerations {
         .read(db -> ProjectionRegistry.positions(db, owner.projection(), owner.generation()));
   }
 
-  /** The streams in quarantine, each with its first waiting position. */
+  /** Returns the position of the first waiting event of each quarantined stream. */
   Map<String, Long> waiting(Ownership owner) throws SQLException {
     return context
         .database()
@@ -220,8 +227,9 @@ final class TableGenerations {
   }
 
   /**
-   * Creates another generation, which is empty and not visible to readers. It removes the remains
-   * of an earlier rebuild; if that one still runs, it fails because its checkpoints are gone.
+   * Creates a new, empty generation that is not visible to readers, and drops whatever an earlier
+   * rebuild left behind. If that rebuild is still running, it fails because its checkpoints no
+   * longer exist.
    */
   Ownership begin(Projection projection, Ownership current, int parts) throws SQLException {
     return context
@@ -241,14 +249,18 @@ final class TableGenerations {
             }
           }
           long epoch =
-              ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0); // not another rebuild's
+              // differs from other rebuilds
+              ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0);
           var next = new Ownership(projection.name(), last + 1, projection.version(), epoch);
           create(db, projection, next, parts);
           return next;
         });
   }
 
-  /** Makes another generation the visible one, and releases it so that any process can take it. */
+  /**
+   * Makes the new generation visible and releases the projection, so that any process can acquire
+   * it.
+   */
   void swap(Projection projection, Ownership taken, Ownership next) throws SQLException {
     context
         .database()
@@ -277,7 +289,7 @@ final class TableGenerations {
               taken.generation());
           ProjectionRegistry.activate(db, taken.of(next.generation()), projection);
           context.registry().release(db, taken);
-          show(db, projection, next.generation()); // last: it may end the transaction
+          show(db, projection, next.generation()); // must be last, because it may commit
           return true;
         });
   }
@@ -288,8 +300,8 @@ final class TableGenerations {
   }
 
   /**
-   * Removes a generation unless it is in use. It may be in use if a swap succeeded but its answer
-   * was lost.
+   * Drops a generation unless it is in use. It can be in use if a swap committed but the database's
+   * response was lost.
    */
   void remove(Projection projection, int generation) throws SQLException {
     context
@@ -305,7 +317,7 @@ final class TableGenerations {
         });
   }
 
-  /** Removes the former generation, or leaves that to the next rebuild if readers still use it. */
+  /** Drops the previous generation. If readers still use it, the next rebuild drops it instead. */
   void retire(Projection projection, int generation, InterruptibleWaits waits)
       throws SQLException, InterruptedException {
     try {
@@ -320,7 +332,7 @@ final class TableGenerations {
     }
   }
 
-  /** Removes a projection completely. Processes that run it cannot write any more. */
+  /** Deletes a projection completely and fences off any process that is running it. */
   static boolean forget(Connection db, Dialect dialect, String projection) throws SQLException {
     Database.update(
         db, "UPDATE trimaran_projections SET epoch = epoch + 1 WHERE name = ?", projection);
@@ -342,7 +354,7 @@ final class TableGenerations {
       throws SQLException {
     ProjectionRegistry.createCheckpoints(
         db, owner, parts,
-        0); // first: if two processes begin it at the same time, one of them fails here
+        0); // Checkpoints come first, so that one of two concurrent creators fails here.
     try {
       Tables.create(db, projection, owner.generation());
     } catch (ProjectionException e) {
@@ -353,7 +365,10 @@ final class TableGenerations {
     }
   }
 
-  /** Undoes a failed creation in a database that has committed its first statements. */
+  /**
+   * Cleans up after a failed creation in a database that has already committed the first
+   * statements.
+   */
   private static void discard(Connection db, Ownership owner) throws SQLException {
     db.rollback();
     drop(db, owner.projection(), owner.generation());

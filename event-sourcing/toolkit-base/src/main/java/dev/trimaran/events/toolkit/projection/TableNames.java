@@ -7,13 +7,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The table names in a projection's SQL. A name in braces, {@code {balances}}, stands for the table
- * of the generation that is being written, {@code balances_g2}. Like other identifiers, it ignores
- * case.
+ * Finds and resolves the table names in a projection's SQL. A name in braces, such as {@code
+ * {balances}}, refers to the table of the generation being written, such as {@code balances_g2}.
+ * Like other SQL identifiers, these names are case-insensitive.
  */
 final class TableNames {
 
-  /** The maximum length of a name, which leaves room for the generation in PostgreSQL's 63. */
+  /**
+   * The maximum length of a table name. It leaves room for the generation suffix within
+   * PostgreSQL's limit of 63 bytes.
+   */
   static final int MAX_LENGTH = 50;
 
   private static final String BRACES = "\\{\\s*(?<name>\\w+)\\s*}";
@@ -29,7 +32,10 @@ final class TableNames {
   private static final Pattern CREATED =
       SqlText.pattern(CREATE_TABLE + "[\"`]?" + BRACES + "(?!\\w)");
 
-  /** A table, or a trigger that a rebuild would silently not create, with a fixed name. */
+  /**
+   * Matches a table with a fixed name, or a trigger with a fixed name that a rebuild would silently
+   * fail to create.
+   */
   private static final Pattern SHARED =
       SqlText.pattern(
           "(?:"
@@ -55,17 +61,20 @@ final class TableNames {
 
   private TableNames() {}
 
-  /** The names in braces of the tables that a schema creates, in order. */
+  /** Returns the names in braces of the tables that a schema creates, in order. */
   static List<String> created(List<String> schema) {
     return find(CREATED, schema);
   }
 
-  /** The names without braces that a schema creates. All generations would share these objects. */
+  /**
+   * Returns the names that a schema creates without braces. All generations would share those
+   * objects.
+   */
   static List<String> shared(List<String> schema) {
     return find(SHARED, schema);
   }
 
-  /** The names of the indexes that a schema creates. */
+  /** Returns the names of the indexes that a schema creates. */
   static List<String> indexes(List<String> schema) {
     return find(INDEX, schema);
   }
@@ -79,9 +88,9 @@ final class TableNames {
   }
 
   /**
-   * Replaces table names in braces by those of a generation.
+   * Replaces each table name in braces with the physical name for a generation.
    *
-   * @throws ProjectionException when the statement uses one of the tables without braces
+   * @throws ProjectionException if the statement uses one of the tables without braces
    */
   static String physical(String sql, List<String> tables, int generation) {
     String code = SqlText.withoutLiterals(sql);
@@ -108,9 +117,9 @@ final class TableNames {
   }
 
   /**
-   * Checks that {@link #physical} has left no name in braces.
+   * Checks that {@link #physical} has resolved every name in braces.
    *
-   * @throws ProjectionException when it has
+   * @throws ProjectionException if an unresolved name remains
    */
   static void requireResolved(String physical, List<String> tables) {
     Matcher left = PLACEHOLDER.matcher(SqlText.withoutQuotes(physical));
@@ -125,7 +134,7 @@ final class TableNames {
     }
   }
 
-  /** Whether a name contains one of the tables in braces. */
+  /** Returns whether a name contains one of the tables in braces. */
   static boolean mentions(String name, List<String> tables) {
     return PLACEHOLDER
         .matcher(name)
@@ -133,7 +142,7 @@ final class TableNames {
         .anyMatch(it -> among(tables, it.group("name")).isPresent());
   }
 
-  /** The table of this name, as the list spells it. */
+  /** Finds a table by name, ignoring case, and returns it as spelled in the list. */
   static Optional<String> among(List<String> tables, String name) {
     return tables.stream().filter(name::equalsIgnoreCase).findFirst();
   }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The tables of each generation, {@code balances_g2}, and the names for readers, {@code balances}.
- * {@code trimaran_tables} lists them, because the definition may have changed since they were
- * created.
+ * Creates and drops the tables of each generation (such as {@code balances_g2}) and the views for
+ * readers (such as {@code balances}). The tables are recorded in {@code trimaran_tables}, because
+ * the definition may have changed since they were created.
  */
 final class Tables {
 
-  /** How long a swap in PostgreSQL may make readers wait before it gives up this attempt. */
+  /** How long a swap may block readers in PostgreSQL before the attempt is abandoned. */
   private static final Duration SWAP_PATIENCE = Duration.ofMillis(200);
 
   private static final Pattern NAMED_OBJECT =
@@ -25,7 +25,7 @@ final class Tables {
 
   private Tables() {}
 
-  /** The tables of a generation by their names for readers, in the order of their creation. */
+  /** Returns the logical names of a generation's tables, in creation order. */
   static List<String> of(Connection db, String projection, int generation) throws SQLException {
     return query(
         db,
@@ -40,7 +40,7 @@ final class Tables {
   /**
    * Creates the empty tables of a definition.
    *
-   * @throws ProjectionException when a name is taken, or the database rejects the schema
+   * @throws ProjectionException if a name is already in use or the database rejects the schema
    */
   static void create(Connection db, Projection projection, int generation) throws SQLException {
     List<String> tables = projection.tables();
@@ -69,7 +69,7 @@ final class Tables {
     }
   }
 
-  /** Runs a statement that only fails for good if the definition is wrong. */
+  /** Runs a statement, and reports a non-transient failure as an error in the definition. */
   private static void execute(Connection db, String sql, String problem) throws SQLException {
     try {
       Dialect.execute(db, sql);
@@ -81,7 +81,7 @@ final class Tables {
     }
   }
 
-  /** Checks that a view with this name can be created, before anything is. */
+  /** Checks that a view with this name can be created, before any object is created. */
   private static void requireUsable(Connection db, String table) throws SQLException {
     execute(
         db,
@@ -118,8 +118,8 @@ final class Tables {
   }
 
   /**
-   * Makes the tables of a generation visible, and removes the names of tables that only earlier
-   * ones had.
+   * Points the views at the tables of a generation, and drops the views of tables that only earlier
+   * generations had.
    */
   static void show(Connection db, Dialect dialect, String projection, int generation)
       throws SQLException {
@@ -145,7 +145,7 @@ final class Tables {
     }
   }
 
-  /** Removes the names for readers. */
+  /** Drops the views for readers. */
   static void hide(Connection db, Dialect dialect, String projection) throws SQLException {
     List<String> all =
         query(

@@ -7,31 +7,35 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Switches readers from one generation to another in all tables of a projection at the same moment,
- * in databases where statements on the schema end a transaction, such as H2.
+ * Atomically switches readers of all of a projection's tables to another generation, in databases
+ * such as H2 where DDL statements commit the transaction.
  *
  * <pre>
- *   balances -> balances_g1                    a synonym
- *   balances -> balances_g0 -> balances_g1     a view of the generation in the registry
- *   balances -> balances_g0 -> balances_g2     the registry has another: one row, one commit
- *   balances -> balances_g2
+ *   balances -> balances_g1                    normal state: a synonym for the table
+ *   balances -> balances_g0 -> balances_g1     a view selects the generation named in the registry
+ *   balances -> balances_g0 -> balances_g2     one registry row is updated, in one commit
+ *   balances -> balances_g2                    normal state again
  * </pre>
  *
- * <p>If that is interrupted, readers still see one complete generation, and the next owner restores
- * the synonyms.
+ * <p>If the swap is interrupted, readers still see one complete generation, and the next owner
+ * restores the synonyms.
  */
 final class ViewSwap {
 
   private ViewSwap() {}
 
-  /** The name of the view that shows the generation in use; no generation has this number. */
+  /**
+   * Returns the name of the view that selects the active generation. No real generation has the
+   * number 0.
+   */
   static String viewName(String table) {
     return table + "_g0";
   }
 
   /**
-   * Makes readers depend on the registry, which still has {@code from}. A table whose columns have
-   * changed cannot be part of such a view; it is switched at the end.
+   * Routes readers through views that follow the registry, which still names generation {@code
+   * from}. A table whose columns have changed cannot have such a view and is switched at the end
+   * instead.
    */
   static void begin(Connection db, Dialect dialect, Projection projection, int from, int to)
       throws SQLException {
@@ -72,7 +76,10 @@ final class ViewSwap {
         table);
   }
 
-  /** Makes readers use the current generation directly again, even if it changes meanwhile. */
+  /**
+   * Points the synonyms directly at the current generation, repeating if the generation changes
+   * concurrently.
+   */
   static void end(Connection db, Dialect dialect, String projection) throws SQLException {
     Ownership shown = null;
     for (Ownership now = inUse(db, projection);
@@ -84,8 +91,8 @@ final class ViewSwap {
   }
 
   /**
-   * Removes the views, which depend on the tables of two generations. A reader fails if it has
-   * resolved the name of a view but not begun to read.
+   * Drops the views, which depend on the tables of two generations. A reader that has resolved a
+   * view's name but has not started reading will fail.
    */
   static void clear(Connection db, String projection) throws SQLException {
     Ownership now = inUse(db, projection);

@@ -9,9 +9,9 @@ import dev.trimaran.events.toolkit.log.Selection;
 import java.util.List;
 
 /**
- * Reads the waiting events of a stream in quarantine, in order. It reads them from the stream while
- * they are visible there. Events that were deleted or truncated meanwhile are found with a query,
- * as in a rebuild.
+ * Reads the waiting events of a quarantined stream, in order. Events are read from the stream as
+ * long as they are visible there. If some have since been deleted or truncated, they are read with
+ * a query instead, as in a rebuild.
  */
 final class WaitingEvents {
 
@@ -25,12 +25,14 @@ final class WaitingEvents {
   /** The revision of the next event. */
   private long revision;
 
-  /** The position of the next event, or an earlier one. */
+  /** A lower bound for the position of the next event. */
   private long position;
 
   /**
+   * Creates a reader.
+   *
    * @param first the first waiting event
-   * @param until the first position that is not read
+   * @param until the position to stop at, exclusive
    */
   WaitingEvents(ProjectionContext context, EventQuery query, Quarantined first, long until) {
     this.log = context.log();
@@ -42,12 +44,15 @@ final class WaitingEvents {
     this.read = Read.stream(stream).from(revision).atMost(context.options().batch()).upToDate();
   }
 
-  /** Whether all events were returned. */
+  /** Returns whether all events have been read. */
   boolean isOver() {
     return over;
   }
 
-  /** The next events that the projection handles. The list may be empty although more follow. */
+  /**
+   * Returns the next events that the projection handles. The list can be empty even though more
+   * events follow.
+   */
   List<RecordedEvent> next() {
     Page page = log.read(read);
     if (read.selection() instanceof Selection.Stream && hasHiddenEvents(page)) {
@@ -67,14 +72,16 @@ final class WaitingEvents {
     return found.stream().filter(event -> query.matches(event.event())).toList();
   }
 
-  /** Whether the events after a page are beyond the limit. */
+  /** Returns whether the events after this page are past the limit. */
   private boolean isBeyond(Page page) {
     return read.selection() instanceof Selection.Matching
         ? page.next() >= until
         : !page.events().isEmpty() && page.events().getLast().position() >= until - 1;
   }
 
-  /** Whether events of the stream from here on are hidden. */
+  /**
+   * Returns whether any of the stream's remaining events are hidden by a deletion or truncation.
+   */
   private boolean hasHiddenEvents(Page page) {
     if (page.events().isEmpty()) {
       return page.last() == Page.NONE || page.last() >= revision;

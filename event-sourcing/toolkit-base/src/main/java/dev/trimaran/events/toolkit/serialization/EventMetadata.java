@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts the context of an event to metadata and back, with the names that KurrentDB's clients
- * use.
+ * Converts an event's context to and from metadata, using the same field names as KurrentDB's
+ * clients.
  */
 final class EventMetadata {
 
@@ -22,12 +22,13 @@ final class EventMetadata {
   /** W3C Trace Context, section 3.2. */
   private static final String TRACE_PARENT = "traceparent";
 
-  /** The version of the event's type. It is left out for the first, which most events have. */
+  /**
+   * The schema version of the event's type. It is omitted for version 1, which most events have.
+   */
   private static final String VERSION = "schemaVersion";
 
   /**
-   * The event's class when it was written, which distinguishes it from events of other
-   * applications.
+   * The Java class that the event was written from, used to detect events of other applications.
    */
   private static final String CLASS = "javaClass";
 
@@ -46,29 +47,29 @@ final class EventMetadata {
     return mapper.writeValueAsBytes(metadata);
   }
 
-  /** Reads the context. Metadata of other writers need not be JSON, and counts as empty then. */
+  /** Reads the context. Metadata from other writers that is not JSON is treated as empty. */
   static EventContext read(JsonMapper mapper, byte[] metadata) {
     JsonNode root = parse(mapper, metadata);
     return new EventContext(
         text(root, CORRELATION), text(root, CAUSATION), text(root, TRACE_PARENT));
   }
 
-  /** The version of the event's type, from 1. */
+  /** Returns the schema version of the event, starting at 1. */
   static int version(JsonMapper mapper, byte[] metadata) {
-    // A fast check for each event: metadata without the word need not be parsed.
+    // This runs for every event, so avoid parsing metadata that does not contain the field name.
     if (!new String(metadata, StandardCharsets.ISO_8859_1).contains(VERSION)) {
       return 1;
     }
     return Math.max(1, parse(mapper, metadata).path(VERSION).asInt(1));
   }
 
-  /** Whether an event had this class when it was written, by a fast check without parsing. */
+  /** Returns whether the event was written from this class, without parsing the metadata. */
   static boolean hasClass(byte[] metadata, Class<?> event) {
     String written = "\"" + CLASS + "\":\"" + event.getName() + "\"";
     return new String(metadata, StandardCharsets.UTF_8).contains(written);
   }
 
-  /** The name of an event's class when it was written; null when it is unknown. */
+  /** Returns the name of the class that the event was written from, or null if it is unknown. */
   static @Nullable String classOf(JsonMapper mapper, byte[] metadata) {
     return new String(metadata, StandardCharsets.ISO_8859_1).contains(CLASS)
         ? text(parse(mapper, metadata), CLASS).orElse(null)

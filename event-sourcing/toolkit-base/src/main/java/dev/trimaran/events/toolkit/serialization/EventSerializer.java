@@ -6,30 +6,30 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.List;
 import java.util.UUID;
 
-/** Converts between an application's events, which are plain values, and those of the log. */
+/** Converts between an application's event objects and the events stored in the log. */
 public interface EventSerializer {
 
   /**
-   * Converts an event for writing.
+   * Serializes an event.
    *
-   * @throws SerializationException when its type is not known
+   * @throws SerializationException if the event's class is not registered
    */
   ProposedEvent write(UUID id, Object event, EventContext context);
 
   /**
-   * Converts a recorded event to its present form: one value, or several or none if it was split or
-   * removed since.
+   * Deserializes a recorded event and upcasts it to the current version. The result normally has
+   * one element. It has several if the type has been split, and none if the type has been removed.
    *
-   * @throws SerializationException when its type is not known, or its data is not of that type
+   * @throws SerializationException if the type is unknown or the data does not match the type
    */
   List<Object> read(RecordedEvent event);
 
-  /** Whether {@link #read} can convert events of a type. */
+  /** Returns whether {@link #read} can deserialize events of the given type. */
   boolean knows(String type);
 
-  /** The context in which an event was written. */
+  /** Returns the context in which an event was written. */
   EventContext contextOf(RecordedEvent event);
 
-  /** The types in the log for a class of events, or for all records of a sealed interface. */
+  /** Returns the stored type names for an event class, or for all records of a sealed interface. */
   List<String> typesOf(Class<?> events);
 }

@@ -8,16 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps the types of events to classes. A type is the simple name of its class, unless it was
- * renamed.
- */
+/** Maps event type names to classes. By default, the type name is the simple name of the class. */
 final class EventTypes {
 
   private final Map<String, Class<?>> classes = new LinkedHashMap<>();
   private final Map<Class<?>, String> names = new LinkedHashMap<>();
 
-  /** The classes whose values are always read as they were written. */
+  /** The classes whose values always survive a JSON round trip unchanged. */
   private final Set<Class<?>> exact = new HashSet<>();
 
   /** Creates the mapping for these records, and for the records of these sealed interfaces. */
@@ -28,7 +25,7 @@ final class EventTypes {
     return types;
   }
 
-  /** The same mapping with another name for a class. */
+  /** Returns a copy of this mapping with a different type name for a class. */
   EventTypes renamed(Class<?> event, String name) {
     var types = new EventTypes();
     if (!names.containsKey(event)) {
@@ -53,8 +50,8 @@ final class EventTypes {
   }
 
   /**
-   * Whether all values of a class are read as they were written. If not, each value has to be
-   * checked.
+   * Returns whether every value of the class survives a round trip unchanged. If not, each value
+   * must be checked when it is written.
    */
   boolean areExact(Class<?> event) {
     return exact.contains(event);
@@ -76,12 +73,12 @@ final class EventTypes {
     return leaves;
   }
 
-  /** The class of a type, or null. */
+  /** Returns the class for a type name, or null if the name is unknown. */
   @Nullable Class<?> classOf(String type) {
     return classes.get(type);
   }
 
-  /** The type of a class. */
+  /** Returns the type name of a class. */
   String nameOf(Class<?> event) {
     String name = names.get(event);
     if (name == null) {
@@ -93,7 +90,7 @@ final class EventTypes {
     return name;
   }
 
-  /** The types of all records of a class. */
+  /** Returns the type names of a record, or of all records of a sealed interface. */
   List<String> namesOf(Class<?> family) {
     return leaves(family).stream().map(this::nameOf).toList();
   }

@@ -13,10 +13,10 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Parses JSON to a tree that gives the same values as the text. Jackson's own trees convert all
- * numbers with a fraction to doubles.
+ * Parses JSON into a tree without losing precision. Jackson's default trees convert all fractional
+ * numbers to doubles.
  *
- * @param <T> the kind of node
+ * @param <T> the node type
  */
 final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
 
@@ -29,7 +29,7 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
     this.wanted = wanted;
   }
 
-  /** Parses a text with one value. */
+  /** Parses a document that contains one JSON value. */
   static JsonNode of(JsonMapper mapper, byte[] json) {
     try (JsonParser parser = mapper.createParser(json)) {
       return parser.nextToken() == null ? NODES.missingNode() : node(parser);
@@ -69,7 +69,7 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
     };
   }
 
-  /** Returns a double if it has the same value, because only doubles have a negative zero. */
+  /** Uses a double if that is lossless, because BigDecimal cannot represent negative zero. */
   private static JsonNode fraction(String text) {
     double value = Double.parseDouble(text);
     return Double.toString(value).equals(text)

@@ -33,12 +33,12 @@ import java.util.TimeZone;
 import java.util.UUID;
 
 /**
- * Decides by the types of a record's components whether its values are read from JSON exactly as
- * they were written.
+ * Determines from a record's component types whether its values always survive a JSON round trip
+ * unchanged. Such a type is called <em>exact</em>.
  */
 final class ExactTypes {
 
-  /** Types whose values are read as they were written. Enums and {@code java.time} are too. */
+  /** The exact JDK types, in addition to enums and the {@code java.time} classes. */
   private static final Set<Class<?>> EXACT =
       Set.of(
           String.class,
@@ -70,7 +70,7 @@ final class ExactTypes {
   private static final Set<Class<?>> FORMERLY_WRONG =
       Set.of(BigDecimal.class, OffsetDateTime.class, ZonedDateTime.class, Path.class, File.class);
 
-  /** Keys of maps that the first version of the mapper read exactly. */
+  /** The map key types that version 1 of the mapper read exactly. */
   private static final Set<Type> FORMER_KEYS =
       Set.of(String.class, Integer.class, Long.class, UUID.class, LocalDate.class, Instant.class);
 
@@ -78,7 +78,7 @@ final class ExactTypes {
   private final Set<Type> seen = new HashSet<>();
   private boolean exact = true;
 
-  /** Whether the first version of the mapper was exact too. */
+  /** Whether the type was also exact with version 1 of the mapper. */
   private boolean formerly = true;
 
   private ExactTypes(Class<?> event) {
@@ -86,9 +86,10 @@ final class ExactTypes {
   }
 
   /**
-   * Whether each value of a class is read as it was written; false when it depends on the value.
+   * Returns true if every value of the class survives a round trip, or false if that depends on the
+   * value.
    *
-   * @throws SerializationException when no value is
+   * @throws SerializationException if no value of the class can be read back
    */
   static boolean areExact(Class<?> event) {
     var components = new ExactTypes(event);
@@ -96,7 +97,7 @@ final class ExactTypes {
     return components.exact;
   }
 
-  /** As {@link PlainJson#wasExact}. */
+  /** Implements {@link PlainJson#wasExact}. */
   static boolean wereExact(Class<?> type) {
     var components = new ExactTypes(type);
     components.visit(type, type.getSimpleName());
@@ -141,7 +142,10 @@ final class ExactTypes {
     }
   }
 
-  /** Whether constants of an enum have classes of their own, or the same text. */
+  /**
+   * Returns whether the enum has constants with class bodies, or constants with the same {@code
+   * toString}.
+   */
   private static boolean isOddEnum(Class<?> type) {
     Object[] constants = type.getEnumConstants();
     return type.isSealed()
@@ -160,8 +164,8 @@ final class ExactTypes {
   }
 
   /**
-   * Refuses functions, which cannot be read from JSON. For other open types an annotation or the
-   * application's own mapper may determine the class, so each value is checked.
+   * Rejects function types, which can never be read from JSON. Other open types are allowed and
+   * checked value by value, because an annotation or a custom mapper may determine their class.
    */
   private static void refuseCode(Class<?> type, String where) {
     if (type == Runnable.class || type.getName().startsWith("java.util.function.")) {

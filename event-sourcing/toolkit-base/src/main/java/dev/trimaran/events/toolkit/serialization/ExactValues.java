@@ -27,7 +27,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.std.StdSerializer;
 
-/** Serializers for values that Jackson would read as something else than it has written. */
+/** Serializers for values that would not survive a round trip with Jackson's defaults. */
 final class ExactValues extends SimpleModule {
 
   private static final long serialVersionUID = 1;
@@ -55,7 +55,10 @@ final class ExactValues extends SimpleModule {
     return path.isAbsolute() ? path.toUri().toString() : path.toString();
   }
 
-  /** The text of a locale does not mark its script, so the language tag is written. */
+  /**
+   * Uses the language tag if the locale has a script or extensions, which {@code toString} does not
+   * preserve reliably.
+   */
   private static String text(Locale locale) {
     return locale.getScript().isEmpty() && !locale.hasExtensions()
         ? locale.toString()
@@ -88,7 +91,7 @@ final class ExactValues extends SimpleModule {
     }
   }
 
-  /** Reads a relative path as a relative one. */
+  /** Reads a path, keeping a relative path relative. */
   private static final class PathReader extends StdDeserializer<Path> {
 
     PathReader() {
@@ -103,8 +106,8 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * A record may have got an {@code int} after its JSON was written; the missing value is 0. Some
-   * versions of Jackson read null, which is an error for primitives.
+   * Reads a missing primitive component as zero, because the component may have been added after
+   * the JSON was written. Some Jackson versions would read null, which is an error for a primitive.
    */
   private static final class MissingPrimitives extends ValueDeserializerModifier {
 
@@ -142,8 +145,8 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Reads constants with classes of their own, time zones and addresses in the old format: a list
-   * of class and text.
+   * Reads the legacy format for enum constants with class bodies, time zones and IP addresses,
+   * which was an array of class name and text.
    */
   private static final class LegacyTypeIds extends DeserializationProblemHandler {
 
@@ -170,8 +173,8 @@ final class ExactValues extends SimpleModule {
     }
 
     /**
-     * In the old format {@code kind} was only the simple name, even if several records of the
-     * family have the same one.
+     * Resolves a legacy {@code kind}, which was always the simple name, even if several records of
+     * the sealed hierarchy shared that name.
      */
     @Override
     public @Nullable JavaType handleUnknownTypeId(

@@ -16,17 +16,16 @@ import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 /**
- * The fields of a record in JSON. They show whether an event of the same name belongs to another
- * application.
+ * The JSON fields of a record, used to detect an event that has the same type name but belongs to
+ * another application.
  *
- * @param all fields, including those that earlier releases wrote for getters
- * @param primitives fields that are always written: {@code int}, {@code boolean} and so on
- * @param values fields that would be null if they were missing, although they are not marked as
- *     nullable
+ * @param all all fields, including the fields that earlier releases wrote for getters
+ * @param primitives the fields of primitive type, which are always written
+ * @param values the reference fields that are not marked as nullable, and would be null if missing
  */
 record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
 
-  /** The fields that a mapper writes for a class. */
+  /** Returns the fields that the mapper writes for a class. */
   static Fields of(JsonMapper mapper, Class<?> type) {
     var fields = new Fields(new HashSet<>(), new HashSet<>(), new HashSet<>());
     mapper.acceptJsonFormatVisitor(
@@ -82,19 +81,20 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
   }
 
   /**
-   * The fields that are missing in another application's JSON; null when the JSON may be this
-   * application's own, written before the record had all its components.
+   * Returns the names of the missing fields if the JSON appears to come from another application.
+   * Returns null if it could be this application's own event, written before components were added
+   * to the record.
    *
-   * @param present the fields of the JSON
-   * @param foreign whether the event is known to be of another class
+   * @param present the fields that the JSON contains
+   * @param foreign whether the event is known to have been written from a different class
    */
   @Nullable String lacking(Set<String> present, boolean foreign) {
     if (all.isEmpty()) {
-      return null; // the mapper writes this class in its own way
+      return null; // the class has a custom serializer
     }
     boolean alien = without(present, all).equals(present);
     if (!foreign && !alien) {
-      return null; // this application's record may have lost one component and got another
+      return null; // the record may have lost one component and gained another
     }
     boolean others = !all.containsAll(present);
     Set<String> lacking = without(primitives, present);
@@ -108,7 +108,7 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
     return some.stream().filter(one -> !others.contains(one)).collect(Collectors.toSet());
   }
 
-  /** The names of the fields of a JSON object. */
+  /** Returns the field names of a JSON object. */
   static Set<String> present(JsonMapper mapper, byte[] json) {
     Set<String> names = new HashSet<>();
     try (JsonParser parser = mapper.createParser(json)) {

@@ -22,9 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Events as JSON, by their records' components. An event's type in the log is the simple name of
- * its record. Fields that a record does not have are ignored. A component with a sealed type has a
- * field {@code kind} with the name of its record.
+ * Serializes event records as JSON, with one field per record component. An event's type name in
+ * the log is the simple name of its record. Unknown fields are ignored when reading. A component of
+ * a sealed type gets an extra field, {@code kind}, that names its record.
  *
  * <pre>{@code
  * JsonEvents.of(BankEvent.class)
@@ -33,8 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
  *     .renamed("AccountClosed", "Closed")
  * }</pre>
  *
- * <p>Old events stay in the log as they were written, and are converted to their present form when
- * they are read.
+ * <p>Stored events are never modified. Old events are upcast to the current version each time they
+ * are read. Instances are immutable, and each configuration method returns a modified copy.
  */
 public final class JsonEvents implements EventSerializer {
 
@@ -44,7 +44,9 @@ public final class JsonEvents implements EventSerializer {
   private final Upcasters upcasters;
   private final boolean strict;
 
-  /** The fields of classes, for events that may belong to another application. */
+  /**
+   * Caches the fields of each class, for checking events that may belong to another application.
+   */
   private final Map<Class<?>, Fields> fields = new ConcurrentHashMap<>();
 
   private JsonEvents(
@@ -61,10 +63,10 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Creates a serializer for records, or for the records of sealed interfaces.
+   * Creates a serializer for the given records, or for all records of the given sealed interfaces.
    *
-   * @throws SerializationException when two events would have the same name, or an interface is not
-   *     sealed
+   * @throws SerializationException if two events would have the same type name, or an interface is
+   *     not sealed
    */
   public static JsonEvents of(Class<?>... events) {
     return new JsonEvents(
@@ -73,7 +75,10 @@ public final class JsonEvents implements EventSerializer {
 
   // ---- how events are written
 
-  /** Sets the tags of a class of events, by which queries find them. */
+  /**
+   * Sets the function that computes the tags for events of a class. Queries select events by these
+   * tags.
+   */
   public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> by) {
     var more = new HashMap<>(tags);
     for (String name : types.namesOf(event)) {
@@ -82,29 +87,37 @@ public final class JsonEvents implements EventSerializer {
     return new JsonEvents(mapper, types, more, upcasters, strict);
   }
 
-  /** Sets the type of a class of events in the log. The default is the class's simple name. */
+  /**
+   * Sets the type name under which events of a class are stored. The default is the class's simple
+   * name.
+   */
   public JsonEvents named(Class<?> event, String type) {
     return new JsonEvents(mapper, types.renamed(event, type), tags, upcasters, strict);
   }
 
-  /** Uses the application's own mapper; rebuild {@link #mapper} to keep its abilities. */
+  /**
+   * Uses a custom mapper. To keep the toolkit's JSON conventions, derive it from {@code
+   * mapper().rebuild()}.
+   */
   public JsonEvents with(JsonMapper own) {
     return new JsonEvents(own, types, tags, upcasters, strict);
   }
 
-  /** The mapper that converts records to JSON and back. */
+  /** Returns the mapper that converts records to and from JSON. */
   public JsonMapper mapper() {
     return mapper;
   }
 
-  // ---- changes of events
+  // ---- schema evolution
 
   /**
-   * Declares a new version of a type. Events up to version {@code from} are converted when they are
-   * read, and new ones are written with the next version.
+   * Declares a new version of an event type by adding an upcaster. Events of version {@code from}
+   * or older are upcast when they are read, and new events are written with version {@code from +
+   * 1}.
    *
-   * @param from the last version with the old form, from 1; declare the steps in order
-   * @param how changes the data of such an event to that of the next version
+   * @param from the last version with the old structure; versions start at 1 and must be declared
+   *     in order
+   * @param how modifies the JSON of an event in place, converting it to the next version
    */
   public JsonEvents changed(String type, int from, Consumer<ObjectNode> how) {
     String name = upcasters.nameToday(type);
@@ -120,10 +133,12 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Declares that events of a type are split into several events, or removed in some cases.
+   * Declares an upcaster that replaces each event of a type with any number of events, including
+   * none.
    *
-   * @param into the types of the results, so that queries for them find the old events
-   * @param how converts such an event to its successors, which may have further steps
+   * @param into the types of the resulting events, so that queries for those types also find the
+   *     old events
+   * @param how converts an old event to its replacements, which may then be upcast further
    */
   public JsonEvents split(
       String type,
@@ -133,12 +148,12 @@ public final class JsonEvents implements EventSerializer {
     return since(upcasters.step(type, from, List.copyOf(into), how));
   }
 
-  /** Declares that a type was renamed. Its versions continue. */
+  /** Declares that an event type was renamed. Version numbers carry over to the new name. */
   public JsonEvents renamed(String old, String now) {
     return since(upcasters.renamed(old, now));
   }
 
-  /** Declares that types were removed. Their events are skipped. */
+  /** Declares that event types were removed. Events of these types are skipped when reading. */
   public JsonEvents removed(String... old) {
     Upcasters since = upcasters;
     for (String type : old) {
@@ -148,10 +163,10 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Sets what events of a class become once their subject was forgotten. The default is to skip
-   * them.
+   * Sets the replacement for events of a class whose data subject has been erased. By default, such
+   * events are skipped.
    *
-   * @param as converts such an event, whose data is empty, to its replacement
+   * @param as creates the replacement from the recorded event, whose data is empty
    */
   public <E> JsonEvents forgotten(Class<E> event, Function<RecordedEvent, ? extends E> as) {
     Upcasters since = upcasters;
@@ -162,8 +177,8 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Skips events of unknown types. By default they are an error, because a decision that ignores an
-   * event may be wrong.
+   * Skips events of unknown types. By default they cause an exception, because a decision that
+   * ignores an event may be wrong.
    */
   public JsonEvents ignoringUnknown() {
     return new JsonEvents(mapper, types, tags, upcasters, false);
@@ -173,7 +188,7 @@ public final class JsonEvents implements EventSerializer {
     return new JsonEvents(mapper, types, tags, since, strict);
   }
 
-  /** The present version of a type, from 1. */
+  /** Returns the current version of an event type, starting at 1. */
   public int version(String type) {
     return upcasters.version(type);
   }
@@ -201,7 +216,7 @@ public final class JsonEvents implements EventSerializer {
     }
   }
 
-  /** Refuses an event that would be read as something else than it is. */
+  /** Rejects an event that would not be read back unchanged. */
   private void checkRoundTrip(Object event, byte[] data) {
     String difference;
     try {
@@ -251,7 +266,9 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * @param recorded the event that the value comes from; null for a value that is kept elsewhere
+   * Upcasts and deserializes a value.
+   *
+   * @param recorded the event that the value comes from, or null if the value is stored elsewhere
    */
   private List<Object> today(@Nullable RecordedEvent recorded, VersionedEvent event) {
     List<Object> today = new ArrayList<>();
@@ -269,10 +286,11 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Refuses events of another application on the same store whose record has the same simple name.
-   * This application's own events are accepted, even if the record has got more components since.
+   * Rejects an event that another application wrote to the same store from a record with the same
+   * simple name. This application's own events are accepted even if the record has gained
+   * components since.
    *
-   * @param present the fields of the event after its steps; null for those of its data
+   * @param present the event's fields after upcasting, or null to use the fields of the stored data
    */
   private void checkOwnEvent(RecordedEvent event, Class<?> known, @Nullable Set<String> present) {
     byte[] metadata = event.event().metadata();
@@ -299,7 +317,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     }
   }
 
-  /** The class of a type; null when its events are skipped. */
+  /** Returns the class for a type, or null if events of that type are skipped. */
   private @Nullable Class<?> known(String where, String type, int version) {
     Class<?> known = types.classOf(type);
     if (known == null && strict) {
@@ -321,7 +339,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     return known;
   }
 
-  /** Converts a value of a known class to JSON, to keep it elsewhere than in an event. */
+  /** Converts a value of a registered class to versioned JSON, for storing it outside an event. */
   public VersionedEvent toJson(Object value) {
     String type = types.nameOf(value.getClass());
     byte[] json = mapper.writeValueAsBytes(value);
@@ -337,9 +355,9 @@ older version of your event, supply the missing fields with JsonEvents.changed\
   }
 
   /**
-   * Converts JSON of any version to its present form, as {@link #read} does.
+   * Upcasts and deserializes JSON of any version, in the same way as {@link #read}.
    *
-   * @throws SerializationException when its type is not known, or its data is not of that type
+   * @throws SerializationException if the type is unknown or the data does not match the type
    */
   public List<Object> fromJson(VersionedEvent kept) {
     try {

@@ -8,13 +8,13 @@ import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Converts records without annotations to JSON and back, exactly. Fields that a record does not
- * have are ignored. A component with a sealed type has a field {@code kind} with the name of its
- * record.
+ * A Jackson mapper that converts unannotated records to and from JSON without loss. Unknown fields
+ * are ignored when reading. A component of a sealed type gets an extra field, {@code kind}, that
+ * names its record.
  */
 public final class PlainJson {
 
-  /** The most digits of a number: more than fit into an event. */
+  /** The maximum number of digits in a number, which is more than an event can hold. */
   private static final int MAX_DIGITS = 1 << 24;
 
   public static final JsonMapper MAPPER =
@@ -34,16 +34,17 @@ public final class PlainJson {
           .build();
 
   /**
-   * The version of {@link #MAPPER}, which is part of the key of snapshots. It rises when snapshots
-   * of the previous version may hold wrong values, not when only the notation of a value changes.
+   * The version of {@link #MAPPER}, which is part of the snapshot key. It is incremented when
+   * snapshots written by the previous version may contain wrong values, but not for a mere change
+   * of notation.
    */
   public static final int VERSION = 2;
 
   private PlainJson() {}
 
   /**
-   * Whether version 1 of the mapper read all values of a class exactly, as this one does. It
-   * converted decimal numbers to doubles when it read them from a tree.
+   * Returns whether version 1 of the mapper also preserved every value of the class exactly.
+   * Version 1 converted decimal numbers to doubles when reading from a tree.
    */
   public static boolean wasExact(Class<?> type) {
     try {
@@ -53,7 +54,10 @@ public final class PlainJson {
     }
   }
 
-  /** Describes where a value differs from the one that was written; null when they are equal. */
+  /**
+   * Describes how a value that was read back differs from the value that was written, or returns
+   * null if they are equal.
+   */
   public static @Nullable String difference(Object written, Object read) {
     return RoundTripDifference.between(MAPPER, written, read);
   }

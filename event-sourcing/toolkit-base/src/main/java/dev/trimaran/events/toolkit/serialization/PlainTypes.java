@@ -13,11 +13,11 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
 /**
- * Determines how Jackson handles types without annotations. Annotations take precedence.
+ * Defines how Jackson handles types without annotations. Annotations take precedence.
  *
- * <p>A value with a sealed declared type has a field {@code kind} with the simple name of its
- * record. An enum constant is written as its text, or as its name if others have the same text, and
- * both can be read.
+ * <p>A value whose declared type is sealed gets a field {@code kind} with the simple name of its
+ * record. An enum constant is written as its {@code toString} value, or as its name if several
+ * constants share that value. Both forms can be read.
  */
 final class PlainTypes extends JacksonAnnotationIntrospector {
 
@@ -26,7 +26,8 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   static final String KIND = "kind";
 
   /**
-   * The name of a component {@code kind} in a tree, where {@code kind} is the name of the record.
+   * The field name used in a tree for a record component called {@code kind}, which would otherwise
+   * clash with the type discriminator.
    */
   static final String OWN_KIND = "kind_";
 
@@ -47,16 +48,16 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   }
 
   /**
-   * Whether values of a type have a field {@code kind}. Enums whose constants have classes of their
-   * own are sealed too, and so are JDK classes such as {@code ZoneId}; both are written as text.
+   * Returns whether values of the type get a {@code kind} field. Enums with constant bodies and JDK
+   * classes such as {@code ZoneId} are also sealed, but they are written as strings.
    */
   static boolean saysItsKind(Class<?> type) {
     return type.isSealed() && !type.isEnum() && !type.getName().startsWith("java.");
   }
 
   /**
-   * The name of a record in {@code kind}. If several records of a family have the same simple name,
-   * all but the last have the name of their enclosing class in front.
+   * Returns the {@code kind} value for a record. If several records of a sealed hierarchy have the
+   * same simple name, all but the last are prefixed with the name of their enclosing class.
    */
   @Override
   public @Nullable String findTypeName(MapperConfig<?> config, AnnotatedClass type) {
@@ -78,7 +79,7 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
     return kind.getSimpleName().equals(name);
   }
 
-  /** The topmost sealed types above a type. */
+  /** Returns the roots of the sealed hierarchies that a type belongs to. */
   private static Stream<Class<?>> families(Class<?> type) {
     List<Class<?>> above =
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
@@ -87,7 +88,7 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
     return above.isEmpty() ? Stream.of(type) : above.stream().flatMap(PlainTypes::families);
   }
 
-  /** All records of a sealed type; for others the type itself. */
+  /** Returns all records of a sealed type, or the type itself if it is not sealed. */
   static Stream<Class<?>> kinds(Class<?> type) {
     return saysItsKind(type)
         ? Arrays.stream(type.getPermittedSubclasses()).flatMap(PlainTypes::kinds)

@@ -27,11 +27,12 @@ import tools.jackson.databind.ser.std.StdSerializer;
 import tools.jackson.databind.type.TypeFactory;
 
 /**
- * Handles maps whose keys are records. Keys in JSON are texts, so such a key is the JSON of its
- * record.
+ * Supports maps whose keys are records. JSON keys must be strings, so such a key is written as the
+ * record's JSON.
  *
- * <p>If a record can be created from its own text, the key is that text. Earlier releases wrote the
- * text of all records, {@code Sku[code=tea]}, which can still be read.
+ * <p>If a record overrides {@code toString} and can be recreated from that string, the string is
+ * used instead. Earlier releases always wrote {@code toString}, as in {@code Sku[code=tea]}, and
+ * that form can still be read.
  */
 final class RecordKeys {
 
@@ -47,7 +48,7 @@ final class RecordKeys {
           OptionalLong.class,
           OptionalDouble.class);
 
-  /** Whether Jackson cannot read a key from its text, so that this class handles it. */
+  /** Returns whether this class must handle the key type because Jackson cannot parse it. */
   private static boolean isOurs(JavaType type, BeanDescription.Supplier description) {
     Class<?> raw = type.getRawClass();
     boolean plain = raw.isRecord() || UNREAD.contains(raw) || PlainTypes.saysItsKind(raw);
@@ -124,7 +125,7 @@ final class RecordKeys {
         try {
           return PlainJson.MAPPER.readerFor(type).readValue(key);
         } catch (JacksonException _) {
-          // the text of a record that begins like JSON
+          // not JSON after all, but a toString value that starts like JSON
         }
       }
       Object former = RecordText.read(type.getRawClass(), key, context);

@@ -45,7 +45,7 @@ final class RecordNames extends DefaultAccessorNamingStrategy.Provider {
     };
   }
 
-  /** The fields that releases before 0.3.0 derived from the getters of a record. */
+  /** Returns the field names that releases before 0.3.0 derived from a record's getters. */
   static Stream<String> ofGetters(Class<?> record) {
     return Arrays.stream(record.getMethods())
         .filter(

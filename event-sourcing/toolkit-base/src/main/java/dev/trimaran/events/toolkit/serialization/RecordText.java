@@ -6,13 +6,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationContext;
 
 /**
- * Parses the text of {@link Record#toString}, such as {@code Seat[row=1, letter=a]}, to a record.
+ * Parses the output of {@link Record#toString}, such as {@code Seat[row=1, letter=a]}, back into a
+ * record.
  */
 final class RecordText {
 
   private RecordText() {}
 
-  /** Parses a text; null when it is not that of a record of this type. */
+  /** Parses the text, or returns null if it does not represent a record of the given type. */
   static @Nullable Object read(Class<?> type, String text, DeserializationContext context) {
     return PlainTypes.kinds(type)
         .filter(one ->

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Finds the difference between a written value and the one that was read back. */
+/** Finds the difference between a value that was written and the value that was read back. */
 final class RoundTripDifference {
 
   private final JsonMapper mapper;
@@ -21,8 +21,8 @@ final class RoundTripDifference {
   }
 
   /**
-   * Describes the first difference; null when there is none. Values whose class does not define
-   * equality are compared by their JSON.
+   * Describes the first difference, or returns null if there is none. Values whose class does not
+   * override {@code equals} are compared by their JSON.
    */
   static @Nullable String between(JsonMapper mapper, Object written, Object read) {
     return new RoundTripDifference(mapper).find(written.getClass().getSimpleName(), written, read);

@@ -1,6 +1,6 @@
 package dev.trimaran.events.toolkit.serialization;
 
-/** An event cannot be written or read with the application's description of its types. */
+/** Thrown when an event cannot be serialized or deserialized with the registered types. */
 public final class SerializationException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -5,16 +5,17 @@ import java.nio.charset.StandardCharsets;
 import tools.jackson.core.JacksonException;
 
 /**
- * Recognizes events of forgotten subjects. The store keeps these events, but their data is lost.
+ * Detects events whose data subject has been erased (crypto-shredded). The store keeps these
+ * events, but their data is unrecoverable.
  */
 public final class Shredded {
 
-  /** The mark that the store adds to the event's metadata. */
+  /** The marker that the store adds to the metadata of such an event. */
   private static final String WORD = "$shredded";
 
   private Shredded() {}
 
-  /** Whether the subject of an event was forgotten. */
+  /** Returns whether the event's data subject has been erased. */
   public static boolean is(RecordedEvent event) {
     byte[] metadata = event.event().metadata();
     if (event.event().data().length > 0
@@ -24,7 +25,7 @@ public final class Shredded {
     try {
       return PlainJson.MAPPER.readTree(metadata).path(WORD).asBoolean(false);
     } catch (JacksonException _) {
-      return false; // another writer's metadata, which need not be JSON
+      return false; // metadata from another writer, which need not be JSON
     }
   }
 }

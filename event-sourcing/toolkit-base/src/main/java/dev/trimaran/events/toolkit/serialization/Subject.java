@@ -7,8 +7,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The subject of an event: the person whom its data is about. The store encrypts the data with the
- * subject's key, and can forget all events of a subject at the same time.
+ * Reads and writes an event's data subject, which is the person that the event's data is about. The
+ * store encrypts the data with the subject's encryption key, so it can erase all of a subject's
+ * events in one operation.
  */
 public final class Subject {
 
@@ -16,7 +17,7 @@ public final class Subject {
 
   private Subject() {}
 
-  /** The subject of an event; null when it has none, or was forgotten. */
+  /** Returns the event's data subject, or null if it has none or the subject has been erased. */
   public static @Nullable String of(RecordedEvent event) {
     byte[] metadata = event.event().metadata();
     if (!new String(metadata, StandardCharsets.ISO_8859_1).contains(WORD) || Shredded.is(event)) {
@@ -26,11 +27,13 @@ public final class Subject {
       JsonNode subject = PlainJson.MAPPER.readTree(metadata).path(WORD);
       return subject.isString() ? subject.stringValue() : null;
     } catch (JacksonException _) {
-      return null; // another writer's metadata, which need not be JSON
+      return null; // metadata from another writer, which need not be JSON
     }
   }
 
-  /** Metadata with this subject; empty when it is null. */
+  /**
+   * Returns metadata that names the given data subject, or an empty array if the subject is null.
+   */
   public static byte[] metadata(@Nullable String subject) {
     return subject == null
         ? new byte[0]

@@ -12,12 +12,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that convert old events to their present form. Each version of a type but the last has
- * one step to the next. An event goes through the steps when it is read; the log does not change.
+ * The upcasters that convert old events to their current version. Every version of a type except
+ * the last has one step that leads to the next version. The steps are applied when an event is
+ * read, so the log itself never changes.
  */
 final class Upcasters {
 
-  /** No steps: no type has changed. */
+  /** The empty set of upcasters. */
   static final Upcasters NONE = new Upcasters(Map.of(), Map.of(), Set.of(), Map.of());
 
   /**
@@ -44,7 +45,7 @@ final class Upcasters {
     this.forgotten = forgotten;
   }
 
-  /** The same steps, and one more from the version {@code from} of a type. */
+  /** Returns a copy with an additional step that converts version {@code from} of a type. */
   Upcasters step(
       String type,
       int from,
@@ -68,7 +69,7 @@ final class Upcasters {
     return new Upcasters(more, renamed, removed, forgotten);
   }
 
-  /** The same steps, with another name for a type. */
+  /** Returns a copy in which a type is renamed. */
   Upcasters renamed(String old, String now) {
     if (old.equals(nameToday(now)) || (steps.containsKey(old) && steps.containsKey(now))) {
       throw new SerializationException(
@@ -84,27 +85,27 @@ final class Upcasters {
     return new Upcasters(chains, names, removed, forgotten);
   }
 
-  /** The same steps, without a type. */
+  /** Returns a copy in which a type is marked as removed. */
   Upcasters removed(String type) {
     var more = new LinkedHashSet<>(removed);
     more.add(type);
     return new Upcasters(steps, renamed, more, forgotten);
   }
 
-  /** The same steps, with a replacement for forgotten events of a class. */
+  /** Returns a copy with a replacement for erased events of a class. */
   Upcasters forgotten(Class<?> event, Function<RecordedEvent, ?> as) {
     var more = new HashMap<>(forgotten);
     more.put(event, as);
     return new Upcasters(steps, renamed, removed, more);
   }
 
-  /** The replacement of an event whose subject was forgotten. */
+  /** Returns the replacement for an event whose data subject has been erased, if there is one. */
   List<Object> remains(RecordedEvent event, @Nullable Class<?> known) {
     Function<RecordedEvent, ?> as = known == null ? null : forgotten.get(known);
     return as == null ? List.of() : List.of(as.apply(event));
   }
 
-  /** The present name of a type. */
+  /** Returns the current name of a type, following all renames. */
   String nameToday(String type) {
     String name = type;
     for (String next = renamed.get(name); next != null; next = renamed.get(name)) {
@@ -113,7 +114,7 @@ final class Upcasters {
     return name;
   }
 
-  /** The present version of a type. */
+  /** Returns the current version of a type. */
   int version(String type) {
     return steps.getOrDefault(nameToday(type), List.of()).size() + 1;
   }
@@ -122,7 +123,7 @@ final class Upcasters {
     return removed.contains(type) || removed.contains(nameToday(type));
   }
 
-  /** Whether there is a step for events of a type. */
+  /** Returns whether the type has upcasters or is marked as removed. */
   boolean knows(String type) {
     return isRemoved(type) || steps.containsKey(nameToday(type));
   }
@@ -165,7 +166,7 @@ final class Upcasters {
     return today;
   }
 
-  /** All types whose events can become events of this type, itself first. */
+  /** Returns all types whose events can be upcast to this type, starting with the type itself. */
   List<String> origins(String type) {
     Set<String> origins = new LinkedHashSet<>(List.of(type));
     int before;

@@ -3,10 +3,11 @@ package dev.trimaran.events.toolkit.serialization;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An event between two steps of its conversion.
+ * An event's JSON together with its type and version, as seen by an upcaster.
  *
- * @param type in the log
- * @param version of that type, from 1; it rises when old data no longer fits the record
- * @param data as JSON
+ * @param type the event type name
+ * @param version the schema version of the type, starting at 1; it is incremented when old data no
+ *     longer fits the record
+ * @param data the event's JSON
  */
 public record VersionedEvent(String type, int version, ObjectNode data) {}

@@ -7,14 +7,15 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The commands that were carried out in a stream, by the ids of their events. Only commands that
- * can be sent again are kept: their ids are derived, which makes them UUIDs of version 3.
+ * The commands that have been executed on a stream, identified by the ids of their events. Only
+ * commands that can be resent are tracked. Their event ids are derived from the command id and are
+ * recognizable as version 3 UUIDs.
  *
- * <p>Each id is stored as its lower 62 bits.
+ * <p>Only the low 62 bits of each id are significant.
  */
 public final class KnownCommands {
 
-  /** The most ids, which take 128 KiB. The oldest ones are removed first. */
+  /** The maximum number of ids, which occupy 128 KiB. The oldest id is evicted first. */
   public static final int MAX_IDS = 16_384;
 
   private final Set<Long> ids = new LinkedHashSet<>();
@@ -31,7 +32,7 @@ public final class KnownCommands {
     this.complete = complete;
   }
 
-  /** Adds an event. */
+  /** Adds an event id. Ids that are not version 3 UUIDs are ignored. */
   public void add(UUID event) {
     if (event.version() != 3 || !ids.add(event.getLeastSignificantBits())) {
       return;
@@ -48,7 +49,10 @@ public final class KnownCommands {
     return ids.contains(event.getLeastSignificantBits());
   }
 
-  /** Whether no id was removed, so that an absent id was never in the stream. */
+  /**
+   * Returns whether no id has been evicted, in which case an absent id has never been in the
+   * stream.
+   */
   public boolean isComplete() {
     return complete;
   }

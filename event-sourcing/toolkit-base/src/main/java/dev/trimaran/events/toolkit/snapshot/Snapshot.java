@@ -4,14 +4,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot: the state of a stream at one revision.
+ * The state of a stream at a given revision.
  *
- * @param revision of the last event in the state
- * @param event the id of that event; if the stream has another event at this revision, the snapshot
- *     is not of this stream
- * @param position of that event
- * @param commands whose events are in the state
- * @param subject whose data is in the state, or null; the snapshot is forgotten with the subject
+ * @param revision the revision of the last event included in the state
+ * @param event the id of that event; if the stream has a different event at this revision, the
+ *     snapshot is invalid
+ * @param position the log position of that event
+ * @param commands the commands whose events are included in the state
+ * @param subject the data subject whose data is in the state, or null; erasing the subject also
+ *     erases the snapshot
  */
 public record Snapshot<S>(
     S state,

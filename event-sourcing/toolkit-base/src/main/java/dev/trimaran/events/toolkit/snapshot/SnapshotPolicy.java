@@ -2,7 +2,7 @@ package dev.trimaran.events.toolkit.snapshot;
 
 import dev.trimaran.base.Checks;
 
-/** Decides when to save a snapshot, by the cost of reading the events again. */
+/** Decides when to save a snapshot, based on the cost of rereading the events. */
 @FunctionalInterface
 public interface SnapshotPolicy {
 
@@ -10,22 +10,22 @@ public interface SnapshotPolicy {
   SnapshotPolicy EXPLICIT = (_, _) -> false;
 
   /**
-   * Whether to save a snapshot now.
+   * Returns whether a snapshot should be saved now.
    *
-   * @param events since the last snapshot
-   * @param bytes of their data
+   * @param events the number of events since the last snapshot
+   * @param bytes the total size of those events' data, in bytes
    */
   boolean isDue(long events, long bytes);
 
-  /** Saves a snapshot after so many events. */
+  /** Returns a policy that saves a snapshot after the given number of events. */
   static SnapshotPolicy everyEvents(int number) {
     Checks.argument(number > 0, "the number of events between snapshots must be at least 1");
     return (events, _) -> events >= number;
   }
 
   /**
-   * Saves a snapshot after events with so many bytes of data, which is a better measure of the cost
-   * when events differ in size.
+   * Returns a policy that saves a snapshot after the given number of bytes of event data. This
+   * measures the cost better when events vary in size.
    */
   static SnapshotPolicy everyBytes(long number) {
     Checks.argument(number > 0, "the number of bytes between snapshots must be at least 1");

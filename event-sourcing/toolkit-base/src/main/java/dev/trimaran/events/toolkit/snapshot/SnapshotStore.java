@@ -22,17 +22,17 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stores snapshots in the log. Each stream has another one for its snapshots: {@code
- * snapshot-Account.1f2e3d4c-account-7}. The schema is part of the name, so two versions of an
- * application that run at the same time do not overwrite each other's snapshots.
+ * Stores snapshots in the log. Each stream has a companion stream for its snapshots, such as {@code
+ * snapshot-Account.1f2e3d4c-account-7}. The name includes a hash of the state's schema, so two
+ * application versions that run concurrently do not overwrite each other's snapshots.
  */
 public final class SnapshotStore {
 
   private static final String TYPE = "Snapshot";
 
   /**
-   * The format of {@link Saved}. Snapshots of a later format are ignored, and one without a number
-   * has format 1.
+   * The format version of {@link Saved}. Snapshots with a newer format are ignored. A snapshot
+   * without a format version has format 1.
    */
   private static final int FORMAT = 1;
 
@@ -57,21 +57,21 @@ public final class SnapshotStore {
     this.snapshots = snapshots;
   }
 
-  /** Whether states of this kind have snapshots. */
+  /** Returns whether snapshots are configured for the type of this state. */
   public boolean keeps(Object state) {
     return snapshots.of(state) != null;
   }
 
-  /** Whether a snapshot of a state is due; see {@link SnapshotPolicy#isDue}. */
+  /** Returns whether a snapshot of this state is due; see {@link SnapshotPolicy#isDue}. */
   public boolean isDue(Object state, long events, long bytes) {
     Snapshots.Kind kind = snapshots.of(state);
     return kind != null && kind.policy().isDue(events, bytes);
   }
 
   /**
-   * The newest usable snapshot of a stream, or null.
+   * Returns the latest snapshot of a stream, or null if there is no usable snapshot.
    *
-   * @param initial state of the decider, which determines the kind
+   * @param initial the decider's initial state, which determines the state type
    */
   public <S> @Nullable Snapshot<S> load(String stream, S initial) {
     Snapshots.Kind kind = snapshots.of(initial);
@@ -79,8 +79,9 @@ public final class SnapshotStore {
   }
 
   /**
-   * The newest snapshot of the mapper's first version, which may have changed some values; null
-   * when there is none. It is only used if the events before it were truncated.
+   * Returns the latest snapshot written by version 1 of the mapper, or null if there is none. That
+   * version may have altered some values, so the snapshot is used only if the events before it have
+   * been truncated.
    */
   public <S> @Nullable Snapshot<S> loadFormer(String stream, S initial) {
     Snapshots.Kind kind = snapshots.of(initial);
@@ -88,7 +89,7 @@ public final class SnapshotStore {
     return kind == null || key == null ? null : load(kind, streamOf(key, stream));
   }
 
-  @SuppressWarnings("unchecked") // The stream has only snapshots of this kind.
+  @SuppressWarnings("unchecked") // The stream contains only snapshots of this type.
   private <S> @Nullable Snapshot<S> load(Snapshots.Kind kind, String kept) {
     Page newest = log.read(Read.stream(kept).backwards().atMost(1));
     if (newest.events().isEmpty() || Shredded.is(newest.events().getFirst())) {
@@ -119,7 +120,7 @@ public final class SnapshotStore {
     }
   }
 
-  /** Reports a snapshot that cannot be used. The events give the same state, only more slowly. */
+  /** Logs a snapshot failure. Reading the events yields the same state, only more slowly. */
   private <S> @Nullable Snapshot<S> failed(String reason) {
     var level =
         failures.getAndIncrement() == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
@@ -128,9 +129,10 @@ public final class SnapshotStore {
   }
 
   /**
-   * Saves a snapshot.
+   * Saves a snapshot. Failures are logged instead of thrown, so that they do not affect the command
+   * that triggered the snapshot.
    *
-   * @return whether it was saved; a failure must not affect the command that caused it
+   * @return whether the snapshot was saved
    */
   public <S> boolean save(String stream, Snapshot<S> snapshot) {
     Snapshots.Kind kind = snapshots.of(snapshot.state());
@@ -162,21 +164,24 @@ public final class SnapshotStore {
         log.append(Append.limit(name, 1));
       }
       return true;
-    } catch (RuntimeException e) { // the store, the mapper, or what the state's class does
+    } catch (RuntimeException e) { // from the store, the mapper or the state's own code
       failed("the snapshot could not be saved: " + e.getMessage());
       return false;
     }
   }
 
   /**
-   * Whether to write the limit of the snapshots' stream: with the first snapshot, and then ever
-   * more rarely, because it may have been lost.
+   * Returns whether to set {@code $maxCount} on the snapshot stream. It is set with the first
+   * snapshot and again at doubling intervals, in case an earlier write was lost.
    */
   private static boolean isLimitDue(AppendResult.Written written) {
     return Long.bitCount(written.revisions().getFirst() + 1) == 1;
   }
 
-  /** An append whose id is derived from the last event of the state, so that it is written once. */
+  /**
+   * Builds the append. The event id is derived from the state's last event, so the same snapshot is
+   * written only once.
+   */
   private static Append append(String stream, Snapshot<?> snapshot, Saved saved) {
     UUID id = UUID.nameUUIDFromBytes((stream + snapshot.event()).getBytes(StandardCharsets.UTF_8));
     byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
@@ -189,7 +194,7 @@ public final class SnapshotStore {
     return "snapshot-" + key + "-" + stream;
   }
 
-  /** The number of snapshots that could not be written or read. */
+  /** Returns the number of snapshots that could not be written or read. */
   public long failures() {
     return failures.get();
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares which states have snapshots, and when these are saved.
+ * Specifies which state types are snapshotted, and how often.
  *
  * <pre>{@code
  * store.keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(100)))
@@ -18,11 +18,11 @@ public final class Snapshots {
   public static final Snapshots NONE = new Snapshots(List.of());
 
   /**
-   * The snapshots of one class of states.
+   * The snapshot settings for one state type.
    *
-   * @param key of snapshots with the present schema and mapper
-   * @param formerKey of snapshots by the first version of the mapper, which may have changed
-   *     values; null when it wrote the same values under the same key
+   * @param key the key of snapshots written with the current schema and mapper
+   * @param formerKey the key of snapshots written by version 1 of the mapper, which may have
+   *     altered values; null if version 1 wrote identical values under the same key
    */
   record Kind(Class<?> type, String key, @Nullable String formerKey, SnapshotPolicy policy) {}
 
@@ -32,16 +32,16 @@ public final class Snapshots {
     this.kinds = List.copyOf(kinds);
   }
 
-  /** Saves snapshots of a class of states, a record or a sealed interface. */
+  /** Enables snapshots for a state type, which must be a record or a sealed interface. */
   public static Snapshots of(Class<?> state, SnapshotPolicy policy) {
     return NONE.and(state, policy, 1);
   }
 
   /**
-   * Saves snapshots of another class too.
+   * Returns a copy that also enables snapshots for another state type.
    *
-   * @param version raise it when {@code evolve} changes but the components of the state do not;
-   *     when those change, older snapshots are ignored automatically
+   * @param version increment this to invalidate old snapshots when {@code evolve} changes; a change
+   *     to the state's components invalidates them automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
     List<Kind> more = new ArrayList<>(kinds);

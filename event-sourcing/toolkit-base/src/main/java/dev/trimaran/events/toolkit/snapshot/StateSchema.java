@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** A hash of a state's schema, which includes all nested records and changes with them. */
+/** Computes a hash of a state type's structure, including all nested records. */
 final class StateSchema {
 
   private final StringBuilder description = new StringBuilder();
@@ -21,10 +21,10 @@ final class StateSchema {
   private StateSchema() {}
 
   /**
-   * Eight hexadecimal digits.
+   * Returns the hash as eight hexadecimal digits.
    *
-   * @param version that the application raises when the meaning of states changes but their records
-   *     do not
+   * @param version a number that the application increments when the meaning of the state changes
+   *     but its structure does not
    */
   static String hash(Class<?> state, int version) {
     var schema = new StateSchema();

@@ -1,7 +1,7 @@
 /**
- * Snapshots of states, so that a decision need not read a stream from its first event. A snapshot
- * only saves time: if it is missing or damaged, or has another schema or other events, the events
- * are read instead.
+ * Snapshots of decider state, which avoid reading a stream from its first event for every command.
+ * A snapshot is only an optimization. If it is missing or corrupt, has a different schema, or does
+ * not match the stream's events, the events are read instead.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.snapshot;

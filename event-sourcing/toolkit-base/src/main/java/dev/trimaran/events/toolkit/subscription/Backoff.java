@@ -5,19 +5,19 @@ import dev.trimaran.events.toolkit.log.Timeouts;
 import java.time.Duration;
 
 /**
- * The pauses and the number of attempts when something fails temporarily.
+ * An exponential backoff policy for transient failures.
  *
- * @param first pause; it doubles from then on
- * @param longest the limit of all pauses
- * @param attempts in all, at least 1; then the failure is reported
+ * @param first the delay before the first retry, which doubles for each further retry
+ * @param longest the maximum delay
+ * @param attempts the maximum number of attempts, including the first; at least 1
  */
 public record Backoff(Duration first, Duration longest, int attempts) {
 
-  /** Tries without end, finally every 5 seconds. */
+  /** Retries indefinitely, with a delay that grows from 20 ms to 5 seconds. */
   public static final Backoff FOREVER =
       new Backoff(Duration.ofMillis(20), Duration.ofSeconds(5), Integer.MAX_VALUE);
 
-  /** Reports the first failure. */
+  /** Never retries. */
   public static final Backoff NONE = new Backoff(Duration.ZERO, Duration.ZERO, 1);
 
   public Backoff {
@@ -28,12 +28,12 @@ public record Backoff(Duration first, Duration longest, int attempts) {
     longest = Timeouts.clamp(longest);
   }
 
-  /** Whether to try again after so many failures. */
+  /** Returns whether to retry after the given number of failed attempts. */
   public boolean again(int failed) {
     return failed < attempts;
   }
 
-  /** The pause after so many failures, from 1. */
+  /** Returns the delay after the given number of failed attempts, which must be at least 1. */
   public Duration pause(int failed) {
     int doublings = Math.min(failed - 1, 30);
     return first.toNanos() < longest.toNanos() >> doublings

@@ -13,20 +13,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A cursor over all events that match a query, from a position on and without end. It returns each
- * event once and in order, old ones and new ones. Both are read in the same way, so no event can be
- * lost between them.
+ * A catch-up subscription: a cursor over all past and future events that match a query, starting at
+ * a given position. It returns each event once and in order. Historical and live events are read in
+ * the same way, so no event can be lost in a switch from one to the other.
  *
  * <pre>{@code
  * var subscription = new Subscription(log, query, checkpoint);
  * while (true) {
  *   Page page = subscription.next(Duration.ofSeconds(1));
  *   page.events().forEach(this::handle);
- *   checkpoint = page.next();                             // also moves on where nothing matches
+ *   checkpoint = page.next();                             // advances even if nothing matched
  * }
  * }</pre>
  *
- * <p>For one thread. It needs no closing: the thread stops calling it, or is interrupted.
+ * <p>A subscription is not thread-safe. It does not need to be closed: simply stop calling it, or
+ * interrupt the thread.
  */
 public final class Subscription {
 
@@ -35,18 +36,20 @@ public final class Subscription {
   private Read read;
 
   /**
-   * Creates a subscription that retries without end while the store is unavailable.
+   * Creates a subscription that retries indefinitely while the store is unavailable.
    *
-   * @param from the first position to read: 0 for all events, else {@link Page#next} of the last
-   *     page that was handled
+   * @param from the first position to read: 0 for all events, or {@link Page#next} of the last page
+   *     that was processed
    */
   public Subscription(EventLog log, EventQuery query, long from) {
     this(log, Read.matching(query).from(from), Backoff.FOREVER);
   }
 
   /**
-   * @param first the first read, which is forwards and has a query
-   * @param backoff for retries while the store is unavailable
+   * Creates a subscription with a custom page size or retry policy.
+   *
+   * @param first the first read, which must be a forward read of a query
+   * @param backoff the retry policy to use while the store is unavailable
    */
   public Subscription(EventLog log, Read first, Backoff backoff) {
     Checks.argument(
@@ -59,12 +62,12 @@ public final class Subscription {
   }
 
   /**
-   * Waits until the log has new events, and returns those that match, possibly none.
+   * Waits until the log has new events, and returns the matching events, which may be none.
    *
-   * @return a page whose {@code next} is the checkpoint once its events are handled. After a
-   *     timeout it has not moved
-   * @throws EventLogException when the store refuses the read, or stays unavailable after all
-   *     retries; the cursor has not moved
+   * @return a page whose {@code next} is the checkpoint to save after processing its events. After
+   *     a timeout, {@code next} is unchanged
+   * @throws EventLogException if the store rejects the read or is still unavailable after all
+   *     retries; the cursor is then unchanged
    */
   public Page next(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
@@ -93,15 +96,15 @@ public final class Subscription {
   }
 
   /**
-   * Moves the cursor as far as possible. At the end everything up to {@code last} has been read. A
-   * node that lags behind the checkpoint must not move the cursor back.
+   * Advances the cursor as far as possible. At the end of the log, everything up to {@code last}
+   * has been read. A node that lags behind the checkpoint must not move the cursor backward.
    */
   private Page advance(Page page) {
     long next = Math.max(page.next(), page.end() ? page.last() + 1 : 0);
     return new Page(page.events(), Math.max(read.from(), next), page.end(), page.last());
   }
 
-  /** The first position that was not returned yet. */
+  /** Returns the first position that has not been returned yet. */
   public long position() {
     return read.from();
   }

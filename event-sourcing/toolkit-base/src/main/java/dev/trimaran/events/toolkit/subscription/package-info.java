@@ -1,6 +1,6 @@
 /**
- * Following the log: {@link dev.trimaran.events.toolkit.subscription.Subscription} returns old and
- * new events as one sequence.
+ * Catch-up subscriptions. {@link dev.trimaran.events.toolkit.subscription.Subscription} returns
+ * historical and live events as a single sequence.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.subscription;

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Deletes streams. Each request names the last revision to delete, so a late or repeated request
- * does not delete events that were written since.
+ * Deletes streams. Each request specifies the last revision to delete, so a delayed or duplicate
+ * request cannot delete events that were written later.
  */
 final class Deletions {
 
@@ -26,8 +26,8 @@ final class Deletions {
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), DOUBT, Duration.ZERO);
 
   /**
-   * A request that expects no stream, and so changes nothing. Its refusal contains the revision of
-   * an existing one.
+   * A request that expects the stream not to exist, and therefore never changes anything. If the
+   * stream does exist, the rejection contains its revision.
    */
   private static final Method<DeleteStreamRequest, AppendEventsResponse> LOOK =
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), "", Duration.ZERO);
@@ -48,8 +48,7 @@ final class Deletions {
   }
 
   /**
-   * Reads the stream's revision and deletes it there; repeats that when another write comes in
-   * between.
+   * Finds the stream's current revision and deletes up to it, retrying if another write intervenes.
    */
   private AppendResult deleteAsItIs(String stream, ExpectedRevision expected, Duration timeout) {
     long start = System.nanoTime();

@@ -7,11 +7,12 @@ import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed attempt of a call, derived from its gRPC status.
+ * The classification of a failed attempt, derived from its gRPC status.
  *
- * @param kind of the exception when no other node is tried
- * @param last whether other nodes would answer the same
- * @param certain whether the request certainly had no effect and never will
+ * @param kind the kind of exception to throw if no other node is tried
+ * @param last whether the failure is permanent, because any other node would respond in the same
+ *     way
+ * @param certain whether the request definitely had no effect and never will
  */
 record Failure(Kind kind, boolean last, boolean certain) {
 
@@ -20,7 +21,7 @@ record Failure(Kind kind, boolean last, boolean certain) {
       Metadata.Key.of("trimaran-written", Metadata.ASCII_STRING_MARSHALLER);
 
   /**
-   * The failure of an attempt.
+   * Classifies a failed attempt.
    *
    * @param sent whether any part of the request was sent
    */

@@ -51,7 +51,7 @@ final class LogMessages {
     return message.build();
   }
 
-  /** Wraps the event's arrays without copying, since nobody may change them. */
+  /** Wraps the event's arrays without copying, which is safe because they must not be modified. */
   private static dev.trimaran.events.client.log.ProposedEvent event(ProposedEvent event) {
     ByteBuffer id = ByteBuffer.allocate(ID_BYTES);
     id.putLong(event.id().getMostSignificantBits());

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A channel to each node, and the node that calls go to. For any thread. */
+/** Holds a channel to each node and tracks which node receives calls. Thread-safe. */
 final class NodeChannels implements AutoCloseable {
 
-  /** The interval of pings on connections that are in use. */
+  /** The keepalive ping interval for connections that are in use. */
   private static final long PING_SECONDS = 10;
 
   private final List<ManagedChannel> channels;
@@ -35,12 +35,12 @@ final class NodeChannels implements AutoCloseable {
             .toList();
   }
 
-  /** Uses open channels, and closes them when it is closed. */
+  /** Takes ownership of existing channels. */
   static NodeChannels over(List<ManagedChannel> channels) {
     return new NodeChannels(channels, new Metadata());
   }
 
-  /** Connects when the first call is made. */
+  /** Creates channels that connect on the first call. */
   static NodeChannels of(RemoteConfig config) {
     Metadata headers = new Metadata();
     config
@@ -67,7 +67,7 @@ final class NodeChannels implements AutoCloseable {
     return channels.size();
   }
 
-  /** The node that answered last. */
+  /** Returns the index of the node that currently receives calls. */
   int current() {
     return turn.get();
   }
@@ -77,7 +77,7 @@ final class NodeChannels implements AutoCloseable {
     turn.compareAndSet(node, (node + 1) % channels.size());
   }
 
-  /** The channel to a node. If it waits before a new attempt to connect, it tries immediately. */
+  /** Returns the channel to a node. If the channel is backing off, it reconnects immediately. */
   Channel channel(int node) {
     ManagedChannel channel = channels.get(node);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

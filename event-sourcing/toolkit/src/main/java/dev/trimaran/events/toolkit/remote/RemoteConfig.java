@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The configuration of a connection to a cluster.
+ * The configuration for connecting to a cluster.
  *
- * @param nodes as {@code host:port}; at least one of the cluster's nodes
- * @param transport without encryption, or with TLS
- * @param login the application's user, if the cluster needs one
- * @param timeout of a call, all attempts together
- * @param attemptTimeout how long one node may take before the next one is tried
+ * @param nodes the addresses of one or more cluster nodes, each as {@code host:port}
+ * @param transport the gRPC channel credentials, either plaintext or TLS
+ * @param login the user name and password, if the cluster requires authentication
+ * @param timeout the total timeout of a call, including all retries
+ * @param attemptTimeout how long to wait for one node before trying the next
  */
 public record RemoteConfig(
     List<String> nodes,
@@ -28,7 +28,7 @@ public record RemoteConfig(
     Duration timeout,
     Duration attemptTimeout) {
 
-  /** A user with the password, which {@code toString} does not show. */
+  /** A user name and password. {@code toString} omits the password. */
   public record Login(String user, String password) {
     @Override
     public String toString() {
@@ -52,9 +52,10 @@ public record RemoteConfig(
   }
 
   /**
-   * Without encryption and login; ten seconds for a call, three for an attempt.
+   * Creates a configuration without TLS or authentication, with a timeout of 10 seconds per call
+   * and 3 seconds per attempt.
    *
-   * @param nodes {@code host:port}, separated by commas
+   * @param nodes a comma-separated list of {@code host:port} addresses
    */
   public static RemoteConfig of(String nodes) {
     return new RemoteConfig(
@@ -65,36 +66,46 @@ public record RemoteConfig(
         Duration.ofSeconds(3));
   }
 
+  /** Returns a copy that authenticates with the given user name and password. */
   public RemoteConfig withLogin(String user, String password) {
     return new RemoteConfig(
         nodes, transport, Optional.of(new Login(user, password)), timeout, attemptTimeout);
   }
 
-  /** With TLS. The JVM's trust store checks the nodes' certificates. */
+  /**
+   * Returns a copy that uses TLS and verifies the nodes' certificates against the JVM's trust
+   * store.
+   */
   public RemoteConfig withTls() {
     return withTransport(TlsChannelCredentials.create());
   }
 
   /**
-   * With TLS. The certificates in a file check those of the nodes.
+   * Returns a copy that uses TLS and verifies the nodes' certificates against the certificates in a
+   * file.
    *
-   * @param trusted certificates in PEM
-   * @throws IOException when the file cannot be read
+   * @param trusted a PEM file with the trusted certificates
+   * @throws IOException if the file cannot be read
    */
   public RemoteConfig withTls(Path trusted) throws IOException {
     return withTransport(
         TlsChannelCredentials.newBuilder().trustManager(PemFile.authorities(trusted)).build());
   }
 
-  /** With other credentials of gRPC, such as a client certificate. */
+  /**
+   * Returns a copy that uses the given gRPC credentials, for example to present a client
+   * certificate.
+   */
   public RemoteConfig withTransport(ChannelCredentials credentials) {
     return new RemoteConfig(nodes, credentials, login, timeout, attemptTimeout);
   }
 
+  /** Returns a copy with the given total timeout per call. */
   public RemoteConfig withTimeout(Duration newTimeout) {
     return new RemoteConfig(nodes, transport, login, newTimeout, attemptTimeout);
   }
 
+  /** Returns a copy with the given timeout per attempt. */
   public RemoteConfig withAttemptTimeout(Duration newTimeout) {
     return new RemoteConfig(nodes, transport, login, timeout, newTimeout);
   }

@@ -29,10 +29,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The event log of a cluster. Calls go to the node that answered last and, if it fails, to the next
- * one. An append whose answer was lost is sent again with the same ids, by which the store
- * recognizes it, and a deletion with the same revision. Reads wait until their node has applied
- * everything that this object has seen before.
+ * A client for the event log of a cluster. Calls go to the node that last responded, and fail over
+ * to the next node if that node fails. Retries after a lost response are safe: an append is resent
+ * with the same event ids, which the store deduplicates, and a deletion is resent with the same
+ * revision. A read waits until its node has applied everything that this client has already seen.
  *
  * <pre>{@code
  * try (var log = RemoteEventLog.connect("10.0.0.1:2113,10.0.0.2:2113,10.0.0.3:2113")) { ... }
@@ -40,10 +40,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class RemoteEventLog implements EventLog {
 
-  /** The longest wait of one request for events, so that a dead node is noticed. */
+  /** The maximum duration of one long-poll request, so that a failed node is detected. */
   private static final Duration POLL = Duration.ofSeconds(5);
 
-  /** How long a node may take to answer a report. */
+  /** The timeout for sending a projection report. */
   private static final Duration REPORT = Duration.ofSeconds(2);
 
   private static final Method<AppendEventsRequest, AppendEventsResponse> APPEND =
@@ -67,7 +67,8 @@ public final class RemoteEventLog implements EventLog {
   private final Duration timeout;
 
   /**
-   * The highest number of applied events that any node has reported. Later reads must not be older.
+   * The highest count of applied events that any node has reported. Later reads must be at least
+   * this recent.
    */
   private final AtomicLong applied = new AtomicLong();
 
@@ -79,24 +80,29 @@ public final class RemoteEventLog implements EventLog {
   }
 
   /**
-   * Opens the log of a cluster without TLS and login. Connects at the first call.
+   * Creates a client without TLS or authentication. The connection is established on the first
+   * call.
    *
-   * @param nodes {@code host:port}, separated by commas; some of the cluster's nodes are enough
+   * @param nodes a comma-separated list of {@code host:port} addresses, which need not include
+   *     every node
    */
   public static RemoteEventLog connect(String nodes) {
     return connect(RemoteConfig.of(nodes));
   }
 
-  /** Opens the log of a cluster. Connects at the first call. */
+  /**
+   * Creates a client with the given configuration. The connection is established on the first call.
+   */
   public static RemoteEventLog connect(RemoteConfig config) {
     return new RemoteEventLog(NodeChannels.of(config), config.timeout(), config.attemptTimeout());
   }
 
   /**
-   * Uses open channels, such as those within a process. Closing the log closes them.
+   * Creates a client that uses existing channels, such as in-process channels. Closing the log
+   * closes the channels.
    *
-   * @param channels one for each node
-   * @param timeout of a call, all attempts together
+   * @param channels one channel per node
+   * @param timeout the total timeout of a call, including all retries
    */
   public static RemoteEventLog over(List<ManagedChannel> channels, Duration timeout) {
     Checks.argument(!channels.isEmpty(), "at least one channel is required");
@@ -131,8 +137,8 @@ public final class RemoteEventLog implements EventLog {
   /**
    * {@inheritDoc}
    *
-   * <p>Reads the last revision first and truncates no further. So events that are written meanwhile
-   * stay, even if the request has to be sent several times.
+   * <p>This implementation first reads the stream's last revision and never truncates past it.
+   * Events that are written concurrently are therefore kept, even if the request has to be retried.
    */
   @Override
   public void truncate(String stream, long before) {
@@ -200,7 +206,9 @@ public final class RemoteEventLog implements EventLog {
     }
   }
 
-  /** Sends it once, to the node that answered last. A failure does not change that node. */
+  /**
+   * Sends the report to the current node, without retries. A failure does not trigger a failover.
+   */
   @Override
   public void report(ProjectionReport report) {
     var request =

@@ -14,10 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Makes calls that are safe to repeat. It tries one node after the other until one answers or the
- * timeout is over.
- */
+/** Makes idempotent calls, trying each node in turn until one responds or the timeout elapses. */
 final class RetryingCalls {
 
   private static final long FIRST_PAUSE_MILLIS = 10;
@@ -32,11 +29,10 @@ final class RetryingCalls {
   }
 
   /**
-   * A method of the service.
+   * A method of the gRPC service.
    *
-   * @param doubt advice for the caller when the call may have taken effect; empty for calls that
-   *     change nothing
-   * @param waits how long a node may wait before it answers
+   * @param doubt the advice to give the caller if the outcome is unknown; empty for read-only calls
+   * @param waits how long a node may deliberately delay its response, as in a long poll
    */
   record Method<Q, R>(MethodDescriptor<Q, R> descriptor, String doubt, Duration waits) {
     boolean writes() {
@@ -45,21 +41,21 @@ final class RetryingCalls {
   }
 
   /**
-   * The answer of a node.
+   * A node's response.
    *
-   * @param certain whether no earlier attempt can have taken effect
+   * @param certain whether it is certain that no earlier attempt took effect
    */
   record Answer<R>(R response, boolean certain) {}
 
-  /** Calls a method whose response is the same when an earlier attempt has taken effect. */
+  /** Calls a method whose response does not depend on whether an earlier attempt took effect. */
   <Q, R> R call(Method<Q, R> method, Q request, Duration timeout) {
     return answer(method, request, timeout).response();
   }
 
   /**
-   * Calls a method and returns the answer.
+   * Calls a method and returns the response.
    *
-   * @throws EventLogException when no node answers in time, or one refuses
+   * @throws EventLogException if no node responds in time, or a node rejects the request
    */
   <Q, R> Answer<R> answer(Method<Q, R> method, Q request, Duration timeout) {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
@@ -98,9 +94,9 @@ final class RetryingCalls {
   }
 
   /**
-   * Makes one attempt at the current node, for a call that may be lost.
+   * Makes a single, best-effort attempt on the current node.
    *
-   * @throws EventLogException when it fails
+   * @throws EventLogException if the attempt fails
    */
   <Q> void once(MethodDescriptor<Q, ?> method, Q request, Duration timeout) {
     try {

@@ -4,7 +4,10 @@ import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
-/** Records whether a call was sent. One that still waits for a connection was not. */
+/**
+ * Records whether a call was sent. A call that is still waiting for a connection counts as not
+ * sent.
+ */
 final class SendTracer extends ClientStreamTracer.Factory {
 
   private volatile boolean sent;

@@ -1,11 +1,14 @@
 /**
- * The event log of a cluster, over gRPC: {@link dev.trimaran.events.toolkit.remote.RemoteEventLog}.
+ * The gRPC client for the event log of a cluster: {@link
+ * dev.trimaran.events.toolkit.remote.RemoteEventLog}.
  *
  * <pre>
- *   RemoteEventLog -> RetryingCalls -> NodeChannels: the node that answered last, else the next
+ *   RemoteEventLog -> RetryingCalls -> NodeChannels: uses one node until it fails, then the next
  *                       |
- *                       +-> Failure: final, or worth another attempt
+ *                       +-> Failure: classifies an error as permanent or retryable
  * </pre>
+ *
+ * <p>See {@code docs/internals/toolkit.md} for details.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.remote;
