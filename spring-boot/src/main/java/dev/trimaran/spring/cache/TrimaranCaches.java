@@ -60,11 +60,12 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
     int number = caches.size() + 1;
     if (number > MAX_CACHES) {
       throw new IllegalStateException(
-          "there are "
-              + MAX_CACHES
-              + " caches, and '"
+          "cannot create the cache '"
               + name
-              + "' would be one more: use fewer names, and keys that differ");
+              + "' because the limit of "
+              + MAX_CACHES
+              + " caches is reached: use fewer cache names, and distinguish entries by key"
+              + " instead");
     }
     Duration its = timesToLive.getOrDefault(name, timeToLive);
     TrimaranCache opened = new TrimaranCache(name, node.database(number, keys, values), its);

@@ -47,8 +47,8 @@ final class MissingEventStoreAnalyzer
     List<String> steps = new ArrayList<>();
     if (isMissing(EventLog.class)) {
       steps.add(
-          "Set trimaran.events.endpoints to nodes of a cluster, or trimaran.events.directory to have"
-              + " the event store inside this process.");
+          "Set trimaran.events.endpoints to the nodes of a cluster, or set"
+              + " trimaran.events.directory to embed the event store in this process.");
     }
     if (type != EventLog.class && isMissing(EventSerializer.class)) {
       steps.add("Define a bean of type EventSerializer, such as JsonEvents.of(YourEvent.class).");
@@ -59,7 +59,7 @@ final class MissingEventStoreAnalyzer
     return steps.isEmpty()
         ? null
         : new FailureAnalysis(
-            "The application needs a %s, and parts of it are missing.".formatted(type.getName()),
+            "The application needs a %s, but it is not fully configured.".formatted(type.getName()),
             String.join(System.lineSeparator(), steps),
             cause);
   }

@@ -22,7 +22,7 @@ final class OnEventLogProperties extends SpringBootCondition {
     if (binder.bind("trimaran.events.endpoints", Bindable.listOf(String.class)).isBound()
         || binder.bind("trimaran.events.directory", Bindable.of(String.class)).isBound()
         || binder.bind("trimaran.events.in-memory", Boolean.class).orElse(false)) {
-      return ConditionOutcome.match(MESSAGE.because("properties say where it is"));
+      return ConditionOutcome.match(MESSAGE.because("an event store is configured"));
     }
     return ConditionOutcome.noMatch(
         MESSAGE.because("neither trimaran.events.endpoints nor trimaran.events.directory is set"));

@@ -39,20 +39,20 @@ final class ProgressMeters {
       Tags tags = Tags.of(kind, name);
       events =
           Counter.builder(prefix + ".events")
-              .description("Handled events")
+              .description("Number of events processed")
               .tags(tags)
               .register(registry);
       failures =
           Counter.builder(prefix + ".failures")
-              .description("Attempts that failed")
+              .description("Number of failed attempts")
               .tags(tags)
               .register(registry);
       Gauge.builder(prefix + ".behind", this, meters -> meters.behind)
-          .description("Events that are not read yet")
+          .description("Number of events that have not been read yet")
           .tags(tags)
           .register(registry);
       Gauge.builder(prefix + ".stuck", this, meters -> meters.stuck)
-          .description("Streams in quarantine, or processes that are stuck")
+          .description("Number of quarantined streams or stuck processes")
           .tags(tags)
           .register(registry);
     }

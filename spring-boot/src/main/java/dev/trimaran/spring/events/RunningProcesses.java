@@ -57,8 +57,8 @@ public final class RunningProcesses implements SmartLifecycle {
     if (!wanted.isEmpty() && stores.getIfUnique() == null) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "The processes {0} are not started, because there is no single EventStore bean. It needs"
-              + " a JsonEvents bean and one EventLog (or a primary one).",
+          "The processes {0} are not started because there is no unique EventStore bean. Define a"
+              + " JsonEvents bean and exactly one EventLog, or mark one EventLog as primary.",
           wanted.stream().map(ProcessDefinition::name).toList());
       wanted = List.of();
     }

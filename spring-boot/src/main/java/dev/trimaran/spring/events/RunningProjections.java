@@ -54,8 +54,8 @@ public final class RunningProjections implements SmartLifecycle {
     if (!wanted.isEmpty() && projectors.getIfUnique() == null) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "The projections {0} are not started, because there is no single Projector bean. It needs"
-              + " a JsonEvents bean and one DataSource (or a primary one).",
+          "The projections {0} are not started because there is no unique Projector bean. Define a"
+              + " JsonEvents bean and exactly one DataSource, or mark one DataSource as primary.",
           wanted.stream().map(Projection::name).toList());
       wanted = List.of();
     }

@@ -73,7 +73,7 @@ final class Runs<R> {
     }
     throw new IllegalStateException(
         running
-            ? "the starter runs no %s named '%s', only %s: define it as a bean"
+            ? "no %s named '%s' is running (running: %s): define it as a bean"
                 .formatted(kind, name, new TreeSet<>(runs.keySet()))
             : "the %s '%s' is not running: it starts after all beans have been created,"
                     .formatted(kind, name)

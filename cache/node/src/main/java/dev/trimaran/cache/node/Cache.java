@@ -123,7 +123,11 @@ public final class Cache<K, V> implements AutoCloseable {
     int count = settings.config().memory().databases();
     Checks.argument(
         number > 0 && number < count,
-        "the cache has " + count + " databases, numbered from 0; " + number + " is no other one");
+        "cannot open database "
+            + number
+            + ": the number must be at least 1, and the cache has "
+            + count
+            + " databases, numbered from 0");
     CacheSettings<L, W> its =
         new CacheSettings<>(
             itsKeys,
@@ -172,7 +176,7 @@ public final class Cache<K, V> implements AutoCloseable {
    */
   public V getOrRefresh(
       K key, Duration fresh, Duration ttl, Function<? super K, ? extends V> loader) {
-    Checks.argument(fresh.compareTo(ttl) < 0, "fresh for less than all its life: " + fresh);
+    Checks.argument(fresh.compareTo(ttl) < 0, "fresh must be shorter than ttl, but is " + fresh);
     return singleFlight.refreshing(
         keys.encode(key), Lifetime.of(fresh, ttl), () -> loader.apply(key));
   }

@@ -61,7 +61,7 @@ public final class CacheNode implements AutoCloseable {
     Transport transport = Transport.named(config.listeners().transport());
     if (!transport.obstacle().isEmpty()) {
       throw new IOException(
-          "the transport %s cannot be used here: %s; leave it out to have the best that can"
+          "the transport %s cannot be used here: %s; omit the setting to use the best available one"
               .formatted(config.listeners().transport(), transport.obstacle()));
     }
     loop = transport.loop("cache-loop", daemon);
@@ -264,9 +264,9 @@ public final class CacheNode implements AutoCloseable {
   private void failed(Throwable cause) {
     if (stopped.completeExceptionally(cause)) {
       if (cause instanceof RefusedByClusterException) {
-        LOG.error("the cache stops: {}", cause.getMessage());
+        LOG.error("the cache is stopping: {}", cause.getMessage());
       } else {
-        LOG.error("the cache stops by a fault", cause);
+        LOG.error("the cache is stopping because of a fatal error", cause);
       }
       Thread.ofPlatform().name("cache-fault").start(() -> end(false));
     }
@@ -294,7 +294,7 @@ public final class CacheNode implements AutoCloseable {
         stop(sound);
       }
     } catch (RejectedExecutionException e) {
-      LOG.debug("another thread has stopped the cache meanwhile", e);
+      LOG.debug("another thread has already stopped the cache", e);
     }
   }
 
@@ -310,10 +310,10 @@ public final class CacheNode implements AutoCloseable {
     try {
       while (!kept.await(STOP_SECONDS, TimeUnit.SECONDS)) {
         if (!execution.isSaving()) {
-          LOG.error("the append log was not made durable in {} s", STOP_SECONDS);
+          LOG.error("the append-only log could not be synced to disk within {} s", STOP_SECONDS);
           break;
         }
-        LOG.info("the last snapshot is still being written");
+        LOG.info("the final snapshot is still being written");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

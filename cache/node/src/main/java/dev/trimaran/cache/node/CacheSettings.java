@@ -36,8 +36,8 @@ public record CacheSettings<K, V>(
   public CacheSettings {
     Checks.argument(
         loading.compareTo(Duration.ofMillis(1)) >= 0 && loading.compareTo(Duration.ofHours(1)) <= 0,
-        "loading takes 1 ms to 1 h, not " + loading);
-    Checks.argument(eventQueue > 0, "a queue of events has room for one, not " + eventQueue);
+        "the load timeout must be between 1 ms and 1 h, not " + loading);
+    Checks.argument(eventQueue > 0, "the event queue size must be at least 1, not " + eventQueue);
   }
 
   /** Settings without a limit, a port or a disk. */

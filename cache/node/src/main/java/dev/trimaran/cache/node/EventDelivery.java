@@ -60,7 +60,7 @@ final class EventDelivery<K, V> implements KeyListener {
   private @Nullable Thread thread;
 
   EventDelivery(Codec<K> keys, Codec<V> values, int capacity, int database) {
-    Checks.argument(capacity > 0, "a queue of events has room for one at least, not " + capacity);
+    Checks.argument(capacity > 0, "the event queue size must be at least 1, not " + capacity);
     this.keys = keys;
     this.values = values;
     this.capacity = capacity;
@@ -116,7 +116,7 @@ final class EventDelivery<K, V> implements KeyListener {
       try {
         event = raw == null ? new CacheEvent.Lost<>(next.lost()) : event(raw);
       } catch (RuntimeException | Error e) {
-        LOG.warn("the codec of keys cannot read a changed key; listeners get no event for it", e);
+        LOG.warn("cannot decode a changed key, so listeners receive no event for it", e);
         continue;
       }
       deliver(event, next.subscriptions());
@@ -151,7 +151,7 @@ final class EventDelivery<K, V> implements KeyListener {
           each.listener().accept(event);
         }
       } catch (RuntimeException | Error e) {
-        LOG.error("a listener has failed; it still gets the next events", e);
+        LOG.error("a listener threw an exception; it will still receive later events", e);
       }
     }
   }
@@ -179,7 +179,7 @@ final class EventDelivery<K, V> implements KeyListener {
     try {
       return Optional.of(values.decode(bytes));
     } catch (RuntimeException e) {
-      LOG.debug("a value that the codec does not read", e);
+      LOG.debug("cannot decode a changed value", e);
       return Optional.empty();
     }
   }

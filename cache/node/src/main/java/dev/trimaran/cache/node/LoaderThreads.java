@@ -43,9 +43,9 @@ final class LoaderThreads {
     synchronized (this) {
       if (leadsTo(name, me)) {
         throw new IllegalStateException(
-            "the load of the key '%s' waits for itself: its loader asks the cache for that key, or"
+            "deadlock while loading the key '%s': its loader requests the same key from the cache,"
                     .formatted(new String(key, UTF_8))
-                + " for another whose loader does; load it without the cache");
+                + " directly or through another loader; load that value without the cache");
       }
       waiting.put(me, name);
     }

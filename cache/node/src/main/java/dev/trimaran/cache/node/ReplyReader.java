@@ -76,7 +76,7 @@ final class ReplyReader {
   private static void expect(byte[] reply, char kind) {
     refuse(reply);
     if (reply[0] != kind) {
-      throw new IllegalStateException("a reply of another kind: " + line(reply));
+      throw new IllegalStateException("unexpected reply type: " + line(reply));
     }
   }
 

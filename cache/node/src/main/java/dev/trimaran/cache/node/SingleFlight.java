@@ -97,7 +97,7 @@ final class SingleFlight<V> {
     try {
       fulfil(key, token, lifetime, loader, () -> {});
     } catch (RuntimeException e) {
-      LOG.warn("a stale value was not loaded anew; who asks next tries again", e);
+      LOG.warn("cannot refresh a stale value; the next read will try again", e);
     }
   }
 
@@ -146,7 +146,7 @@ final class SingleFlight<V> {
     boolean isLeaseOver = false;
     try {
       V value =
-          Objects.requireNonNull(loading.load(key, loader), "a loader gives a value, never null");
+          Objects.requireNonNull(loading.load(key, loader), "the loader must not return null");
       onLoaded.run();
       List<byte[]> words = new ArrayList<>(List.of(SETLEASE, key, token, codec.encode(value)));
       words.addAll(lifetime.options());

@@ -22,6 +22,6 @@ final class TtlArgument {
   }
 
   static void check(Duration time) {
-    Checks.argument(time.isPositive(), "a time to live is positive, not " + time);
+    Checks.argument(time.isPositive(), "the time to live must be positive, not " + time);
   }
 }

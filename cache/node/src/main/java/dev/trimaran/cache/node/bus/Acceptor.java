@@ -38,9 +38,9 @@ final class Acceptor extends BusFrames {
     String address = handshake.check(frame);
     if (address == null) {
       bus.warn(
-          "a node at "
+          "rejected the node at "
               + context.channel().remoteAddress()
-              + " is refused: it has another cluster secret");
+              + ": it has a different cluster secret");
       context.close();
       return;
     }

@@ -141,7 +141,7 @@ final class Dialer {
         bus.warn(
             "the node at "
                 + address
-                + " does not accept this one; do both have the same cluster secret?");
+                + " rejected the connection; check that both nodes have the same cluster secret");
       }
       super.channelInactive(context);
     }

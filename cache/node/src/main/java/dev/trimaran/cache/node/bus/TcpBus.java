@@ -170,7 +170,7 @@ public final class TcpBus implements Bus {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      Checks.that(loop.isShuttingDown(), "a loop that serves takes work");
+      Checks.that(loop.isShuttingDown(), "only a stopping event loop rejects tasks");
     }
   }
 

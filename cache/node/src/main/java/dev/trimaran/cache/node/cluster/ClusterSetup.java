@@ -25,10 +25,11 @@ public record ClusterSetup(
 
   public ClusterSetup {
     Checks.argument(
-        node.facts().voter() == (group != null), "voters have the table's group, others do not");
+        node.facts().voter() == (group != null),
+        "a table group is required for voters, and only for voters");
     Checks.argument(
         !secret.isEmpty() || busListen.getAddress().isLoopbackAddress(),
-        "a cache that listens for nodes on other machines needs a cluster secret");
+        "a cluster secret is required when the cache accepts nodes from other machines");
   }
 
   @Override

@@ -72,7 +72,7 @@ final class BusyScript implements Executor {
 
   /** Answers the clients that wait; returns whether the script may go on. */
   boolean serveOthers() {
-    CacheListener serving = requireNonNull(listener, "scripts run after the start");
+    CacheListener serving = requireNonNull(listener, "scripts run only after startup");
     if (!busy) {
       LOG.warn("a script has run for too long; clients get BUSY until it ends or is killed");
       for (Connection connection : serving.connections()) {

@@ -136,7 +136,7 @@ final class CacheShutdown {
       }
     }
     if (persistence.saved().failedMs() != 0) {
-      LOG.error("the last snapshot failed: what was changed after the one before it is lost");
+      LOG.error("the final snapshot failed, so changes since the previous snapshot are lost");
     }
     closing = null;
     isSaving = false;

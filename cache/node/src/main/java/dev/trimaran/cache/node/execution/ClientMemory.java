@@ -57,7 +57,8 @@ final class ClientMemory {
       if (held <= limit || largest.bytes == 0) {
         return;
       }
-      LOG.info("clients hold {} bytes, the limit is {}: the largest is closed", held, limit);
+      LOG.info(
+          "clients use {} bytes, but the limit is {}: closing the largest client", held, limit);
       held -= largest.bytes;
       listener.traffic().closedForMemory();
       largest.connection.kill();

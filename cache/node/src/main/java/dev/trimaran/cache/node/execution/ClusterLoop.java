@@ -94,7 +94,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   private boolean closed;
   private long statusMs;
   private volatile RingStatus status =
-      new RingStatus("the cache reads its files", new LinkedHashMap<>());
+      new RingStatus("the cache is loading its files", new LinkedHashMap<>());
 
   ClusterLoop(ClusterSetup setup, Context context, ClusterNode.EngineFactory engine) {
     this.setup = setup;
@@ -125,7 +125,9 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       clusterId = id == null ? 0 : HexFormat.fromHexDigitsToLong(id.strip());
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          requireNonNull(disk).describe(ID_FILE) + " is damaged; copy that of another node", e);
+          requireNonNull(disk).describe(ID_FILE)
+              + " is damaged; replace it with a copy from another node",
+          e);
     }
     node.holdings().belongsTo(clusterId);
     TableGroup group = setup.group();
@@ -146,7 +148,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
       try {
         node.holdings().replay(timeMs, database, request);
       } catch (CommandException e) {
-        throw new IllegalStateException("what is stored cannot be repeated: " + e.text(), e);
+        throw new IllegalStateException("cannot replay a stored request: " + e.text(), e);
       }
       if (monotonicMs() - turnedMs[0] >= TICK_MS) {
         turn.run();
@@ -328,7 +330,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   @Override
   public void propose(byte[] command) {
-    Objects.requireNonNull(setup.group(), "a voter has the group").propose(command);
+    Objects.requireNonNull(setup.group(), "only a voter can propose").propose(command);
   }
 
   @Override
@@ -357,7 +359,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
   @Override
   public void removed() {
-    LOG.info("this node has left its cluster, and ends");
+    LOG.info("this node has left its cluster and is shutting down");
     left.complete(null);
     context.process().onEnd().run();
   }

@@ -191,8 +191,8 @@ public final class EngineLoop implements RequestHandler {
     } else if (disk != null && disk.exists(ClusterLoop.ID_FILE)) {
       throw new IOException(
           disk.place()
-              + " belongs to a cache cluster: start with the --cache-vnodes that it had."
-              + " For a node alone, put a snapshot of it into an empty directory as dump.rdb");
+              + " belongs to a cache cluster: start it with its original --cache-vnodes. To run"
+              + " standalone, copy one of its snapshots to dump.rdb in an empty directory");
     }
     if (disk != null) {
       Persistence.PersistenceContext context =
@@ -212,7 +212,7 @@ public final class EngineLoop implements RequestHandler {
               engine.databases()),
           new LogLoader(active, EntryMemory.unlimited(config.memory()), clock, randomness, heap));
     } else {
-      Checks.argument(!config.durability().appendOnly(), "without a disk no change can be logged");
+      Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
     }
     limits.share(heap.forClient(), heap::hasRoom); // The replay has no such limits.
     memory.limit();
@@ -252,8 +252,8 @@ public final class EngineLoop implements RequestHandler {
     }
     if (!active.isSaving() && active.saved().failedMs() != 0) {
       throw new IOException(
-          "the append log cannot begin, because its first snapshot failed; the line before has the"
-              + " reason");
+          "cannot start the append-only log because its base snapshot failed; see the previous log"
+              + " message for the reason");
     }
     return true;
   }
@@ -369,12 +369,12 @@ public final class EngineLoop implements RequestHandler {
     if (connection.attachment() instanceof Client client) {
       return client;
     }
-    throw new IllegalStateException("a connection has a client");
+    throw new IllegalStateException("the connection has no client");
   }
 
   /** Opens a client of that database in this process; on any thread. */
   public Inside inside(int database) {
-    Checks.argument(cluster == null, "a node of a cluster serves its sockets alone");
+    Checks.argument(cluster == null, "a cluster node does not support in-process clients");
     return new Inside(this, database);
   }
 
@@ -540,7 +540,8 @@ public final class EngineLoop implements RequestHandler {
       boolean isHalfWritten = engine.isHalfWritten();
       if (isHalfWritten) {
         LOG.warn(
-            "the cache ends within a script: its writes are dropped, and no last snapshot is made");
+            "shutting down during a script: its writes are discarded, and no final snapshot is"
+                + " written");
         journal.abandon();
       }
       script.cutShort(() -> close(sound && !isHalfWritten, done));

@@ -41,7 +41,7 @@ final class EngineReplayer implements Replayer {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              "what is stored has a database %d; start with more databases",
+              "the stored data uses database %d; start the cache with more databases",
               database));
     }
     check.run();
@@ -50,7 +50,7 @@ final class EngineReplayer implements Replayer {
     engine.request(client, request, ignored, timeMs);
     if (ignored.length() > 0 && ignored.array()[0] == '-') {
       throw new IllegalStateException(
-          "what is stored has a request that cannot be repeated: %s (%s)"
+          "cannot replay a stored request: %s (%s)"
               .formatted(
                   request.text(0),
                   new String(ignored.array(), 1, ignored.length() - 1, UTF_8).strip()));

@@ -32,7 +32,7 @@ final class EntryMemory {
   static StoreConfig config(CacheConfig.Memory memory) {
     StoreConfig usual = StoreConfig.defaults();
     Policy policy = Policy.of(memory.policy());
-    Checks.argument(policy != null, "maxmemory-policy: " + memory.policy());
+    Checks.argument(policy != null, "unknown maxmemory-policy: " + memory.policy());
     return new StoreConfig(
         memory.databases(),
         memory.maxBytes(),
@@ -52,8 +52,8 @@ final class EntryMemory {
     long wanted = databases.maxBytes();
     if (wanted > heap.forEntries()) {
       LOG.warn(
-          "maxmemory is {} MB, and the heap has room for {} MB of entries: that is the limit; give"
-              + " the JVM a larger heap (-Xmx)",
+          "maxmemory is {} MB, but the heap has room for only {} MB of entries, so that lower limit"
+              + " applies; give the JVM a larger heap (-Xmx)",
           wanted >> 20,
           heap.forEntries() >> 20);
     }
@@ -65,13 +65,13 @@ final class EntryMemory {
     boolean nearly = databases.usedBytes() > most / 100 * 98;
     if (nearly && !full) {
       LOG.warn(
-          "the entries take all that the heap has for them, {} MB: by the policy {} {}; give the"
-              + " JVM a larger heap (-Xmx)",
+          "entries have filled their share of the heap ({} MB), so under the policy {}, {}; give"
+              + " the JVM a larger heap (-Xmx)",
           most >> 20,
           databases.policy().text(),
           databases.policy().text().equals("noeviction")
-              ? "writes are refused"
-              : "some are evicted");
+              ? "writes are rejected"
+              : "keys are evicted");
     }
     full = nearly || full && databases.usedBytes() > most / 10 * 9;
   }
@@ -95,8 +95,8 @@ final class EntryMemory {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              "the files of the cache hold more than this JVM's heap has room for, %d MB: start it"
-                  + " with a larger one (TRIMARAN_JAVA_OPTS=-Xmx...)",
+              "the cache's files hold more data than fits in the JVM's heap of %d MB: restart with"
+                  + " a larger heap (TRIMARAN_JAVA_OPTS=-Xmx...)",
               Runtime.getRuntime().maxMemory() >> 20));
     }
   }

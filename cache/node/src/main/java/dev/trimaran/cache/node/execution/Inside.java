@@ -43,7 +43,7 @@ public final class Inside implements AutoCloseable {
     byte[] result(Reply reply) {
       if (reply.isSpilled()) {
         reply.clear();
-        reply.error("ERR the reply is larger than an array can be");
+        reply.error("ERR the reply exceeds the maximum array size");
       }
       return firstError != null && isError(reply) ? firstError : bytes(reply);
     }

@@ -27,11 +27,11 @@ final class LogLoader {
 
   private static final CommandException SWITCHING =
       new CommandException(
-          "ERR the append log is only being turned on; try again when that is answered");
+          "ERR the append-only log is still being enabled; try again when that has completed");
 
   private static final CommandException NO_MEMORY =
       new CommandException(
-          "OOM the heap has no room for the keys of the log beside the present ones");
+          "OOM the heap has no room to load the log in addition to the current keys");
 
   private final Persistence persistence;
   private final StoreConfig config;
@@ -86,7 +86,7 @@ final class LogLoader {
       persistence.read(replayer);
     } catch (IOException e) {
       throw new CommandException(
-          "ERR the append log cannot be read, and all keys are as they were: " + e.getMessage());
+          "ERR the append-only log cannot be read, and no keys were changed: " + e.getMessage());
     }
     engine.databases().now(clock.currentTimeMillis());
     return engine.databases();

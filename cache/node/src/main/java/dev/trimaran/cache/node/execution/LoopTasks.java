@@ -13,7 +13,7 @@ record LoopTasks(EventLoop loop) implements Executor {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      Checks.that(loop.isShuttingDown(), "a loop that serves takes work");
+      Checks.that(loop.isShuttingDown(), "only a stopping event loop rejects tasks");
     }
   }
 }

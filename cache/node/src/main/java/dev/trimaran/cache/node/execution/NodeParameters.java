@@ -105,7 +105,7 @@ final class NodeParameters {
   private static String withoutDisk(String text) {
     String value = ParameterType.flag().normal(text);
     if (value.equals("yes")) {
-      throw new IllegalArgumentException("this cache was started without a directory to log to");
+      throw new IllegalArgumentException("this cache was started without a data directory");
     }
     return value;
   }

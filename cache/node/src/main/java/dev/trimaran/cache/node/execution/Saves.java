@@ -29,7 +29,7 @@ final class Saves {
   private static final CommandException NO_DISK =
       new CommandException("ERR this cache has no directory to save to");
   private static final CommandException FAILED =
-      new CommandException("ERR the snapshot failed; the log of the server has the reason");
+      new CommandException("ERR the snapshot failed; see the server log for the reason");
 
   private final CacheShutdown shutdown;
   private final Supplier<@Nullable Connection> current;
@@ -55,15 +55,15 @@ final class Saves {
   void register(CommandTable table) {
     table.add(
         spec("save", 1, Flag.NO_MULTI)
-            .does("Writes a snapshot, and answers when it is durable.", "")
+            .does("Writes a snapshot and replies when it is durable.", "")
             .runs(this::save));
     table.add(
         spec("bgsave", -1)
-            .does("Begins to write a snapshot.", "[SCHEDULE]")
+            .does("Starts writing a snapshot in the background.", "[SCHEDULE]")
             .runs(this::saveBehind));
     table.add(
         spec("bgrewriteaof", 1)
-            .does("Begins to write a snapshot, which makes the append log short.", "")
+            .does("Compacts the append-only log by writing a snapshot in the background.", "")
             .runs(call -> {
               begins(
                   call,
@@ -76,7 +76,7 @@ final class Saves {
             .arity(1)
             .flags(Flag.LOADING, Flag.STALE, Flag.FAST)
             .group(Group.SERVER, "1.0.0")
-            .does("Returns when the last good snapshot began.", "")
+            .does("Returns the Unix time at which the last successful snapshot started.", "")
             .runs(call -> call.reply().integer(required().saved().lastMs() / 1000)));
   }
 

@@ -89,7 +89,7 @@ final class TextFiles {
   void restore(CacheEngine engine) throws IOException {
     if (read(Users.FILE) != null) {
       run(engine, Arguments.of("ACL", "LOAD"), Users.FILE);
-      LOG.info("the users are those of {}/{}", disk.place(), Users.FILE);
+      LOG.info("loaded the users from {}/{}", disk.place(), Users.FILE);
     }
     String parameters = read(Parameters.FILE);
     if (parameters == null) {
@@ -124,7 +124,7 @@ final class TextFiles {
     engine.close(client);
     if (answer.startsWith("-")) {
       throw new IOException(
-          "%s/%s is not as it was written: %s; correct the line. Moving the file away drops %s"
+          "%s/%s is invalid: %s; correct the line, or remove the file and lose %s"
               .formatted(
                   disk.place(),
                   where,

@@ -233,13 +233,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       int length = read.readableBytes();
       listener.traffic().read(length);
       if ((long) queryBytes() + length > listener.limits().queryBytes()) {
-        giveUp("a client exceeded the limit of its query buffer and is closed");
+        giveUp("closing a client that exceeded its query buffer limit");
         return;
       }
       Input into = input == null ? listener.inputs().borrow() : input;
       input = into;
       if (!listener.inputs().reserve(into, length, parser.expected())) {
-        giveUp("there is no memory for the request of a client, which is closed");
+        giveUp("closing a client because there is no memory for its request");
         return;
       }
       read.readBytes(into.array(), into.end(), length);
@@ -393,7 +393,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       return;
     }
     if (reply.isSpilled()) {
-      listener.log().info("a reply to a client would take too much memory; the client is closed");
+      listener.log().info("closing a client because its reply would use too much memory");
       listener.traffic().closedForOutput();
       reply.clear();
       kill();
@@ -469,10 +469,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private UnsentReplies unsent() {
-    return Objects.requireNonNull(unsent, "the connection is open");
+    return Objects.requireNonNull(unsent, "the connection is not open yet");
   }
 
   private Channel channel() {
-    return Objects.requireNonNull(context, "the connection is open").channel();
+    return Objects.requireNonNull(context, "the connection is not open yet").channel();
   }
 }

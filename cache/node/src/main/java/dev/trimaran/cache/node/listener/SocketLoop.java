@@ -48,7 +48,7 @@ public final class SocketLoop extends SingleThreadIoEventLoop {
 
   /** Reads what is ready and runs the tasks, once and without waiting. */
   void turn() {
-    Checks.that(!reading, "a turn of the loop begins in a task");
+    Checks.that(!reading, "a nested event loop iteration must start from a task");
     execute(() -> {}); // A loop with a task does not wait for sockets.
     runIo();
     runAllTasks();

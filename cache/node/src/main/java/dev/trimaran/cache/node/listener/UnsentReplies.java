@@ -48,7 +48,9 @@ final class UnsentReplies {
     try {
       out = ctx.alloc().directBuffer(reply.length());
     } catch (OutOfMemoryError e) { // of memory beside the heap: nothing was begun
-      listener.log().warn("there is no memory for a reply; its client is closed: {}", e.toString());
+      listener
+          .log()
+          .warn("closing a client because there is no memory for its reply: {}", e.toString());
       listener.traffic().closedForOutput();
       reply.clear();
       return false;
@@ -99,7 +101,9 @@ final class UnsentReplies {
     stuckBytes = now;
     boolean stuck = nowNanos - stuckSinceNanos > listener.limits().stuckSeconds() * 1_000_000_000L;
     if (stuck) {
-      listener.log().info("a client takes none of its replies, {} bytes, and is closed", now);
+      listener
+          .log()
+          .info("closing a client that is not reading its replies ({} bytes unsent)", now);
       listener.traffic().closedForOutput();
     }
     return stuck;

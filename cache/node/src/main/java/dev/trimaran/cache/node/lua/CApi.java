@@ -127,7 +127,7 @@ final class CApi {
     try {
       long locale =
           (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, arena.allocateFrom("C").address(), 0L);
-      Checks.that(locale != 0, "the C library has the locale C");
+      Checks.that(locale != 0, "the C locale is available");
       long _ = (long) USE_LOCALE.invokeExact(locale);
     } catch (Throwable e) {
       throw failed(e);
@@ -271,6 +271,6 @@ final class CApi {
   }
 
   private static RuntimeException failed(Throwable cause) {
-    return new IllegalStateException("a call of Lua's C API has failed", cause);
+    return new IllegalStateException("a call to Lua's C API failed", cause);
   }
 }

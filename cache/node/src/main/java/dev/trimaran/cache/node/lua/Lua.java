@@ -296,7 +296,7 @@ final class Lua implements AutoCloseable {
     inLua = false;
     thread = main;
     if (bug != null) {
-      throw new IllegalStateException("a function that a script has called has failed", bug);
+      throw new IllegalStateException("a host function called by a script failed", bug);
     }
     return status;
   }
@@ -314,7 +314,7 @@ final class Lua implements AutoCloseable {
   /** Counts work of a function in Java; fails once the watchdog has ended the script. */
   void worked(long bytes) {
     if (!goesOnAfter(bytes)) {
-      throw LuaError.of("the script was ended");
+      throw LuaError.of("the script was aborted");
     }
   }
 

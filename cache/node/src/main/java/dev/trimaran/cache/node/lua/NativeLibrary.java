@@ -74,7 +74,7 @@ final class NativeLibrary {
 
   private static CommandException failure(String reason, String remedy) {
     return new CommandException(
-        "ERR scripts cannot run, because Lua's library does not load: %s. %s"
+        "ERR scripts cannot run because the Lua library cannot be loaded: %s. %s"
             .formatted(reason, remedy));
   }
 
@@ -143,7 +143,7 @@ final class NativeLibrary {
       throw new IOException("memfd_create cannot be called", e);
     }
     if (descriptor < 0) {
-      throw new IOException("memfd_create has failed");
+      throw new IOException("memfd_create failed");
     }
     String path = "/proc/self/fd/" + descriptor;
     Files.write(Path.of(path), library);

@@ -50,7 +50,7 @@ final class ReplyPusher {
       }
       case '%', '~' -> pairs(kind == '%', (int) Numbers.parse(array, from, length));
       case '=' -> verbatim((int) Numbers.parse(array, from, length));
-      default -> throw new InvariantViolation("a reply begins with its type, not " + kind);
+      default -> throw new InvariantViolation("unknown reply type " + kind);
     }
   }
 
@@ -94,7 +94,7 @@ final class ReplyPusher {
       } else {
         lua.push(true);
       }
-      Checks.that(lua.type(-2) != Lua.NIL, "no command has null as a key");
+      Checks.that(lua.type(-2) != Lua.NIL, "no reply has a null map key");
       lua.set(-3);
     }
     lua.setField(isMap ? "map" : "set");

@@ -96,7 +96,7 @@ final class Sandbox implements AutoCloseable {
 
   private void expect(int status) {
     if (status != Lua.OK) {
-      throw new InvariantViolation("the sandbox opens: " + lua.text(-1));
+      throw new InvariantViolation("cannot initialize the sandbox: " + lua.text(-1));
     }
   }
 
@@ -117,7 +117,8 @@ final class Sandbox implements AutoCloseable {
   /** Pushes the function of some code. */
   private void compile(byte[] code, String source, String errorPrefix) {
     if (code.length > 0 && code[0] == COMPILED) {
-      throw new CommandException(errorPrefix + "compiled Lua is refused; send the source");
+      throw new CommandException(
+          errorPrefix + "compiled Lua is not accepted; send the source code");
     }
     int status = lua.load(code, source);
     if (status != Lua.OK) {
@@ -256,7 +257,7 @@ final class Sandbox implements AutoCloseable {
   private String outOfMemory() {
     return "OOM scripts need more memory than 'script-max-memory' allows ("
         + memory.maxBytes()
-        + " bytes), or than the heap has";
+        + " bytes) or than is free on the heap";
   }
 
   /** Empties the stack; and the garbage of one script must not take the room of the next. */

@@ -29,7 +29,7 @@ public record CacheConfig(
   public CacheConfig {
     Checks.argument(
         Set.of("no", "local", "yes").contains(debugCommand),
-        "DEBUG is for no, local or yes, not " + debugCommand);
+        "the DEBUG command setting must be no, local or yes, not " + debugCommand);
   }
 
   /** Without {@code DEBUG}. */
@@ -58,8 +58,8 @@ public record CacheConfig(
 
     public Listeners {
       addresses = List.copyOf(addresses);
-      Checks.argument(maxClients > 0, "at least one client may connect");
-      Checks.argument(idleSeconds >= 0, "a time to be idle is not negative");
+      Checks.argument(maxClients > 0, "maxClients must be at least 1");
+      Checks.argument(idleSeconds >= 0, "the idle timeout must not be negative");
     }
   }
 
@@ -80,10 +80,13 @@ public record CacheConfig(
   public record Memory(long maxBytes, String policy, int databases) {
 
     public Memory {
-      Checks.argument(maxBytes >= 0, "a limit is not negative");
+      Checks.argument(maxBytes >= 0, "the memory limit must not be negative");
       Checks.argument(
           databases >= 1 && databases <= StoreConfig.MOST_DATABASES,
-          "databases: 1 to " + StoreConfig.MOST_DATABASES + ", not " + databases);
+          "the number of databases must be from 1 to "
+              + StoreConfig.MOST_DATABASES
+              + ", not "
+              + databases);
     }
   }
 

@@ -21,13 +21,14 @@ public record SavePoint(long seconds, long changes) {
     List<SavePoint> points = new ArrayList<>();
     String[] words = text.isBlank() ? new String[0] : text.strip().split("\\s+");
     if (words.length % 2 != 0) {
-      throw new IllegalArgumentException("seconds and changes come in pairs");
+      throw new IllegalArgumentException("save points must be pairs of seconds and changes");
     }
     for (int i = 0; i < words.length; i += 2) {
       long seconds = Long.parseLong(words[i]);
       long changes = Long.parseLong(words[i + 1]);
       if (seconds < 1 || changes < 0) {
-        throw new IllegalArgumentException("seconds are at least 1, changes not negative");
+        throw new IllegalArgumentException(
+            "seconds must be at least 1, and changes must not be negative");
       }
       points.add(new SavePoint(seconds, changes));
     }

@@ -107,7 +107,7 @@ final class Batch implements EntryRequests.Sink {
     if (array.length - end < more) {
       long needed = (long) end + more;
       if (needed > MAX_BYTES) {
-        throw new OutOfMemoryError("a burst of requests is larger than an array can be");
+        throw new OutOfMemoryError("a burst of requests exceeds the maximum array size");
       }
       array = Arrays.copyOf(array, (int) Math.min(MAX_BYTES, Math.max(needed, 2L * array.length)));
     }

@@ -11,8 +11,8 @@ public final class DamagedFileException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private static final String REMEDY =
-      "Changes that were acknowledged may be lost if it were cut. Restore the file from a copy. To"
-          + " start with an empty cache instead, move the files cache-* and any dump.rdb out of ";
+      "Truncating it could lose acknowledged changes. Restore the file from a backup. To start with"
+          + " an empty cache instead, move the files cache-* and any dump.rdb out of ";
 
   private final String file;
   private final long offset;

@@ -101,7 +101,7 @@ final class FrameReader {
     windowStart = position;
     windowLength = file.read(position, into);
     if (windowLength < length) {
-      throw new IOException(file.path() + " has become shorter while it was read");
+      throw new IOException(file.path() + " was truncated while it was being read");
     }
     return 0;
   }

@@ -20,7 +20,7 @@ record ObsoleteFiles(Disk disk) {
         }
       }
     } catch (IOException e) {
-      LOG.warn("old files were not deleted", e);
+      LOG.warn("cannot delete obsolete files", e);
     }
   }
 
@@ -39,7 +39,7 @@ record ObsoleteFiles(Disk disk) {
           if (failure == null) {
             obsolete.forEach(this::delete);
           } else {
-            LOG.warn("old files were not deleted", failure);
+            LOG.warn("cannot delete obsolete files", failure);
           }
         });
   }
@@ -50,7 +50,7 @@ record ObsoleteFiles(Disk disk) {
         Disk.IoQueue.BULK,
         failure -> {
           if (failure != null) {
-            LOG.warn("{} is of no use any more and was not deleted", name, failure);
+            LOG.warn("cannot delete the obsolete file {}", name, failure);
           }
         });
   }

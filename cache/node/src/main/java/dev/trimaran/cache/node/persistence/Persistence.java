@@ -89,7 +89,7 @@ public final class Persistence {
     obsoleteFiles.delete(found.obsolete());
     if (generation > 0) {
       LOG.info(
-          "restored generation {}: {} requests of the log, in {} ms",
+          "restored generation {}: replayed {} logged requests in {} ms",
           generation,
           found.requests(),
           (clock.nanoTime() - began) / 1_000_000);
@@ -332,10 +332,10 @@ public final class Persistence {
       boolean before = full;
       full = disk.usableBytes() < RESERVE_BYTES;
       if (full && !before && log.isOpen()) {
-        LOG.error("the disk is almost full: writes are refused until there is room again");
+        LOG.error("the disk is almost full: writes are rejected until space is freed");
       }
     } catch (IOException e) {
-      LOG.warn("how much room the disk has is unknown", e);
+      LOG.warn("cannot determine the free disk space", e);
     }
   }
 
@@ -373,7 +373,7 @@ public final class Persistence {
 
   /** Writes and syncs the log, and ends. {@code done} is called on any thread. */
   public void close(Runnable done, Consumer<Throwable> onFailure) {
-    run.abandon("the node stops");
+    run.abandon("the node is shutting down");
     log.close(failure -> {
       if (failure != null) {
         onFailure.accept(failure);
@@ -421,7 +421,7 @@ public final class Persistence {
   }
 
   private void failed(IOException e) {
-    LOG.error("a snapshot failed, what was safe before still is", e);
+    LOG.error("a snapshot failed; previously persisted data is not affected", e);
     saved = saved.badly(clock.currentTimeMillis());
     if (!hasBase) {
       long abandoned = generation;

@@ -85,7 +85,7 @@ final class RdbStream {
     at = 0;
     end = file.read(position, ByteBuffer.wrap(window));
     if (end <= 0) {
-      throw damaged("it ends too early");
+      throw damaged("unexpected end of file");
     }
   }
 
@@ -141,7 +141,7 @@ final class RdbStream {
       case 1 -> (first & 0x3F) << 8 | one();
       default -> {
         if (first != 0x80 && first != 0x81) {
-          throw damaged("a length is none");
+          throw damaged("invalid length encoding");
         }
         yield first == 0x80
             ? Integer.reverseBytes((int) fixed(4)) & 0xFFFF_FFFFL
@@ -180,7 +180,7 @@ final class RdbStream {
 
   private int size(long length) throws IOException {
     if (length < 0 || length > MOST_BYTES) {
-      throw damaged("a string is longer than one can be");
+      throw damaged("a string exceeds the maximum length");
     }
     return (int) length;
   }
@@ -332,8 +332,8 @@ final class RdbStream {
 
   private IOException damaged(String why) {
     return new IOException(
-        "%s cannot be read, at offset %s: %s; put a sound one in its place, or move it away to begin"
+        "%s cannot be read at offset %s: %s; replace it with an intact copy, or move it away to"
                 .formatted(fullName, position + at, why)
-            + " with an empty cache");
+            + " start with an empty cache");
   }
 }

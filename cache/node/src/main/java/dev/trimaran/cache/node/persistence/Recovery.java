@@ -91,7 +91,10 @@ final class Recovery {
       snapshot = snapshot(Layout.snapshot(snapshots.lastKey()));
       if (snapshot.generation() != snapshots.lastKey()) {
         throw new DamagedFileException(
-            disk, Layout.snapshot(snapshots.lastKey()), 0, "it is of another generation");
+            disk,
+            Layout.snapshot(snapshots.lastKey()),
+            0,
+            "its header names a different generation");
       }
       obsolete.addAll(snapshots.headMap(snapshot.generation()).values());
       obsolete.addAll(logs.headMap(snapshot.generation()).values());
@@ -179,7 +182,7 @@ final class Recovery {
               disk,
               Layout.log(last.generation()),
               last.end(),
-              "a frame is unreadable, and a log follows");
+              "a frame is unreadable, and a later log exists");
         }
         last = frames(name, generation, reader);
         read.add(last);
@@ -210,7 +213,7 @@ final class Recovery {
     boolean follows = header.continued() == expected;
     if (!follows) {
       throw new DamagedFileException(
-          disk, Layout.log(generation), 0, "the log that it goes on from is missing");
+          disk, Layout.log(generation), 0, "the preceding log is missing");
     }
     return true;
   }
@@ -220,7 +223,8 @@ final class Recovery {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "%s has format version %d, this release reads %d; start the release that wrote it",
+              "%s has format version %d, but this release reads version %d; start the release that"
+                  + " wrote it",
               disk.describe(name),
               header.version(),
               Layout.VERSION));
@@ -259,7 +263,9 @@ final class Recovery {
           disk,
           name,
           end,
-          "a frame is unreadable, and one at offset " + later + " was written when it was safe");
+          "a frame is unreadable, although the frame at offset "
+              + later
+              + " shows that it had been synced");
     }
   }
 }

@@ -53,8 +53,8 @@ final class RedisFile {
     if (!disk.exists(NAME)) {
       if (isWanted && !disk.list(LOGS).isEmpty()) {
         LOG.warn(
-            "{}/{} is an append log of Redis, which is not read; let Redis SAVE, and put its {}"
-                + " here",
+            "{}/{} is a Redis append-only log, which cannot be imported; run SAVE in Redis and copy"
+                + " its {} here",
             disk.place(),
             LOGS,
             NAME);
@@ -63,7 +63,7 @@ final class RedisFile {
     }
     if (!isWanted) {
       LOG.info(
-          "{}/{} is not read: the cache has files of its own (cache-*), which are newer for it",
+          "{}/{} is not read because the cache's own files (cache-*) take precedence",
           disk.place(),
           NAME);
       return false;
@@ -76,7 +76,7 @@ final class RedisFile {
         new RedisFile(new RdbStream(file, disk.describe(NAME)), target, nowMs).read(disk.place());
       } else {
         Recovery.readCopy(disk, NAME, target);
-        LOG.info("the cache begins with its snapshot in {}/{}", disk.place(), NAME);
+        LOG.info("loaded a Trimaran snapshot from {}/{}", disk.place(), NAME);
       }
       return true;
     } finally {
@@ -147,11 +147,11 @@ final class RedisFile {
   }
 
   private void logResult(String place) {
-    LOG.info("the cache begins with {} keys of Redis's {}/{}", keys, place, NAME);
+    LOG.info("imported {} keys from the Redis snapshot {}/{}", keys, place, NAME);
     if (skipped > 0) {
       LOG.warn(
-          "not read from {}, for the cache has no values of their type (such as modules): {} of"
-              + " its keys, such as {}",
+          "skipped keys in {} whose types are unsupported (such as module types): {} in total,"
+              + " including {}",
           NAME,
           skipped,
           unread);

@@ -98,7 +98,7 @@ final class SnapshotRun {
     overtaken = false;
     if (due) {
       abandoning = true;
-      abandon("the databases were emptied or exchanged meanwhile");
+      abandon("a database was flushed or swapped during the snapshot");
       abandoning = false;
       listener.overtaken();
     }

@@ -35,7 +35,7 @@ final class SnapshotSchedule {
     for (SavePoint point : points) {
       if (changes >= Math.max(1, point.changes())
           && nowMs - saved.lastMs() > TimeUnit.SECONDS.toMillis(point.seconds())) {
-        LOG.info("{} changes in {} s: a snapshot is begun", changes, point.seconds());
+        LOG.info("{} changes in {} s: starting a snapshot", changes, point.seconds());
         return true;
       }
     }
@@ -46,7 +46,8 @@ final class SnapshotSchedule {
   boolean isLong(SnapshotStats saved, long logBytes) {
     boolean isLong = growth.isPassed(saved.bytes(), logBytes);
     if (isLong) {
-      LOG.info("a log of {} bytes on a snapshot of {}: the next is begun", logBytes, saved.bytes());
+      LOG.info(
+          "the log has {} bytes and its snapshot {}: starting a snapshot", logBytes, saved.bytes());
     }
     return isLong;
   }

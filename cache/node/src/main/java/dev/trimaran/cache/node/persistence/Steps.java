@@ -94,7 +94,8 @@ final class Steps {
       ended(step, outcome.join());
     }
     if (failed || isFull()) {
-      throw new IOException("the append log cannot be written now");
+      throw new IOException(
+          "the append-only log cannot be written because the disk is full or has failed");
     }
   }
 
@@ -137,14 +138,14 @@ final class Steps {
     running = null;
     if (failure instanceof DiskFullException && closing == null) {
       if (!isFull()) {
-        LOG.error("the disk is full: writes are refused until there is room again", failure);
+        LOG.error("the disk is full: writes are rejected until space is freed", failure);
       }
       withoutRoom = step;
     } else if (failure != null) {
       failed(failure);
     } else {
       if (isFull()) {
-        LOG.info("the disk has room again, and the append log has all that was changed");
+        LOG.info("disk space is available again, and no changes to the append-only log were lost");
       }
       withoutRoom = null;
       step.then().run();
