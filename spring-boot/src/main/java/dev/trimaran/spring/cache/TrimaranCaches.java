@@ -14,10 +14,12 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.CacheManager;
 
-/** Spring's caches, each of which begins when it is asked for. They share one limit in bytes. */
+/**
+ * A {@link CacheManager} that creates each cache on first use. All caches share one memory limit.
+ */
 public final class TrimaranCaches implements CacheManager, AutoCloseable {
 
-  /** So many there may be. */
+  /** The maximum number of caches. */
   static final int MAX_CACHES = 256;
 
   private final Codec<Object> keys = new KeyCodec();
@@ -28,9 +30,11 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
   private final ConcurrentMap<String, TrimaranCache> caches = new ConcurrentHashMap<>();
 
   /**
-   * @param maxBytes of all caches together
-   * @param timeToLive of the caches that the map does not name, null for entries that stay
-   * @param timesToLive by the names of caches
+   * Creates the manager and starts its embedded cache.
+   *
+   * @param maxBytes the memory limit for all caches combined
+   * @param timeToLive the default TTL, or null if entries never expire by default
+   * @param timesToLive TTL overrides, by cache name
    */
   TrimaranCaches(
       Codec<Object> values,
@@ -78,7 +82,7 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
     return List.copyOf(caches.keySet());
   }
 
-  /** What all caches together have done and hold; a second old at most. */
+  /** Returns the combined statistics of all caches, at most one second old. */
   public CacheStats stats() {
     return node.stats();
   }

@@ -8,13 +8,18 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.serializer.DefaultDeserializer;
 
-/** Writes values with {@link ValueOutput}. They are copies, so nobody changes what is cached. */
+/**
+ * Serializes values with {@link ValueOutput}. Callers get copies, so they cannot modify a cached
+ * value.
+ */
 final class ValueCodec implements Codec<Object> {
 
   private final DefaultDeserializer reader;
 
   /**
-   * @param classes of the application, null for those of the thread
+   * Creates the codec.
+   *
+   * @param classes the application's class loader, or null to use the default
    */
   ValueCodec(@Nullable ClassLoader classes) {
     reader = new DefaultDeserializer(classes);

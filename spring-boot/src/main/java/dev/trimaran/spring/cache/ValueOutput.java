@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Java serialization that also writes plain values that are not {@link Serializable}: records,
- * optionals, paths, and the JDK's views of collections. Each is replaced by a serializable stand-in
- * that resolves to an equal value when it is read. The bytes never leave the process.
+ * Java serialization that also supports simple values that are not {@link Serializable}: records,
+ * optionals, paths, and the JDK's collection views. Each is replaced by a serializable proxy that
+ * resolves to an equal value when it is read. The bytes never leave the process.
  */
 final class ValueOutput extends ObjectOutputStream {
 
@@ -67,7 +67,9 @@ final class ValueOutput extends ObjectOutputStream {
     return new Recipe(() -> Optional.ofNullable(held));
   }
 
-  /** Copies what {@code subList}, {@code keySet}, {@code values} and {@code entry} return. */
+  /**
+   * Copies the views returned by {@code subList}, {@code keySet}, {@code values} and {@code entry}.
+   */
   private static Object copyOfView(Object view) {
     return switch (view) {
       case Set<?> set -> new LinkedHashSet<>(set);

@@ -11,7 +11,7 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
 
-/** The health of all event logs, {@code eventLog} in Actuator's answer. */
+/** Adds a health indicator for all event logs, which Actuator reports as {@code eventLog}. */
 @AutoConfiguration(after = EventStoreAutoConfiguration.class)
 @ConditionalOnClass({EventLog.class, ConditionalOnEnabledHealthIndicator.class})
 @ConditionalOnBean(EventLog.class)

@@ -6,7 +6,10 @@ import dev.trimaran.events.toolkit.log.Read;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** An event log is up when it can say where it ends now; a cluster needs a majority for that. */
+/**
+ * Reports an event log as up if an up-to-date read of its last position succeeds. In a cluster,
+ * this requires a majority of the nodes.
+ */
 final class EventLogHealthIndicator extends AbstractHealthIndicator {
 
   private static final Read LAST = Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate();

@@ -9,14 +9,17 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
-/** Opens the event log that the properties describe. A value that is wrong is named as theirs. */
+/**
+ * Opens the event log that the properties describe. An invalid value is reported with the name of
+ * its property.
+ */
 final class EventLogs {
 
   private static final String PREFIX = "trimaran.events.";
 
   private EventLogs() {}
 
-  /** Of a class of its own: only one of the two libraries may be there. */
+  /** A separate class, so that the remote client library is loaded only when it is used. */
   static final class Remote {
 
     private Remote() {}
@@ -52,7 +55,7 @@ final class EventLogs {
     }
   }
 
-  /** As the other. */
+  /** A separate class, so that the embedded store library is loaded only when it is used. */
   static final class Embedded {
 
     private Embedded() {}

@@ -26,9 +26,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * The event log by the properties; over it and the application's {@link EventSerializer} the event
- * store; over that and the application's database the projector. Beans that define projections and
- * processes run with the application.
+ * Auto-configures the event store beans. The {@link EventLog} is created from the properties. The
+ * {@link EventStore} combines it with the application's {@link EventSerializer}, and the {@link
+ * Projector} combines the store with the application's database. Projection and process definition
+ * beans are started and stopped with the application.
  */
 @AutoConfiguration(
     afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
@@ -57,7 +58,10 @@ class EventStoreAutoConfiguration {
     return EventLogs.Embedded.start(directory);
   }
 
-  /** The default of an application that has events, like Spring Boot's embedded database. */
+  /**
+   * Falls back to an in-memory log if the application defines events, like Spring Boot's embedded
+   * database.
+   */
   @Bean
   @ConditionalOnMissingBean
   @ConditionalOnBean(EventSerializer.class)
@@ -71,7 +75,7 @@ class EventStoreAutoConfiguration {
     return new MemoryEventLog();
   }
 
-  /** The log is a bean that is closed by itself. */
+  /** Has no destroy method, because the log is a separate bean that Spring closes. */
   @Bean(destroyMethod = "")
   @ConditionalOnMissingBean
   @ConditionalOnSingleCandidate(EventLog.class)

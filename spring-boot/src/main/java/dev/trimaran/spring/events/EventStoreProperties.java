@@ -8,19 +8,21 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where the event store is: in a cluster, in a directory of this process, or in memory.
+ * Properties for the event store, which can be a remote cluster, an embedded store, or in memory.
  *
- * @param endpoints Nodes of a cluster, host:port each; not all need be named.
- * @param directory Directory of an event store inside this process, in place of endpoints.
- * @param username User that the cluster knows, where it asks for a login.
- * @param password Password of that user.
- * @param tls Whether the cluster is reached with TLS.
- * @param tlsCa File of certificates in PEM that sign those of the nodes; without it, those that the
- *     JVM trusts.
- * @param timeout How long a call to the cluster may take, all attempts together.
- * @param inMemory Whether to keep events in memory, in a store of this application context alone.
- *     Overrides endpoints and directory; meant for tests.
- * @param autoStart Whether to run the beans of type Projection and ProcessDefinition.
+ * @param endpoints Addresses of cluster nodes, each as host:port. The list does not have to include
+ *     every node.
+ * @param directory Data directory of an event store embedded in this process. Cannot be combined
+ *     with endpoints.
+ * @param username User name, if the cluster requires authentication.
+ * @param password Password for the user.
+ * @param tls Whether to connect to the cluster with TLS.
+ * @param tlsCa PEM file with the CA certificates used to verify the nodes. Defaults to the JVM's
+ *     trust store.
+ * @param timeout Total timeout of a call to the cluster, including all retries.
+ * @param inMemory Whether to keep events in memory, in a store private to this application context.
+ *     Overrides endpoints and directory. Intended for tests.
+ * @param autoStart Whether to start Projection and ProcessDefinition beans automatically.
  */
 @ConfigurationProperties(prefix = "trimaran.events", ignoreUnknownFields = false)
 record EventStoreProperties(

@@ -17,14 +17,14 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
 /**
- * What to do when an application needs an event store and has none. Spring Boot alone would suggest
- * to define the bean, where a property is missing.
+ * Explains how to fix a missing event store bean. Spring Boot's default advice is to define the
+ * bean, although the usual cause is a missing property.
  */
 @Order(0)
 final class MissingEventStoreAnalyzer
     extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-  /** By name, for the toolkit may not be there. */
+  /** Class names instead of classes, because the toolkit may not be on the class path. */
   private static final Set<String> TYPES =
       Set.of(
           "dev.trimaran.events.toolkit.log.EventLog",

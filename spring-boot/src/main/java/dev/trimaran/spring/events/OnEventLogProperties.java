@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Whether properties say where the events are. */
+/** Matches if the properties specify an event store. */
 final class OnEventLogProperties extends SpringBootCondition {
 
   private static final ConditionMessage.Builder MESSAGE =
@@ -29,8 +29,8 @@ final class OnEventLogProperties extends SpringBootCondition {
   }
 
   /**
-   * Whether no property asks for a durable store. Credentials without endpoints are a mistake,
-   * which a store in memory would hide, and so is {@code in-memory=false} alone.
+   * Matches if no property suggests a durable store. Credentials without endpoints are a mistake
+   * that an in-memory store would hide, and so is {@code in-memory=false} on its own.
    */
   static final class None extends SpringBootCondition {
     @Override

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Meters of projections, or of processes. The gauges {@code behind} and {@code stuck} are {@code
- * NaN} while another program runs the projection, so that a standby raises no alarm.
+ * The meters for projections or process managers. The gauges {@code behind} and {@code stuck} are
+ * {@code NaN} while another instance is the active one, so that a standby does not trigger alerts.
  */
 final class ProgressMeters {
 
@@ -20,7 +20,9 @@ final class ProgressMeters {
   private final Map<String, Meters> meters = new ConcurrentHashMap<>();
 
   /**
-   * @param kind {@code projection} or {@code process}: the tag, and part of the meters' names
+   * Creates the meters.
+   *
+   * @param kind {@code projection} or {@code process}, used as the tag key and in the meter names
    */
   private ProgressMeters(MeterRegistry registry, String kind) {
     this.registry = registry;

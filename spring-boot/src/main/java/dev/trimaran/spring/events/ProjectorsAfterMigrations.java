@@ -9,10 +9,12 @@ import org.springframework.util.StringUtils;
 
 /**
  * Makes every {@link Projector} bean depend on Flyway, Liquibase and {@code schema.sql}. Flyway
- * rejects a database that has tables but no migration history, so a projection must not be first.
+ * rejects a database that has tables but no migration history, so projections must not create their
+ * tables first.
  *
- * <p>This is what {@code @DependsOnDatabaseInitialization} does, extended to the application's own
- * projectors. It is not ordered, so it runs after Spring Boot has marked the initializers.
+ * <p>This has the same effect as {@code @DependsOnDatabaseInitialization}, but also covers
+ * projectors that the application defines. The post-processor has no order, so it runs after Spring
+ * Boot has marked the initializers.
  */
 final class ProjectorsAfterMigrations implements BeanFactoryPostProcessor {
 

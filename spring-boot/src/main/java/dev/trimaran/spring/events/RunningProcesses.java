@@ -8,8 +8,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs a worker for every {@link ProcessDefinition} bean while the application runs, except for
- * those that have a {@link ProcessWorker} bean. Inject it to inspect or retry stuck processes.
+ * Runs a worker for every {@link ProcessDefinition} bean for the lifetime of the application,
+ * unless the definition already has a {@link ProcessWorker} bean. Inject this bean to inspect or
+ * retry stuck processes.
  */
 public final class RunningProcesses implements SmartLifecycle {
 
@@ -33,9 +34,10 @@ public final class RunningProcesses implements SmartLifecycle {
   }
 
   /**
-   * The worker of the process definition with this name, until the application stops.
+   * Returns the worker for the process definition with the given name. The worker is valid until
+   * the application stops.
    *
-   * @throws IllegalStateException when this bean does not run it
+   * @throws IllegalStateException if this bean is not running that definition
    */
   public ProcessWorker<?, ?> get(String process) {
     return runs.get(process);

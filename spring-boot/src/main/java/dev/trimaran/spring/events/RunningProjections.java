@@ -10,8 +10,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs every {@link Projection} bean with {@link Projector#async} while the application runs,
- * except those that the application has started itself. Inject it to wait for a read model:
+ * Runs every {@link Projection} bean with {@link Projector#async} for the lifetime of the
+ * application, unless the application has already started that projection itself. Inject this bean
+ * to wait for a read model:
  *
  * <pre>{@code
  * projections.get("balances").await(decision.position(), Duration.ofSeconds(2));
@@ -26,7 +27,7 @@ public final class RunningProjections implements SmartLifecycle {
   private final boolean autoStart;
   private final Runs<RunningProjection> runs = new Runs<>("projection", RunningProjection::close);
 
-  /** The names that this bean has started, which it starts again after a stop. */
+  /** The names of the projections that this bean has started, and will restart after a stop. */
   private final Set<String> managed = new HashSet<>();
 
   RunningProjections(
@@ -39,9 +40,9 @@ public final class RunningProjections implements SmartLifecycle {
   }
 
   /**
-   * The run of the projection with this name, until the application stops.
+   * Returns the running projection with the given name. It is valid until the application stops.
    *
-   * @throws IllegalStateException when this bean does not run it
+   * @throws IllegalStateException if this bean is not running that projection
    */
   public RunningProjection get(String projection) {
     return runs.get(projection);

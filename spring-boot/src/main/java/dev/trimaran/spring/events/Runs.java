@@ -10,14 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The running projections, or the running processes, of an application context by name. They can be
- * started again after a stop, because Spring pauses the cached contexts of a test suite.
+ * The running projections or process workers of an application context, by name. They can be
+ * restarted after a stop, because Spring pauses the cached contexts of a test suite.
  *
- * @param <R> the type of one run
+ * @param <R> the type of a running projection or worker
  */
 final class Runs<R> {
 
-  /** The lifecycle phase: started before the web server accepts requests, stopped after it. */
+  /**
+   * The lifecycle phase, which starts before the web server accepts requests and stops after the
+   * web server.
+   */
   static final int PHASE = 0;
 
   private final String kind;
@@ -26,7 +29,9 @@ final class Runs<R> {
   private volatile boolean running;
 
   /**
-   * @param kind {@code projection} or {@code process}, for messages
+   * Creates an empty collection.
+   *
+   * @param kind {@code projection} or {@code process}, for error messages
    */
   Runs(String kind, Consumer<R> close) {
     this.kind = kind;

@@ -1,4 +1,4 @@
-/** The event store as beans, from the properties {@code trimaran.events.*}. */
+/** Auto-configures the event store from the {@code trimaran.events.*} properties. */
 @NullMarked
 package dev.trimaran.spring.events;
 

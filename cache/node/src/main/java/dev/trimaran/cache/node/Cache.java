@@ -24,9 +24,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A cache in this process: a whole node with a typed API, and on request with a port for Redis
- * clients too. Both use the same data, that of database 0. Any number of threads may call it; each
- * call waits for the node's loop.
+ * An embedded cache: a complete cache node with a typed Java API. It can optionally listen on a TCP
+ * port for Redis clients, which share the data in database 0. This class is thread-safe. Each call
+ * blocks until the node's event loop has executed it.
  *
  * <pre>{@code
  * try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings())) {
@@ -35,10 +35,12 @@ import java.util.function.UnaryOperator;
  * }
  * }</pre>
  *
- * <p>A call that the node rejects throws an {@link IllegalStateException} with Redis's text; so
- * does every call after {@link #close}. For a write that does not fit, the exception is a {@link
- * CacheFullException}. A time to live must be positive; it is rounded down to whole milliseconds,
- * but lasts at least one millisecond and at most a million years.
+ * <p>If the node rejects a call, the method throws an {@link IllegalStateException} with the Redis
+ * error message. If a write does not fit in the cache, the exception is a {@link
+ * CacheFullException}. Calls after {@link #close} also throw an {@link IllegalStateException}.
+ *
+ * <p>A time to live (TTL) must be positive. It is rounded down to whole milliseconds, with a
+ * minimum of one millisecond and a maximum of one million years.
  */
 public final class Cache<K, V> implements AutoCloseable {
 
@@ -71,7 +73,7 @@ public final class Cache<K, V> implements AutoCloseable {
   private final SingleFlight<V> singleFlight;
   private final EventDelivery<K, V> delivery;
 
-  /** The deliveries of all databases. */
+  /** The event deliveries of all databases. */
   private final List<EventDelivery<?, ?>> deliveries;
 
   private Cache(
@@ -99,7 +101,7 @@ public final class Cache<K, V> implements AutoCloseable {
   /**
    * Starts a cache.
    *
-   * @throws IOException when its port or its files cannot be used
+   * @throws IOException if the TCP port cannot be opened or the files cannot be used
    */
   public static <K, V> Cache<K, V> start(CacheSettings<K, V> settings) throws IOException {
     CacheNode node =
@@ -113,11 +115,12 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /**
-   * Opens another database of this cache, with keys and values of its own. All databases share the
-   * thread, the memory and its limit. Closing this cache closes them all; closing another database
-   * ends only its listeners.
+   * Opens another database of this cache, with its own key and value types. All databases share one
+   * thread and one memory limit. Closing database 0 closes all of them. Closing any other database
+   * only stops its listeners.
    *
-   * @param number from 1 on, less than the number of {@link CacheSettings#withDatabases databases}
+   * @param number the database number, at least 1 and less than the configured number of {@link
+   *     CacheSettings#withDatabases databases}
    */
   public <L, W> Cache<L, W> database(int number, Codec<L> itsKeys, Codec<W> itsValues) {
     int count = settings.config().memory().databases();
@@ -139,40 +142,44 @@ public final class Cache<K, V> implements AutoCloseable {
     return new Cache<>(its, node, number, deliveries);
   }
 
-  // One key.
+  // Single-key operations.
 
-  /** The value of a key, if it has one. */
+  /** Returns the value of a key, or an empty optional if the key does not exist. */
   public Optional<V> get(K key) {
     return value(ask(GET, keys.encode(key)));
   }
 
   /**
-   * The value of a key. If it has none, {@code loader} returns one, never null, and the cache
-   * stores it without a deadline. If threads of this process, and clients that use {@code
-   * GETLEASE}, miss a key at the same time, one of them loads it and the others wait. If the loader
-   * throws an exception, all waiting threads of this process get it, and nothing is stored. A value
-   * is returned but not stored if the key was changed or removed during the load, or if the cache
-   * has no room for it.
+   * Returns the value of a key, calling {@code loader} if the key does not exist. The loader must
+   * not return null, and its result is stored without a TTL.
    *
-   * @throws IllegalStateException if a loader needs its own key, or one whose loader needs that: it
-   *     would wait without end
+   * <p>If several threads, or Redis clients that use {@code GETLEASE}, miss the same key
+   * concurrently, only one of them loads it and the others wait. If the loader throws an exception,
+   * all waiting threads in this process receive it and nothing is stored. The loaded value is
+   * returned but not stored if the key was changed or removed during the load, or if the cache has
+   * no room for it.
+   *
+   * @throws IllegalStateException if the load would deadlock because the loader requests its own
+   *     key, directly or through other loaders
    */
   public V getOrLoad(K key, Function<? super K, ? extends V> loader) {
     return load(key, Optional.empty(), loader);
   }
 
-  /** As {@link #getOrLoad(Object, Function)}; a loaded value lives for {@code ttl}. */
+  /**
+   * Works like {@link #getOrLoad(Object, Function)}, but a loaded value expires after {@code ttl}.
+   */
   public V getOrLoad(K key, Duration ttl, Function<? super K, ? extends V> loader) {
     return load(key, Optional.of(ttl), loader);
   }
 
   /**
-   * As {@link #getOrLoad(Object, Duration, Function)}, with a value that becomes stale before it
-   * expires: between {@code fresh} and {@code ttl} calls return the stale value immediately, and
-   * one of them starts a load on another thread. If that load fails, it is logged, and the next
-   * call starts another.
+   * Works like {@link #getOrLoad(Object, Duration, Function)}, but refreshes the value in the
+   * background before it expires (stale-while-revalidate). Once the value is older than {@code
+   * fresh}, calls return the stale value immediately, and one call starts a reload on another
+   * thread. If the reload fails, the failure is logged and the next call starts another reload.
    *
-   * @param fresh shorter than {@code ttl}
+   * @param fresh the soft TTL, which must be shorter than {@code ttl}
    */
   public V getOrRefresh(
       K key, Duration fresh, Duration ttl, Function<? super K, ? extends V> loader) {
@@ -186,22 +193,24 @@ public final class Cache<K, V> implements AutoCloseable {
     return singleFlight.load(keys.encode(key), lifetime, () -> loader.apply(key));
   }
 
-  /** Stores a value without a deadline. */
+  /** Stores a value that does not expire. */
   public void put(K key, V value) {
     ReplyReader.simple(ask(set(key, value, Optional.empty(), false)));
   }
 
-  /** Stores a value for a time. */
+  /** Stores a value that expires after {@code ttl}. */
   public void put(K key, V value, Duration ttl) {
     ReplyReader.simple(ask(set(key, value, Optional.of(ttl), false)));
   }
 
-  /** Stores a value without a deadline where there is none; returns whether it did. */
+  /**
+   * Stores a value without a TTL if the key does not exist. Returns whether the value was stored.
+   */
   public boolean putIfAbsent(K key, V value) {
     return !ReplyReader.isNull(ask(set(key, value, Optional.empty(), true)));
   }
 
-  /** Stores a value for a time where there is none; returns whether it did. */
+  /** Stores a value with a TTL if the key does not exist. Returns whether the value was stored. */
   public boolean putIfAbsent(K key, V value, Duration ttl) {
     return !ReplyReader.isNull(ask(set(key, value, Optional.of(ttl), true)));
   }
@@ -216,15 +225,19 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /**
-   * Changes the value of a key by a function of the present one; empty stands for no value, before
-   * and after. The function runs again if another thread or client was faster. The key has no
-   * deadline afterwards.
+   * Atomically replaces the value of a key with the result of a function, and returns the new
+   * value. The function receives an empty optional if the key does not exist, and can return an
+   * empty optional to remove the key. It is called again if another thread or client modifies the
+   * key concurrently. The new value has no TTL.
    */
   public Optional<V> compute(K key, UnaryOperator<Optional<V>> change) {
     return compute(key, Optional.empty(), change);
   }
 
-  /** As {@link #compute(Object, UnaryOperator)}; the new value lives for {@code ttl}. */
+  /**
+   * Works like {@link #compute(Object, UnaryOperator)}, but the new value expires after {@code
+   * ttl}.
+   */
   public Optional<V> compute(K key, Duration ttl, UnaryOperator<Optional<V>> change) {
     return compute(key, Optional.of(ttl), change);
   }
@@ -248,30 +261,36 @@ public final class Cache<K, V> implements AutoCloseable {
     }
   }
 
-  /** Removes a key; returns whether it was there. */
+  /** Removes a key. Returns whether the key existed. */
   public boolean remove(K key) {
     return ReplyReader.integer(ask(DEL, keys.encode(key))) == 1;
   }
 
-  /** Whether a key has a value, of whatever type. */
+  /** Returns whether a key exists, regardless of the type of its value. */
   public boolean contains(K key) {
     return ReplyReader.integer(ask(ascii("EXISTS"), keys.encode(key))) == 1;
   }
 
-  /** Sets the time to live of a key; returns whether the key exists. */
+  /** Sets the TTL of a key. Returns whether the key exists. */
   public boolean expire(K key, Duration ttl) {
     return ReplyReader.integer(ask(ascii("PEXPIRE"), keys.encode(key), TtlArgument.ms(ttl))) == 1;
   }
 
-  /** The time to live of a key; empty if it has no deadline or does not exist. */
+  /**
+   * Returns the remaining TTL of a key, or an empty optional if the key has no TTL or does not
+   * exist.
+   */
   public Optional<Duration> timeToLive(K key) {
     long ms = ReplyReader.integer(ask(ascii("PTTL"), keys.encode(key)));
     return ms < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ms));
   }
 
-  // Several keys.
+  // Multi-key operations.
 
-  /** The values of those keys that have one, all of one moment, in the order of the keys. */
+  /**
+   * Atomically reads several keys. The result omits missing keys and iterates in the order of the
+   * given keys.
+   */
   public Map<K, V> getAll(Collection<? extends K> all) {
     Map<K, V> found = new LinkedHashMap<>();
     if (all.isEmpty()) {
@@ -287,7 +306,7 @@ public final class Cache<K, V> implements AutoCloseable {
     return found;
   }
 
-  /** Stores all, without deadlines, at one moment. */
+  /** Atomically stores all entries, without a TTL. */
   public void putAll(Map<? extends K, ? extends V> all) {
     if (all.isEmpty()) {
       return;
@@ -300,7 +319,7 @@ public final class Cache<K, V> implements AutoCloseable {
     ReplyReader.simple(ask(words.toArray(byte[][]::new)));
   }
 
-  /** Stores all for a time, at one moment. */
+  /** Atomically stores all entries with the given TTL. */
   public void putAll(Map<? extends K, ? extends V> all, Duration ttl) {
     List<Arguments> requests = new ArrayList<>(List.of(Arguments.of(ascii("MULTI"))));
     all.forEach((key, value) -> requests.add(set(key, value, Optional.of(ttl), false)));
@@ -310,46 +329,54 @@ public final class Cache<K, V> implements AutoCloseable {
     }
   }
 
-  /** Removes everything. */
+  /** Removes all keys from this database. */
   public void clear() {
     ReplyReader.simple(ask(ascii("FLUSHDB")));
   }
 
-  /** How many keys there are. */
+  /** Returns the number of keys in this database. */
   public long size() {
     return ReplyReader.integer(ask(ascii("DBSIZE")));
   }
 
-  // All.
+  // Listeners, statistics and lifecycle.
 
   /**
-   * Calls a listener for every later change, those of other clients included, in the order of the
-   * changes. All listeners share one thread, which is not the node's. A listener may call the
-   * cache. If listeners are too slow for the queue ({@link CacheSettings#eventQueue}), events are
-   * dropped, and a {@link CacheEvent.Lost} has their number.
+   * Registers a listener for all subsequent changes, including changes made by Redis clients.
+   * Events are delivered in order. All listeners share one thread, which is separate from the event
+   * loop, so a listener may call the cache. If the listeners fall behind and the {@linkplain
+   * CacheSettings#eventQueue event queue} fills up, events are dropped and a {@link
+   * CacheEvent.Lost} reports how many.
    *
-   * @return close it to end the calls; waiting events are dropped then
+   * @return a subscription that unregisters the listener when closed; queued events are then no
+   *     longer delivered to it
    */
   public Subscription listen(Consumer<CacheEvent<K, V>> listener) {
     node.listen((changed, change, key, value) ->
         deliveries.forEach(each -> each.changed(changed, change, key, value)));
-    size(); // A round trip: from here on the loop reports changes, those of Redis clients too.
+    size(); // A round trip, which ensures that the event loop has installed the listener.
     return delivery.add(listener);
   }
 
-  /** Ends the calls of a listener. */
+  /** A listener registration. Closing it unregisters the listener. */
   @FunctionalInterface
   public interface Subscription extends AutoCloseable {
     @Override
     void close();
   }
 
-  /** Hits, misses, memory and other figures of all databases; at most a second old. */
+  /**
+   * Returns hits, misses, memory usage and other statistics for all databases, at most one second
+   * old.
+   */
   public CacheStats stats() {
     return node.stats();
   }
 
-  /** The address for Redis clients; empty without a port. */
+  /**
+   * Returns the address that Redis clients can connect to, or an empty optional if no port is
+   * configured.
+   */
   public Optional<InetSocketAddress> address() {
     return node.addresses().stream().findFirst();
   }
@@ -367,9 +394,9 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /**
-   * Stops the node, makes its changes durable, and passes waiting events to the listeners, for 5 s
-   * at most. Threads that wait for the cache get an exception. A program ends even if it does not
-   * call this, but loses changes that are not in the cache's files yet.
+   * Stops the node, makes its changes durable, and waits up to 5 seconds for listeners to receive
+   * the queued events. Threads that are blocked in a call get an exception. The JVM can exit even
+   * if the cache is not closed, but changes that have not reached the cache's files are then lost.
    */
   @Override
   public void close() {

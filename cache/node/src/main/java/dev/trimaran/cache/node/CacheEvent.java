@@ -3,8 +3,8 @@ package dev.trimaran.cache.node;
 import java.util.Optional;
 
 /**
- * An event for the listeners of a {@link Cache}. It has the value at the time of the change, if
- * that is a string that the codec can read.
+ * A change reported to the listeners of a {@link Cache}. An event includes the value at the time of
+ * the change, provided that the value is a Redis string that the codec can decode.
  */
 public sealed interface CacheEvent<K, V> {
 
@@ -14,21 +14,21 @@ public sealed interface CacheEvent<K, V> {
   /** The value of a key was changed. */
   record Updated<K, V>(K key, Optional<V> value) implements CacheEvent<K, V> {}
 
-  /** A client or this process removed a key. */
+  /** A key was removed explicitly, by this process or by a Redis client. */
   record Removed<K, V>(K key) implements CacheEvent<K, V> {}
 
-  /** The deadline of a key has passed. */
+  /** A key expired. */
   record Expired<K, V>(K key) implements CacheEvent<K, V> {}
 
-  /** A key was evicted, because the cache had reached its limit. */
+  /** A key was evicted because the cache reached its memory limit. */
   record Evicted<K, V>(K key) implements CacheEvent<K, V> {}
 
-  /** All keys were removed together. */
+  /** All keys were removed. */
   record Cleared<K, V>() implements CacheEvent<K, V> {}
 
   /**
-   * The listener was too slow, and so many events were dropped here. State that is derived from
-   * events must be built again.
+   * The given number of events were dropped at this point because the listeners were too slow. Any
+   * state derived from events must be rebuilt.
    */
   record Lost<K, V>(long events) implements CacheEvent<K, V> {}
 }

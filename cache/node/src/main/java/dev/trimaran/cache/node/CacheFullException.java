@@ -1,9 +1,9 @@
 package dev.trimaran.cache.node;
 
 /**
- * A write was rejected because the cache has no room for it: the value is larger than the whole
- * cache, or the cache is full and its policy evicts nothing. The key keeps its previous value. The
- * message is Redis's {@code OOM} error.
+ * Thrown when a write is rejected because the cache has no room for it. Either the value is larger
+ * than the whole cache, or the cache is full and its eviction policy cannot free memory. The key
+ * keeps its previous value. The message is the Redis {@code OOM} error.
  */
 public final class CacheFullException extends IllegalStateException {
 

@@ -36,13 +36,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running cache: one event loop that owns the data and serves the sockets. */
+/** A running cache node. One event loop owns the data and serves the sockets. */
 public final class CacheNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheNode.class);
   private static final long STOP_SECONDS = 20;
 
-  /** The dependencies of a node. Without a disk it keeps nothing. */
+  /** The node's environment. If the disk is null, nothing is persisted. */
   public record Outside(Clock clock, Randomness randomness, @Nullable Disk disk) {}
 
   private final SocketLoop loop;
@@ -95,7 +95,7 @@ public final class CacheNode implements AutoCloseable {
       }
     } catch (IOException | RuntimeException | Error e) {
       try {
-        end(false); // Ports, files and the thread are free before the caller tries again.
+        end(false); // Release ports, files and the thread before the caller retries.
       } catch (RuntimeException second) {
         e.addSuppressed(second);
       }
@@ -108,19 +108,20 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node; when this returns, it has read its files and serves clients.
+   * Starts a node. When this method returns, the node has loaded its files and is serving clients.
    *
-   * @throws IOException when its files or addresses cannot be used; the message has the remedy
+   * @throws IOException if the files or addresses cannot be used; the message says how to fix the
+   *     problem
    */
   public static CacheNode start(CacheConfig config, Outside outside) throws IOException {
     return new CacheNode(config, outside, HeapShare.whole(), false, null);
   }
 
   /**
-   * Starts a node in a process that needs its heap for more than the cache.
+   * Starts a node that may use only part of the JVM's heap.
    *
-   * @param heapBytes that the cache may fill
-   * @throws IOException as {@link #start(CacheConfig, Outside)}
+   * @param heapBytes the number of heap bytes that the cache may use
+   * @throws IOException if the files or addresses cannot be used
    */
   public static CacheNode start(CacheConfig config, Outside outside, long heapBytes)
       throws IOException {
@@ -128,10 +129,10 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node of a cluster; it has joined when {@link #ring} says so. If the cluster refuses
-   * it, {@link #stopped} fails with a {@link RefusedByClusterException}.
+   * Starts a node of a cache cluster. {@link #ring} reports when the node has joined. If the
+   * cluster rejects the node, {@link #stopped} fails with a {@link RefusedByClusterException}.
    *
-   * @throws IOException as {@link #start(CacheConfig, Outside)}
+   * @throws IOException if the files or addresses cannot be used
    */
   public static CacheNode start(
       CacheConfig config, Outside outside, long heapBytes, ClusterSetup cluster)
@@ -139,7 +140,7 @@ public final class CacheNode implements AutoCloseable {
     return new CacheNode(config, outside, new HeapShare(heapBytes), false, cluster);
   }
 
-  /** Starts a node that ends with its process, closed or not. */
+  /** Starts an embedded node on a daemon thread, so that it does not keep the JVM running. */
   static CacheNode inside(CacheConfig config, Outside outside) throws IOException {
     return new CacheNode(config, outside, HeapShare.whole(), true, null);
   }
@@ -169,7 +170,7 @@ public final class CacheNode implements AutoCloseable {
     try {
       return listener.open(address, tls);
     } catch (Exception e) {
-      // Netty throws the system's error, whatever its type.
+      // Netty throws checked exceptions without declaring them.
       throw new IOException(
           "cannot listen for cache clients on %s: %s; is another server running there?"
               .formatted(address, e.getMessage()),
@@ -177,7 +178,10 @@ public final class CacheNode implements AutoCloseable {
     }
   }
 
-  /** Waits until a log that begins with this start has its snapshot; no client is served before. */
+  /**
+   * Waits until a newly started append-only log has its base snapshot. No client is served until
+   * then.
+   */
   private void awaitLog() throws IOException {
     AtomicBoolean begins = new AtomicBoolean(true);
     while (begins.get()) {
@@ -188,7 +192,7 @@ public final class CacheNode implements AutoCloseable {
     }
   }
 
-  /** A task for the loop that may fail. */
+  /** A task for the event loop that may throw an IOException. */
   private interface Work {
     void run() throws IOException;
   }
@@ -215,52 +219,55 @@ public final class CacheNode implements AutoCloseable {
     }
   }
 
-  /** The addresses on which it listens, in the order of the configuration. */
+  /** Returns the addresses that the node listens on, in configuration order. */
   public List<InetSocketAddress> addresses() {
     return List.copyOf(addresses);
   }
 
-  /** A client in this process, of database 0. */
+  /** Opens an in-process client for database 0. */
   public Inside inside() {
     return inside(0);
   }
 
-  /** A client in this process, of any database. */
+  /** Opens an in-process client for the given database. */
   Inside inside(int database) {
     return execution.inside(database);
   }
 
-  /** Sets the listener for changes of keys; it is called on the loop, and must not wait. */
+  /** Sets the listener for key changes. It is called on the event loop and must not block. */
   public void listen(KeyListener listener) {
     execution.listen(listener);
   }
 
-  /** The figures of the node, at most a second old. */
+  /** Returns the node's statistics, at most one second old. */
   public CacheStats stats() {
     return execution.stats();
   }
 
-  /** The numbers of {@code INFO} that monitoring wants, at most a second old. */
+  /** Same as {@link #metrics}. */
   public ServerFigures figures() {
     return execution.figures();
   }
 
-  /** How the node stands in its cluster, a moment ago; empty for a node alone. */
+  /** Returns the node's recent cluster status, or an empty optional for a standalone node. */
   public Optional<RingStatus> ring() {
     return Optional.ofNullable(execution.cluster()).map(ClusterLoop::status);
   }
 
-  /** Completes when the node has stopped; exceptionally when a fault stopped it. */
+  /**
+   * Returns a future that completes when the node has stopped, exceptionally if it stopped because
+   * of a failure.
+   */
   public CompletableFuture<Void> stopped() {
     return stopped;
   }
 
-  /** A client has sent {@code SHUTDOWN}. */
+  /** Closes the node on another thread, after a client has sent {@code SHUTDOWN}. */
   private void endLater() {
     Thread.ofPlatform().name("cache-end").start(this::close);
   }
 
-  /** Stops the node after a bug or a failure of the disk: its state may be wrong. */
+  /** Stops the node after a bug or a disk failure, because its state can no longer be trusted. */
   private void failed(Throwable cause) {
     if (stopped.completeExceptionally(cause)) {
       if (cause instanceof RefusedByClusterException) {
@@ -273,9 +280,10 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * In a cluster, first gives its virtual nodes to others. Closes all connections, then makes all
-   * changes durable: by the log, or by a last snapshot if there are save points and no log. Blocks
-   * for as long as that takes.
+   * Stops the node and blocks until it has finished. In a cluster, the node first hands its virtual
+   * nodes over to other nodes. It then closes all connections and makes all changes durable, either
+   * by syncing the append-only log or, if there are save points and no log, by writing a final
+   * snapshot.
    */
   @Override
   public void close() {
@@ -283,7 +291,7 @@ public final class CacheNode implements AutoCloseable {
     stopped.complete(null);
   }
 
-  /** Whether {@link #close} writes a last snapshot now. */
+  /** Returns whether {@link #close} is currently writing the final snapshot. */
   public boolean isSaving() {
     return execution.isSaving();
   }

@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of a {@link Cache} in this process.
+ * The settings for an embedded {@link Cache}.
  *
- * @param keys the codec of its keys
- * @param values the codec of its values
- * @param config of the node that holds them
- * @param disk the disk for its files, if it has any
- * @param loading the longest time of a load, one hour at most; after that another thread may load
- *     the key too, and the value of the first is not stored
- * @param eventQueue how many events may wait for listeners before some are dropped
+ * @param keys the codec for keys
+ * @param values the codec for values
+ * @param config the configuration of the underlying node
+ * @param disk the disk for persistence, if any
+ * @param loading the load timeout, from 1 ms to 1 hour (default 1 minute); after it elapses,
+ *     another thread may load the same key, and the first loader's value is not stored
+ * @param eventQueue the number of events that can be queued for listeners before events are dropped
+ *     (default 65,536)
  */
 public record CacheSettings<K, V>(
     Codec<K> keys,
@@ -40,7 +41,7 @@ public record CacheSettings<K, V>(
     Checks.argument(eventQueue > 0, "the event queue size must be at least 1, not " + eventQueue);
   }
 
-  /** Settings without a limit, a port or a disk. */
+  /** Returns settings with the given codecs and no memory limit, TCP port or persistence. */
   public static <K, V> CacheSettings<K, V> of(Codec<K> keys, Codec<V> values) {
     return new CacheSettings<>(
         keys,
@@ -56,26 +57,33 @@ public record CacheSettings<K, V>(
         USUAL_EVENT_QUEUE);
   }
 
-  /** Settings for keys and values that are texts. */
+  /** Returns default settings for string keys and values. */
   public static CacheSettings<String, String> ofStrings() {
     return of(Codec.strings(), Codec.strings());
   }
 
-  /** With a limit in bytes; the entries that are least likely to be read again are evicted. */
+  /**
+   * Returns a copy with a memory limit in bytes. At the limit, the entries least likely to be read
+   * again are evicted.
+   */
   public CacheSettings<K, V> withMaxBytes(long bytes) {
     CacheConfig.Memory memory =
         new CacheConfig.Memory(bytes, config.memory().policy(), config.memory().databases());
     return with(config.listeners(), memory, config.durability());
   }
 
-  /** With so many databases, 1 to 1,024: see {@link Cache#database}. */
+  /**
+   * Returns a copy with the given number of databases, from 1 to 1,024. See {@link Cache#database}.
+   */
   public CacheSettings<K, V> withDatabases(int count) {
     CacheConfig.Memory memory =
         new CacheConfig.Memory(config.memory().maxBytes(), config.memory().policy(), count);
     return with(config.listeners(), memory, config.durability());
   }
 
-  /** With a port for Redis clients of this machine; 0 takes a free one. */
+  /**
+   * Returns a copy that accepts Redis clients on a loopback TCP port. Port 0 selects a free port.
+   */
   public CacheSettings<K, V> withPort(int port) {
     CacheConfig.Listeners listeners =
         new CacheConfig.Listeners(
@@ -87,7 +95,9 @@ public record CacheSettings<K, V>(
     return with(listeners, config.memory(), config.durability());
   }
 
-  /** With files on a disk; close the disk after the cache. */
+  /**
+   * Returns a copy that persists data to the given disk. Close the disk after closing the cache.
+   */
   public CacheSettings<K, V> withDisk(Disk keeper, CacheConfig.Durability durability) {
     return new CacheSettings<>(
         keys,
@@ -98,12 +108,12 @@ public record CacheSettings<K, V>(
         eventQueue);
   }
 
-  /** With this longest time of a load. */
+  /** Returns a copy with the given load timeout. */
   public CacheSettings<K, V> withLoading(Duration most) {
     return new CacheSettings<>(keys, values, config, disk, most, eventQueue);
   }
 
-  /** With this many events that may wait for listeners. */
+  /** Returns a copy with the given capacity for the listeners' event queue. */
   public CacheSettings<K, V> withEventQueue(int events) {
     return new CacheSettings<>(keys, values, config, disk, loading, events);
   }

@@ -5,20 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 
 /**
- * Converts keys or values to bytes and back; many threads may call it at the same time. Equal keys
- * must have equal bytes.
+ * Converts keys or values to and from bytes. Implementations must be thread-safe, and equal keys
+ * must encode to equal bytes.
  */
 public interface Codec<T> {
 
+  /** Encodes a key or value. */
   byte[] encode(T value);
 
   /**
-   * Converts bytes back. Redis clients may have written any bytes; the caller gets the exception
-   * that this throws.
+   * Decodes a key or value. Redis clients can store arbitrary bytes. Any exception that this method
+   * throws is propagated to the caller of the cache.
    */
   T decode(byte[] bytes);
 
-  /** Texts, in UTF-8. */
+  /** Returns a codec for strings, encoded as UTF-8. */
   static Codec<String> strings() {
     return new Codec<>() {
       @Override
@@ -33,7 +34,10 @@ public interface Codec<T> {
     };
   }
 
-  /** Integers of 64 bits, as {@code INCR} counts them: their digits. */
+  /**
+   * Returns a codec for 64-bit integers, encoded as decimal digits so that {@code INCR} works on
+   * them.
+   */
   static Codec<Long> integers() {
     return new Codec<>() {
       @Override
@@ -48,7 +52,10 @@ public interface Codec<T> {
     };
   }
 
-  /** Bytes as they are; for values only, since arrays are not equal by content. */
+  /**
+   * Returns a codec for raw bytes. Use it only for values, because arrays are not compared by
+   * content.
+   */
   static Codec<byte[]> bytes() {
     return new Codec<>() {
       @Override
@@ -63,7 +70,7 @@ public interface Codec<T> {
     };
   }
 
-  /** Bytes that can be keys too. */
+  /** Returns a codec for raw bytes that can also be used for keys. */
   static Codec<ByteBuffer> buffers() {
     return new Codec<>() {
       @Override

@@ -15,18 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes changes to listeners, in their order, on a thread of its own. Between the node's loop and
- * that thread is a queue of fixed size: while it is full, events are counted instead, and their
- * number follows in their place once there is room. So the loop never waits for a listener.
+ * Delivers changes to listeners, in order, on a dedicated thread. A bounded queue connects the
+ * event loop to that thread, so the event loop never waits for a listener. While the queue is full,
+ * changes are only counted, and the count is delivered in their place once there is room.
  */
 final class EventDelivery<K, V> implements KeyListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventDelivery.class);
 
-  /** The queue is also full when its keys and values take an eighth of the heap. */
+  /** The queue also counts as full when its keys and values occupy an eighth of the heap. */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
-  /** A change as the loop reported it. */
+  /** An undecoded change, as reported by the event loop. */
   private record Raw(KeyChange change, byte[] key, byte @Nullable [] value) {
     long bytes() {
       return key.length + (value == null ? 0L : value.length);
@@ -34,13 +34,14 @@ final class EventDelivery<K, V> implements KeyListener {
   }
 
   /**
-   * A change, or the number of dropped changes if {@code raw} is null.
+   * A queued change or, if {@code raw} is null, a count of dropped changes.
    *
-   * @param subscriptions how many subscriptions had been made by then; later ones do not get it
+   * @param subscriptions the number of subscriptions created before this entry was queued; later
+   *     subscribers do not receive it
    */
   private record Queued(long subscriptions, @Nullable Raw raw, long lost) {}
 
-  /** A listener, and how many subscriptions were made before its own. */
+  /** A listener and the sequence number of its subscription. */
   private record Subscriber<K, V>(long number, Consumer<CacheEvent<K, V>> listener) {}
 
   private final Codec<K> keys;
@@ -53,7 +54,7 @@ final class EventDelivery<K, V> implements KeyListener {
   private long subscriptions;
   private long queuedBytes;
 
-  /** The changes that were dropped since the last one in the queue. */
+  /** The number of changes dropped since the last queued entry. */
   private long lost;
 
   private boolean closed;
@@ -67,14 +68,14 @@ final class EventDelivery<K, V> implements KeyListener {
     this.database = database;
   }
 
-  /** Adds a listener for the changes from now on. */
+  /** Adds a listener for all subsequent changes. */
   Cache.Subscription add(Consumer<CacheEvent<K, V>> listener) {
     Objects.requireNonNull(listener, "listener");
     synchronized (lock) {
       if (closed) {
         throw new IllegalStateException("the cache is closed");
       }
-      queueLoss(); // It concerns the earlier listeners only.
+      queueLoss(); // Changes dropped so far affect only the existing listeners.
       Subscriber<K, V> subscriber = new Subscriber<>(subscriptions++, listener);
       listeners.add(subscriber);
       if (thread == null) {
@@ -123,17 +124,17 @@ final class EventDelivery<K, V> implements KeyListener {
     }
   }
 
-  /** Waits for the next; null after the end. */
+  /** Waits for the next entry. Returns null once the delivery is closed and the queue is empty. */
   private @Nullable Queued take() {
     synchronized (lock) {
       if (queue.isEmpty()) {
-        queueLoss(); // No further change may come to report it.
+        queueLoss(); // Report losses now, because no further change may arrive.
       }
       while (queue.isEmpty() && !closed) {
         try {
           lock.wait();
         } catch (InterruptedException _) {
-          // A listener has interrupted this thread; only close() ends the delivery.
+          // A listener interrupted this thread. Only close() stops the delivery.
         }
       }
       Queued next = queue.poll();
@@ -184,7 +185,7 @@ final class EventDelivery<K, V> implements KeyListener {
     }
   }
 
-  /** Delivers the queued events and ends; waits for that so long at most. */
+  /** Stops the delivery, waiting up to the given time for queued events to be delivered. */
   void close(Duration most) {
     Thread running;
     synchronized (lock) {

@@ -8,7 +8,7 @@ final class Futures {
 
   private Futures() {}
 
-  /** Returns the result of a future, or throws its exception as it is. */
+  /** Returns the result of a future, or rethrows its exception unwrapped. */
   static <T> T joined(CompletableFuture<T> future) {
     try {
       return future.join();

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How long a loaded value is kept.
+ * The expiry settings for a loaded value.
  *
- * @param ttl time until it expires, if ever
- * @param fresh time until it becomes stale, if ever: reads then return it, and one of them starts a
- *     load
+ * @param ttl the time until the value expires, if any
+ * @param fresh the soft TTL, if any; after it, reads still return the value, and one read starts a
+ *     reload
  */
 record Lifetime(Optional<Duration> ttl, Optional<Duration> fresh) {
 
@@ -26,7 +26,7 @@ record Lifetime(Optional<Duration> ttl, Optional<Duration> fresh) {
     return new Lifetime(Optional.of(ttl), Optional.of(fresh));
   }
 
-  /** As options of {@code SETLEASE}. */
+  /** Returns these settings as options for {@code SETLEASE}. */
   List<byte[]> options() {
     List<byte[]> words = new ArrayList<>();
     ttl.ifPresent(time -> words.addAll(List.of("PX".getBytes(US_ASCII), TtlArgument.ms(time))));

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Records which thread of this process loads which key, and which thread waits for which key. A
- * loader that needs its own key, or one whose loader needs that, would wait without end, and so
- * would all threads that need these keys. It gets an exception instead.
+ * Detects deadlocks between loaders by tracking which thread loads which key and which thread waits
+ * for which key. A loader that requests its own key, directly or through other loaders, would wait
+ * forever and block every thread that needs those keys. It gets an exception instead.
  */
 final class LoaderThreads {
 
@@ -33,9 +33,9 @@ final class LoaderThreads {
   }
 
   /**
-   * Waits for the load of a key.
+   * Waits for a key to be loaded.
    *
-   * @throws IllegalStateException where that would never end
+   * @throws IllegalStateException if waiting would deadlock
    */
   <T> T await(byte[] key, Supplier<T> end) {
     Thread me = Thread.currentThread();
@@ -59,8 +59,8 @@ final class LoaderThreads {
   }
 
   /**
-   * Whether the thread that loads the key waits, directly or through others, for a key that this
-   * thread loads.
+   * Returns whether the key's loader is this thread, or waits directly or transitively for a key
+   * that this thread is loading.
    */
   private boolean leadsTo(ByteBuffer key, Thread me) {
     ByteBuffer next = key;

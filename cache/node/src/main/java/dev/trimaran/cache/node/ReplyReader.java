@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads complete replies in RESP2 whose type is known; throws an error reply as an exception with
- * its text.
+ * Parses complete RESP2 replies of a known type. An error reply is thrown as an exception with the
+ * error's message.
  */
 final class ReplyReader {
 
@@ -40,7 +40,7 @@ final class ReplyReader {
     return Optional.of(Arrays.copyOfRange(reply, end - length, end));
   }
 
-  /** The elements of an array of bulk strings and nulls. */
+  /** Returns the elements of an array of bulk strings and nulls. */
   static List<Optional<byte[]>> bulks(byte[] reply) {
     expect(reply, '*');
     int count = Integer.parseInt(line(reply));
@@ -64,7 +64,7 @@ final class ReplyReader {
     return line(reply, 0);
   }
 
-  /** The text of a line after its first character. */
+  /** Returns the text of a line, without its leading type character. */
   private static String line(byte[] reply, int begin) {
     int end = begin + 1;
     while (reply[end] != '\r') {

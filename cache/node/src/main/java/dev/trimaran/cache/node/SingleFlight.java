@@ -18,11 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the value of a missing key once for all threads: one thread loads it, and the others wait
- * for its result. The loading thread has the key's lease, so clients that use {@code GETLEASE} wait
- * too. If the key is changed or removed meanwhile, the value is not stored. The loading thread
- * still returns it, because it asked before the change. The others may have asked later, so they
- * start again.
+ * Coalesces concurrent loads of a missing key: one thread runs the loader, and the others wait for
+ * its result. The loading thread holds the key's lease, so Redis clients that use {@code GETLEASE}
+ * wait too.
+ *
+ * <p>If the key is changed or removed during the load, the value is not stored. The loading thread
+ * still returns the value, because its call started before the change. The waiting threads may have
+ * started after the change, so they retry.
  */
 final class SingleFlight<V> {
 
@@ -33,7 +35,7 @@ final class SingleFlight<V> {
   private static final byte[] WAIT = "WAIT".getBytes(US_ASCII);
   private static final byte[] FOR_EVER = "0".getBytes(US_ASCII);
 
-  /** The state of a key; the thread that gets a token loads the value. */
+  /** The reply to {@code GETLEASE}. The thread that receives a token must load the value. */
   private record Ticket(byte @Nullable [] value, byte @Nullable [] token) {}
 
   /** A loaded value, and whether the cache has stored it. */
@@ -48,8 +50,10 @@ final class SingleFlight<V> {
       new ConcurrentHashMap<>();
 
   /**
-   * @param clients opens clients for requests that block
-   * @param shared a client for requests that do not block
+   * Creates the coalescer.
+   *
+   * @param clients opens a dedicated client for blocking requests
+   * @param shared the client for requests that do not block
    */
   SingleFlight(Supplier<Inside> clients, Inside shared, Codec<V> codec, Duration lease) {
     this.clients = clients;
@@ -58,7 +62,7 @@ final class SingleFlight<V> {
     leaseMs = TtlArgument.ms(lease);
   }
 
-  /** The value of a key, or of the loader where it has none. */
+  /** Returns the value of a key, loading it if it is missing. */
   V load(byte[] key, Lifetime lifetime, Supplier<V> loader) {
     while (true) {
       Optional<V> there = get(key);
@@ -77,7 +81,7 @@ final class SingleFlight<V> {
     }
   }
 
-  /** As {@link #load}, but returns a stale value, and loads it again in the background. */
+  /** Works like {@link #load}, but returns a stale value and reloads it in the background. */
   V refreshing(byte[] key, Lifetime lifetime, Supplier<V> loader) {
     Ticket ticket = ticket(Arguments.of(GETLEASE, key, leaseMs), shared);
     byte[] token = ticket.token();
@@ -112,15 +116,15 @@ final class SingleFlight<V> {
       Arguments ask = Arguments.of(GETLEASE, key, leaseMs, WAIT, FOR_EVER);
       Ticket ticket = loading.await(key, () -> ticket(ask, alone));
       if (ticket.token() == null) {
-        // The key has a value already, which may have changed since: the threads that joined look
-        // it up again.
+        // The key already has a value. It may have changed since, so the waiting threads look it up
+        // again.
         V value = codec.decode(Objects.requireNonNull(ticket.value()));
         endFlight(key, mine);
         mine.complete(Optional.empty());
         return value;
       }
-      // The shared load ends before the value is stored: a thread that misses after a later change
-      // asks for the lease.
+      // Unregister the shared load before storing the value, so that a thread that misses after a
+      // later change requests a new lease.
       Loaded<V> loaded = fulfil(key, ticket.token(), lifetime, loader, () -> endFlight(key, mine));
       mine.complete(loaded.stored() ? Optional.of(loaded.value()) : Optional.empty());
       return loaded.value();

@@ -6,7 +6,7 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
-/** Times to live as the protocol writes them. */
+/** Formats TTLs as command arguments. */
 final class TtlArgument {
 
   /** Longer durations, such as {@code ChronoUnit.FOREVER}, would overflow the expiry time. */
@@ -14,7 +14,9 @@ final class TtlArgument {
 
   private TtlArgument() {}
 
-  /** Milliseconds, from one millisecond to a million years. */
+  /**
+   * Returns the TTL in milliseconds, clamped to the range from one millisecond to a million years.
+   */
   static byte[] ms(Duration time) {
     check(time);
     long ms = (time.compareTo(MAX_TTL) > 0 ? MAX_TTL : time).toMillis();

@@ -1,15 +1,19 @@
 /**
- * The cache as a node: Redis's protocol over sockets, one thread that owns the data, and files; and
- * the cache that is embedded in another program.
+ * A cache node, which serves the Redis protocol over sockets, persists its data to files, and can
+ * be embedded in a Java application.
  *
  * <pre>
- *   Cache        the typed API of a process that has a node inside
+ *   Cache        the typed Java API for an embedded node
  *   CacheNode -> listener     sockets, requests, replies
- *             -> execution    the core's engine on the event loop
- *             -> persistence  append log and snapshots
+ *             -> execution    runs the core's engine on the event loop
+ *             -> persistence  append-only log and snapshots
  * </pre>
  *
- * <p>More in docs/internals/cache.md, section "Inside a process".
+ * <p>One thread, the event loop, owns all data. It reads requests from the sockets, executes them
+ * and writes the replies, so the data needs no locks. Calls to the embedded API are passed to the
+ * same thread as Redis commands, so Java callers and Redis clients see the same data.
+ *
+ * <p>See {@code docs/internals/cache.md} for the design.
  */
 @NullMarked
 package dev.trimaran.cache.node;

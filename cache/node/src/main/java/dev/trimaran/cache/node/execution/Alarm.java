@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes the loop at the earliest of all requested times. Only an earlier time sets the timer again,
- * so most commands cost one comparison.
+ * A timer that wakes the event loop at the earliest requested time. It is rescheduled only for an
+ * earlier time, so for most commands it costs a single comparison.
  */
 final class Alarm {
 
@@ -24,9 +24,9 @@ final class Alarm {
   }
 
   /**
-   * Wakes at {@code atMs}, or earlier.
+   * Requests a wakeup no later than {@code atMs}.
    *
-   * @param atMs milliseconds since the epoch, or {@link #NEVER}
+   * @param atMs the time in milliseconds since the epoch, or {@link #NEVER}
    */
   void at(long atMs, long nowMs) {
     if (atMs >= pendingMs) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code CONFIG SET appendonly}: turns the append log on or off. The client gets its reply once the
- * first snapshot of the new log, or the whole old log, is durable.
+ * Implements {@code CONFIG SET appendonly}, which turns the append-only log on or off. The reply is
+ * sent once the new log's base snapshot, or the whole old log, is durable.
  */
 final class AppendOnlySwitch {
 
@@ -22,7 +22,10 @@ final class AppendOnlySwitch {
     this.durabilityQueue = durabilityQueue;
   }
 
-  /** Turns the log on or off; the client waits. Null for the process itself. */
+  /**
+   * Turns the log on or off and holds the client's reply. The connection is null for an in-process
+   * request.
+   */
   void appendOnly(boolean on, @Nullable Connection asking) {
     persistence.appendOnly(on);
     if (asking != null && persistence.isSwitching()) {
@@ -38,7 +41,7 @@ final class AppendOnlySwitch {
     waiting.remove(connection);
   }
 
-  /** Answers the clients that wait, once the switch is complete. */
+  /** Replies to the waiting clients if the switch is complete. */
   void settle() {
     if (waiting.isEmpty() || persistence.isSwitching()) {
       return;

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the loop going while a script has run for too long. The script is still on the loop's
- * stack, and the keys hold half of its work. So the loop only answers clients: all else that needs
- * the engine or the log comes through this class, and waits for the script's end.
+ * Keeps the event loop responsive while a script exceeds its time limit. The script is still on the
+ * event loop's stack and may have applied only some of its writes. The event loop therefore only
+ * replies to clients. All other work that needs the engine or the log goes through this executor,
+ * which defers it until the script ends.
  */
 final class BusyScript implements Executor {
 
@@ -34,8 +35,11 @@ final class BusyScript implements Executor {
   private volatile boolean ending;
 
   /**
-   * @param mustFreeze whether a connection gets nothing until the script has ended
-   * @param onFailure called with an exception of a task, which is a bug and stops the node
+   * Creates the executor.
+   *
+   * @param mustFreeze selects the connections that are suspended until the script ends
+   * @param onFailure receives any exception from a task; such an exception is a bug and stops the
+   *     node
    */
   BusyScript(Executor loop, Predicate<Connection> mustFreeze, Consumer<Throwable> onFailure) {
     this.loop = loop;
@@ -51,13 +55,19 @@ final class BusyScript implements Executor {
     return busy;
   }
 
-  /** Runs a task on the loop, when no script is busy; on any thread. */
+  /**
+   * Schedules a task to run on the event loop when no script is busy. May be called from any
+   * thread.
+   */
   @Override
   public void execute(Runnable task) {
     loop.execute(() -> runOrDefer(task));
   }
 
-  /** Runs a task now, or after the script; there, one that repeats itself runs once. */
+  /**
+   * Runs a task now, or defers it until the script ends. A task that is deferred repeatedly runs
+   * only once.
+   */
   void runOrDefer(Runnable task) {
     if (busy) {
       deferred.add(task);
@@ -70,7 +80,7 @@ final class BusyScript implements Executor {
     }
   }
 
-  /** Answers the clients that wait; returns whether the script may go on. */
+  /** Replies to waiting clients. Returns whether the script may continue. */
   boolean serveOthers() {
     CacheListener serving = requireNonNull(listener, "scripts run only after startup");
     if (!busy) {
@@ -86,7 +96,10 @@ final class BusyScript implements Executor {
     return !cutShort;
   }
 
-  /** Its request may still be running, so all that has waited follows in a task. */
+  /**
+   * Called when the script ends. Its request may still be running, so deferred work is scheduled as
+   * new tasks.
+   */
   void ended() {
     busy = false;
     execute(this::thaw);
@@ -99,7 +112,7 @@ final class BusyScript implements Executor {
     frozen.clear();
   }
 
-  /** Ends the script, because the process ends; {@code then} runs before all that has waited. */
+  /** Aborts the script for a shutdown. {@code then} runs before all other deferred work. */
   void cutShort(Runnable then) {
     cutShort = true;
     deferred.addFirst(then);

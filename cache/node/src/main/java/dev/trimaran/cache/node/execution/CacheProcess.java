@@ -61,7 +61,7 @@ final class CacheProcess implements HostProcess {
     }
   }
 
-  /** Updates the rates; call this once a second. */
+  /** Updates the per-second rates. Must be called once per second. */
   void second(long commands) {
     if (socketInfo != null) {
       socketInfo.second(commands);

@@ -9,10 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the cache, after {@code SHUTDOWN} or a signal. Changes since the last snapshot that no log
- * has go into another snapshot. {@code SHUTDOWN} writes it while clients are still served, so that
- * the command can fail if the disk does. What they change meanwhile goes into a last snapshot after
- * their connections are closed.
+ * Shuts down the cache after {@code SHUTDOWN} or a signal. Changes that are in neither the last
+ * snapshot nor the log are saved in a new snapshot. {@code SHUTDOWN} writes that snapshot while
+ * clients are still being served, so that the command can report a disk failure. Changes made
+ * during that time go into a final snapshot after all connections are closed.
  */
 final class CacheShutdown {
 
@@ -30,13 +30,15 @@ final class CacheShutdown {
   private volatile boolean isSaving;
 
   /**
-   * @param end begins to end the process, and returns
+   * Creates the shutdown logic.
+   *
+   * @param end initiates the shutdown of the process, without blocking
    */
   CacheShutdown(Runnable end) {
     this.end = end;
   }
 
-  /** {@code SHUTDOWN}. Returns the error that prevents it, or an empty text. */
+  /** Handles {@code SHUTDOWN}. Returns the error that prevents the shutdown, or an empty string. */
   String ask(Shutdown options, @Nullable Persistence persistence, @Nullable Connection client) {
     if (persistence == null && options.save() == Shutdown.Save.ALWAYS) {
       return "ERR this cache has no directory to save to";
@@ -56,7 +58,7 @@ final class CacheShutdown {
     return "";
   }
 
-  /** {@code SHUTDOWN ABORT}; returns false if there was nothing to abort. */
+  /** Handles {@code SHUTDOWN ABORT}. Returns false if no shutdown was in progress. */
   boolean abort() {
     boolean was = asked;
     if (was) {
@@ -109,8 +111,8 @@ final class CacheShutdown {
   }
 
   /**
-   * Writes the last snapshot if one is due, after all connections are closed; then runs {@code
-   * then}.
+   * Writes the final snapshot if one is needed, and then runs {@code then}. All connections must
+   * already be closed.
    */
   void close(Persistence persistence, Runnable then) {
     if (!isDue(persistence)) {
@@ -122,7 +124,7 @@ final class CacheShutdown {
     settle(persistence);
   }
 
-  /** Whether the last snapshot is being written; on any thread. */
+  /** Returns whether the final snapshot is being written. May be called from any thread. */
   boolean isSaving() {
     return isSaving;
   }

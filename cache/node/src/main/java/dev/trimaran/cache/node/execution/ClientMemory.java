@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the memory of all clients within {@code maxmemory-clients}, as Redis 7 does: disconnects
- * those that hold most. A client with {@code CLIENT NO-EVICT} is not disconnected, and its memory
- * does not count.
+ * Enforces {@code maxmemory-clients} by disconnecting the clients that use the most memory, as
+ * Redis 7 does. A client with {@code CLIENT NO-EVICT} is never disconnected, and its memory is not
+ * counted.
  */
 final class ClientMemory {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientMemory.class);
 
-  /** The least limit, as in Redis: with less no client could be served. */
+  /** The minimum limit, as in Redis. With less, no client could be served. */
   private static final long LEAST_BYTES = 128 << 10;
 
   private final Settings settings;
@@ -36,7 +36,10 @@ final class ClientMemory {
     this.listener = listener;
   }
 
-  /** Disconnects clients if they hold too much; call this some times a second. */
+  /**
+   * Disconnects clients until their total memory is within the limit. Call this several times per
+   * second.
+   */
   void keep() {
     long limit = limit();
     long held = 0;
@@ -73,7 +76,7 @@ final class ClientMemory {
     return holders;
   }
 
-  /** The bytes of a connection that count. */
+  /** Returns the bytes of a connection that count toward the limit. */
   private static long bytes(Connection connection) {
     if (connection.isClosing() || !(connection.attachment() instanceof Client client)) {
       return 0;
@@ -83,8 +86,8 @@ final class ClientMemory {
   }
 
   /**
-   * The limit in bytes. Without a setting it is twice the share that the heap has for clients: the
-   * memory of closed clients may not be free yet.
+   * Returns the limit in bytes. The default is twice the clients' share of the heap, because the
+   * memory of closed clients may not have been freed yet.
    */
   private long limit() {
     String text = settings.text("maxmemory-clients");

@@ -44,21 +44,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ClusterNode} on the cache's loop, and is its ports. Frames that the loop has read
- * wait for one task, which passes them in, flushes the node, and sends all that this has caused.
+ * Runs a {@link ClusterNode} on the cache's event loop and implements its ports. Incoming frames
+ * are queued for a single task, which passes them to the node, flushes the node, and sends the
+ * resulting frames.
  */
 public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
-  /** The file that names the cluster of a directory. */
+  /** The file that records which cluster a data directory belongs to. */
   static final String ID_FILE = "cluster.id";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLoop.class);
   private static final long TICK_MS = 20;
 
   /**
-   * What it needs of the engine's loop.
+   * The dependencies on the engine's event loop.
    *
-   * @param safe runs a task once the append log is as safe as its sync policy promises
+   * @param safe runs a task once the append-only log is as durable as the sync policy requires
    * @param flushed called after each flush
    */
   record Context(
@@ -111,12 +112,15 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     return node;
   }
 
-  /** Starts to accept other nodes. Blocks; not to be called on the loop. */
+  /**
+   * Starts accepting connections from other nodes. Blocks, so it must not be called on the event
+   * loop.
+   */
   public void listen() throws IOException {
     bus.listen(setup.busListen());
   }
 
-  /** Begins to join, before the data is read. */
+  /** Starts joining the cluster, before the data is loaded. */
   void start(@Nullable Disk disk) throws IOException {
     TextFiles texts = disk == null ? null : new TextFiles(disk);
     files = texts;
@@ -140,7 +144,10 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
             () -> context.script().runOrDefer(tick), 0, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** Applies stored requests and records; the loop goes on between them, so that the node joins. */
+  /**
+   * Returns a replayer that yields to the event loop periodically, so that the node can join while
+   * it loads.
+   */
   Replayer replayer(Runnable check, Runnable turn) {
     long[] turnedMs = {monotonicMs()};
     return (timeMs, database, request) -> {
@@ -157,7 +164,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     };
   }
 
-  /** The data is read. */
+  /** Called when the data has been loaded. */
   void loaded(@Nullable Persistence active) {
     persistence = active;
     act(node::loaded);
@@ -172,17 +179,17 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
         .client();
   }
 
-  /** Begins a request; returns whether the next may follow. */
+  /** Starts a request. Returns whether the client's next request may run. */
   boolean request(Client client, Arguments request) {
     if (client != lastAsking && !context.script().isBusy()) {
       lastAsking = client;
-      node.wake(); // No reply may rest on a time from before its request.
+      node.wake(); // Refresh the clock, so that no reply uses a time before its request.
     }
     flushSoon();
     return routed(client).request(request);
   }
 
-  /** Time has changed entries. */
+  /** Commits changes caused by the passage of time, such as expired keys. */
   void changed() {
     act(node.primaries().units()::commit);
   }
@@ -195,7 +202,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     act(() -> node.router().close(routed(client)));
   }
 
-  /** Gives the node anything but a frame. */
+  /** Passes an input other than a frame to the node. */
   private void act(Runnable input) {
     if (!closed) {
       node.wake();
@@ -208,7 +215,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     context.script().execute(() -> act(input));
   }
 
-  /** Flushes once the loop has read all sockets that were ready. */
+  /** Schedules a flush for after the event loop has read all ready sockets. */
   private void flushSoon() {
     if (!flushesSoon) {
       flushesSoon = true;
@@ -235,9 +242,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
     bus.flush();
     if (hasMore) {
-      context
-          .loop()
-          .schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS); // Sockets get a turn first.
+      context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS); // Poll the sockets first.
     }
     context.flushed().run();
   }
@@ -259,12 +264,14 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
   }
 
-  /** At most a heartbeat old; on any thread. */
+  /** Returns the status, at most one heartbeat interval old. May be called from any thread. */
   public RingStatus status() {
     return status;
   }
 
-  /** Gives the virtual nodes to others, and waits for that; not to be called on the loop. */
+  /**
+   * Hands the virtual nodes over to other nodes and waits. Must not be called on the event loop.
+   */
   public void leave() {
     actLater(node::leave);
     left.completeOnTimeout(null, 5 * setup.node().rules().patienceMs(), TimeUnit.MILLISECONDS)
@@ -279,7 +286,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * While a script is busy frames are dropped: links send them again, if this node is not replaced.
+   * Queues a frame. Frames are dropped while a script is busy; the links resend them unless this
+   * node has been replaced by then.
    */
   @Override
   public void received(String from, byte[] frame) {

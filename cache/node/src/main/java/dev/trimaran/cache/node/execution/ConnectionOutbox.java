@@ -8,9 +8,9 @@ import java.net.SocketAddress;
 import java.util.function.Predicate;
 
 /**
- * The outbox of a client that has a connection.
+ * The outbox of a client with a network connection.
  *
- * @param waits whether a connection waits for something that the engine does not know, such as
+ * @param waits tests whether a connection is waiting for something outside the engine, such as
  *     {@code SAVE}
  */
 record ConnectionOutbox(Connection connection, Predicate<Connection> waits) implements Outbox {

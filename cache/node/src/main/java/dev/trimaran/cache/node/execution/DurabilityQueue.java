@@ -3,7 +3,8 @@ package dev.trimaran.cache.node.execution;
 import java.util.ArrayDeque;
 
 /**
- * Replies that wait until the append log is as safe as the sync policy promises, in their order.
+ * A FIFO queue of replies that wait until the append-only log is as durable as the sync policy
+ * requires.
  */
 final class DurabilityQueue {
 
@@ -11,12 +12,12 @@ final class DurabilityQueue {
 
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
 
-  /** Runs {@code then} once {@code until} requests of the log are safe. */
+  /** Runs {@code then} once the first {@code until} logged requests are durable. */
   void add(Runnable then, long until) {
     waiting.add(new Waiter(then, until));
   }
 
-  /** Runs what waits for up to {@code safe} requests. */
+  /** Runs the tasks that are waiting for at most {@code safe} requests. */
   void release(long safe) {
     while (!waiting.isEmpty() && waiting.getFirst().until() <= safe) {
       waiting.removeFirst().then().run();

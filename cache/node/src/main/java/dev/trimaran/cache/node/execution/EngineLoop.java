@@ -51,8 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the engine on the event loop: for requests of connections and of this process, for replayed
- * requests, and when time has passed.
+ * Drives the engine on the event loop. Its inputs are requests from connections and in-process
+ * clients, replayed requests, and timers.
  */
 public final class EngineLoop implements RequestHandler {
 
@@ -94,11 +94,11 @@ public final class EngineLoop implements RequestHandler {
   private volatile ServerFigures figures = ServerFigures.NONE;
 
   /**
-   * What the engine needs of the process.
+   * The engine's dependencies on the process.
    *
-   * @param heap that the cache may fill
+   * @param heap the share of the heap that the cache may use
    * @param onFailure called with a failure that must stop the node
-   * @param onEnd called when a client has asked for the shutdown
+   * @param onEnd called when a client requests a shutdown
    */
   public record ProcessContext(
       Clock clock,
@@ -108,9 +108,9 @@ public final class EngineLoop implements RequestHandler {
       Runnable onEnd) {}
 
   /**
-   * An engine that is empty, until {@link #start}.
+   * Creates an engine, which is empty until {@link #start} is called.
    *
-   * @param setup null for a node alone
+   * @param setup the cluster setup, or null for a standalone node
    */
   public EngineLoop(
       EventLoop loop, CacheConfig config, ProcessContext context, @Nullable ClusterSetup setup) {
@@ -173,15 +173,15 @@ public final class EngineLoop implements RequestHandler {
     return new ClusterNode.EngineParts(made, (Store) made.databases(), journal);
   }
 
-  /** Null for a node alone. */
+  /** Returns the cluster integration, or null for a standalone node. */
   public @Nullable ClusterLoop cluster() {
     return cluster;
   }
 
   /**
-   * Reads the files on the disk, and starts the timers.
+   * Loads the files from disk and starts the timers.
    *
-   * @param disk null where nothing is kept
+   * @param disk the disk, or null if nothing is persisted
    */
   public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
     listener = serving;
@@ -214,7 +214,7 @@ public final class EngineLoop implements RequestHandler {
     } else {
       Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
     }
-    limits.share(heap.forClient(), heap::hasRoom); // The replay has no such limits.
+    limits.share(heap.forClient(), heap::hasRoom); // These limits do not apply to the replay.
     memory.limit();
     process.of(serving);
     parameters.set(config);
@@ -241,9 +241,9 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Whether the first snapshot of the log is still being written; until then the log means nothing.
+   * Returns whether the log's base snapshot is still being written. The log is unusable without it.
    *
-   * @throws IOException when that has failed
+   * @throws IOException if the snapshot failed
    */
   public boolean isLogBeginning() throws IOException {
     Persistence active = persistence;
@@ -258,7 +258,7 @@ public final class EngineLoop implements RequestHandler {
     return true;
   }
 
-  /** Replays the stored requests without a memory limit; the first tick evicts what is too much. */
+  /** Replays the stored requests without a memory limit. The first tick evicts any excess. */
   private void replay(Persistence from, CacheListener serving) throws IOException {
     store.maxBytes(0);
     process.replaying(true);
@@ -303,8 +303,9 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Whether a connection gets nothing while a script is busy: the script's own, and one whose
-   * replies wait for the log, which cannot take half a script.
+   * Returns whether a connection must be suspended while a script is busy. That applies to the
+   * script's own connection, and to any whose replies wait for the log, which cannot record half a
+   * script.
    */
   private boolean mustFreeze(Connection connection) {
     return connection == asking()
@@ -356,7 +357,7 @@ public final class EngineLoop implements RequestHandler {
     });
   }
 
-  /** The connection whose request is running; null for a client in this process. */
+  /** Returns the connection whose request is running, or null for an in-process client. */
   private @Nullable Connection asking() {
     Outbox outbox = engine.current().session().outbox();
     if (outbox instanceof ConnectedClient routed) {
@@ -372,7 +373,7 @@ public final class EngineLoop implements RequestHandler {
     throw new IllegalStateException("the connection has no client");
   }
 
-  /** Opens a client of that database in this process; on any thread. */
+  /** Opens an in-process client for a database. May be called from any thread. */
   public Inside inside(int database) {
     Checks.argument(cluster == null, "a cluster node does not support in-process clients");
     return new Inside(this, database);
@@ -396,8 +397,8 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /**
-   * Runs the waiting requests of a client in this process until one blocks. Many threads share a
-   * client, and {@code CLIENT PAUSE} may delay any of its requests.
+   * Runs an in-process client's queued requests until one blocks. A queue is needed because many
+   * threads share a client and {@code CLIENT PAUSE} can delay any request.
    */
   private void proceed(Inside asking) {
     nowMs = clock.currentTimeMillis();
@@ -422,7 +423,7 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /** Completes the answer, once it is as safe as the sync policy promises. */
+  /** Completes the future once the changes are as durable as the sync policy requires. */
   private void complete(CompletableFuture<byte[]> answer, byte[] bytes) {
     blocked.remove(answer);
     whenSafe(() -> answer.complete(bytes));
@@ -437,9 +438,7 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /**
-   * The cluster has acted: it may have written replies, and given this node keys with deadlines.
-   */
+  /** Called after a cluster flush, which may have written replies or added keys with a TTL. */
   private void flushed() {
     if (!process.isReplaying()) {
       settle();
@@ -447,7 +446,7 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /** Sets the listener for changes of keys, which is called on the loop. */
+  /** Sets the listener for key changes, which is called on the event loop. */
   public void listen(KeyListener changesTo) {
     try {
       loop.execute(() -> attempt(() -> engine.keyChanges().listener(changesTo)));
@@ -482,7 +481,7 @@ public final class EngineLoop implements RequestHandler {
     });
   }
 
-  /** Writes the changes that time has made, such as expired keys; no reply waits for them. */
+  /** Writes pending changes that no reply waits for, such as key expirations. */
   private void settle() {
     if (persistence != null) {
       persistence.settle();
@@ -516,21 +515,20 @@ public final class EngineLoop implements RequestHandler {
     script.runOrDefer(work);
   }
 
-  /** The figures of the node, at most a second old. */
+  /** Returns the node's statistics, at most one second old. */
   public CacheStats stats() {
     return stats;
   }
 
-  /** The numbers of {@code INFO}, at most a second old. */
+  /** Returns the {@code INFO} metrics, at most one second old. */
   public ServerFigures figures() {
     return figures;
   }
 
   /**
-   * Makes all changes durable, then calls {@code done} on any thread. Requests get no reply any
-   * more.
+   * Stops serving requests, makes all changes durable, and calls {@code done} on any thread.
    *
-   * @param sound whether the state in memory is sound; otherwise it is not saved
+   * @param sound whether the in-memory state is consistent; if not, no snapshot is written
    */
   public void close(boolean sound, Runnable done) {
     if (cluster != null) {
@@ -562,12 +560,12 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /** The process is about to end, and waits for no script for long; on any thread. */
+  /** Signals a shutdown, so that a running script cannot delay it for long. Thread-safe. */
   public void ending() {
     script.ending();
   }
 
-  /** Frees the memory of scripts, which lies outside the heap; the last call. */
+  /** Frees the off-heap memory of scripts. This must be the last call. */
   public void release() {
     if (cluster != null) {
       cluster.close();
@@ -575,7 +573,7 @@ public final class EngineLoop implements RequestHandler {
     attempt(interpreter::close);
   }
 
-  /** Whether {@link #close} writes a last snapshot now; on any thread. */
+  /** Returns whether {@link #close} is writing the final snapshot. Thread-safe. */
   public boolean isSaving() {
     return shutdown.isSaving();
   }

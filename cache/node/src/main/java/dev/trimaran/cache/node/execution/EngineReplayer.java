@@ -20,7 +20,9 @@ final class EngineReplayer implements Replayer {
   private final Runnable check;
 
   /**
-   * @param check called before each request; an exception ends the replay
+   * Creates a replayer.
+   *
+   * @param check called before each request; it can throw to abort the replay
    */
   EngineReplayer(CacheEngine engine, Runnable check) {
     this.check = check;

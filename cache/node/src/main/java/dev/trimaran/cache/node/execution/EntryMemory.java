@@ -28,7 +28,7 @@ final class EntryMemory {
     heap.entries(databases::usedBytes);
   }
 
-  /** The configuration of the store. */
+  /** Returns the store configuration for the memory settings. */
   static StoreConfig config(CacheConfig.Memory memory) {
     StoreConfig usual = StoreConfig.defaults();
     Policy policy = Policy.of(memory.policy());
@@ -41,7 +41,7 @@ final class EntryMemory {
         null);
   }
 
-  /** The same without a limit. */
+  /** Returns the store configuration without a memory limit. */
   static StoreConfig unlimited(CacheConfig.Memory memory) {
     return config(new CacheConfig.Memory(0, memory.policy(), memory.databases()));
   }
@@ -59,7 +59,7 @@ final class EntryMemory {
     }
   }
 
-  /** Logs a warning when the share is nearly used up; call this once a second. */
+  /** Logs a warning when the share is nearly exhausted. Must be called once per second. */
   void watch() {
     long most = databases.memory();
     boolean nearly = databases.usedBytes() > most / 100 * 98;
@@ -77,15 +77,15 @@ final class EntryMemory {
   }
 
   /**
-   * Bytes of a region of the heap: G1 gives an array of more than half a region whole regions. 0
-   * for collectors without regions.
+   * Returns the G1 region size in bytes, or 0 for collectors without regions. G1 allocates whole
+   * regions for any array larger than half a region.
    */
   private static long region() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     try {
       return vm == null ? 0 : Long.parseLong(vm.getVMOption(REGION).getValue());
     } catch (IllegalArgumentException e) {
-      return 0; // another JVM
+      return 0; // not a HotSpot JVM
     }
   }
 

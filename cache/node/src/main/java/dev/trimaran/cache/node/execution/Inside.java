@@ -11,10 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A client in the node's own process. Its methods may be called on any thread. */
+/** An in-process client of the node. Its public methods may be called from any thread. */
 public final class Inside implements AutoCloseable {
 
-  /** The requests of one call of {@link #ask}, and their answer; on the loop only. */
+  /**
+   * The requests of one call to {@link #ask}, and the future for the reply. Used only on the event
+   * loop.
+   */
   static final class Exchange {
     final CompletableFuture<byte[]> answer;
     private final List<Arguments> requests;
@@ -30,7 +33,7 @@ public final class Inside implements AutoCloseable {
       return taken < requests.size();
     }
 
-    /** The next request; clears the reply to the one before. */
+    /** Returns the next request and clears the reply to the previous request. */
     Arguments take(Reply reply) {
       if (taken > 0 && firstError == null && isError(reply)) {
         firstError = bytes(reply);
@@ -39,7 +42,10 @@ public final class Inside implements AutoCloseable {
       return requests.get(taken++);
     }
 
-    /** The last reply; if that is an error, the first error, which is why {@code EXEC} aborts. */
+    /**
+     * Returns the last reply. If it is an error, returns the first error instead, which explains
+     * why {@code EXEC} aborted.
+     */
     byte[] result(Reply reply) {
       if (reply.isSpilled()) {
         reply.clear();
@@ -63,10 +69,10 @@ public final class Inside implements AutoCloseable {
 
   final LocalOutbox outbox = new LocalOutbox();
 
-  /** The first is running or blocked, and the others wait for it. */
+  /** The head of the queue is running or blocked, and the other exchanges wait for it. */
   private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>(1);
 
-  /** The first request opens it, on the loop. */
+  /** Opened on the event loop by the first request. */
   @Nullable Client client;
 
   Inside(EngineLoop execution, int database) {
@@ -75,11 +81,12 @@ public final class Inside implements AutoCloseable {
   }
 
   /**
-   * Runs requests one after another, with no others in between.
+   * Executes requests in order, without interleaving other clients' requests. Only the last request
+   * may block.
    *
-   * @return the reply of the last one, in RESP2, once it is as safe as the sync policy promises.
-   *     Only the last request may block. Fails with an IllegalStateException when the cache is
-   *     closed.
+   * @return a future for the RESP2 reply to the last request, which completes once the changes are
+   *     as durable as the sync policy requires. It fails with an IllegalStateException if the cache
+   *     is closed
    */
   public CompletableFuture<byte[]> ask(Arguments... requests) {
     try {
@@ -89,7 +96,7 @@ public final class Inside implements AutoCloseable {
     }
   }
 
-  /** Adds an exchange; returns whether it is the only one, and so may run now. */
+  /** Queues an exchange. Returns whether it is the only one and can therefore run now. */
   boolean enqueue(List<Arguments> requests, CompletableFuture<byte[]> answer) {
     exchanges.add(new Exchange(requests, answer));
     return exchanges.size() == 1;
@@ -105,7 +112,7 @@ public final class Inside implements AutoCloseable {
     return current();
   }
 
-  /** To be called on the loop. */
+  /** Returns the engine's client, opening it on first use. Must be called on the event loop. */
   Client client(CacheEngine engine) {
     Client opened = client;
     if (opened == null) {
@@ -121,7 +128,7 @@ public final class Inside implements AutoCloseable {
     try {
       execution.forget(this);
     } catch (RejectedExecutionException e) {
-      client = null; // It has ended with the loop.
+      client = null; // The event loop has already stopped.
     }
   }
 }

@@ -6,13 +6,13 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.session.Identity;
 import dev.trimaran.cache.core.session.Outbox;
 
-/** The outbox of a client without a connection: keeps the last reply. */
+/** The outbox of a client without a connection. It retains the last reply. */
 final class LocalOutbox implements Outbox {
 
   private final Reply reply = new Reply();
   private Runnable then = () -> {};
 
-  /** Opens a client that may run everything, even if others need a password. */
+  /** Opens a client with full permissions, even if other clients must authenticate. */
   Client enter(CacheEngine engine) {
     Client client = engine.open(this);
     client.session().identity(Identity.ANYBODY);
@@ -20,7 +20,7 @@ final class LocalOutbox implements Outbox {
     return client;
   }
 
-  /** Sets what runs once the blocked request has its reply. */
+  /** Sets the task to run when the blocked request gets its reply. */
   void then(Runnable next) {
     then = next;
   }

@@ -19,9 +19,9 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * {@code DEBUG LOADAOF}: replays the files of a running cache on an engine of their own. There the
- * time is that of the log, and no client waits for a key or gets a message. If a file is damaged,
- * the running cache is not affected.
+ * Implements {@code DEBUG LOADAOF} by replaying the files of a running cache on a separate engine.
+ * That engine uses the log's timestamps and has no blocked or subscribed clients. A corrupt file
+ * does not affect the running cache.
  */
 final class LogLoader {
 
@@ -40,7 +40,9 @@ final class LogLoader {
   private final HeapShare heap;
 
   /**
-   * @param config of a store without a limit
+   * Creates a loader.
+   *
+   * @param config the configuration of a store without a memory limit
    */
   LogLoader(
       Persistence persistence,
@@ -61,7 +63,7 @@ final class LogLoader {
     }
   }
 
-  /** Blocks. */
+  /** Loads the files into new databases. Blocks. */
   Databases read() {
     if (persistence.isSwitching()) {
       throw SWITCHING;

@@ -5,7 +5,7 @@ import io.netty.channel.EventLoop;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Runs the completions of files on the loop; drops them once the loop has ended. */
+/** Runs disk completions on the event loop, and drops them once the event loop has stopped. */
 record LoopTasks(EventLoop loop) implements Executor {
 
   @Override

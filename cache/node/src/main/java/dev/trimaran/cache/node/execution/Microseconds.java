@@ -3,26 +3,26 @@ package dev.trimaran.cache.node.execution;
 import dev.trimaran.base.port.Clock;
 
 /**
- * The time in microseconds from a clock that has milliseconds: the clock's nanoseconds measure the
- * time since a millisecond began. The result always agrees with the milliseconds.
+ * Derives wall-clock time in microseconds from a millisecond clock, using the monotonic nanosecond
+ * clock for the fraction. The result is always consistent with the millisecond clock.
  */
 final class Microseconds {
 
-  /** The two readings are compared only if they are this close to each other. */
+  /**
+   * The two clocks are compared only if they were read within this many microseconds of each other.
+   */
   private static final long TOGETHER_MICROS = 100;
 
   private final Clock clock;
 
-  /**
-   * The difference between the time and the clock's nanoseconds, in microseconds; never too large.
-   */
+  /** Wall-clock time minus monotonic time, in microseconds. It is never overestimated. */
   private long offset = Long.MIN_VALUE;
 
   Microseconds(Clock clock) {
     this.clock = clock;
   }
 
-  /** Since the epoch. */
+  /** Returns the microseconds since the epoch. */
   long now() {
     long before = clock.nanoTime() / 1000;
     long least = clock.currentTimeMillis() * 1000;

@@ -18,10 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Connects the parameters of {@code CONFIG} with the sockets and files of the node, in both
- * directions.
- */
+/** Keeps the {@code CONFIG} parameters and the node's socket and persistence settings in sync. */
 final class NodeParameters {
 
   private static final String OUTPUT = "client-output-buffer-limit";
@@ -50,12 +47,12 @@ final class NodeParameters {
     password(config);
   }
 
-  /** Gives the default user the configured password, even if a saved file has another. */
+  /** Gives the default user the configured password, overriding any password from a saved file. */
   void password(CacheConfig config) {
     config.password().ifPresent(password -> settings.set("requirepass", password));
   }
 
-  /** Sets the parameters that name the files: backup tools copy those. */
+  /** Sets the parameters that backup tools read to locate the files. */
   void directory(String place, Persistence persistence) {
     settings.fixed("dir", place);
     settings.fixed("dbfilename", persistence::snapshotName);
@@ -76,7 +73,9 @@ final class NodeParameters {
     }
   }
 
-  /** Passes the parameters of files to the persistence, and reads their values from it. */
+  /**
+   * Binds the persistence parameters, so that reading or setting them goes to {@code persistence}.
+   */
   void follow(Persistence persistence, Consumer<Boolean> appendOnly) {
     settings.live(
         "appendonly",
@@ -140,7 +139,7 @@ final class NodeParameters {
         outputs.getOrDefault("pubsub", usual.pubsub()));
   }
 
-  /** Class, hard limit, soft limit and seconds in turn. */
+  /** Parses groups of four words: client class, hard limit, soft limit and seconds. */
   private static Map<String, OutputLimit> outputs(String text) {
     Map<String, OutputLimit> limits = new HashMap<>();
     String[] words = text.split(" ");

@@ -20,9 +20,11 @@ final class PersistenceInfo {
   private final long expired;
 
   /**
-   * @param changes number of changes since the start
-   * @param isScheduled whether another snapshot follows the running one
-   * @param restored the databases after the start
+   * Creates the source of these fields.
+   *
+   * @param changes supplies the number of changes since startup
+   * @param isScheduled reports whether another snapshot is scheduled after the running one
+   * @param restored the databases as loaded at startup
    */
   PersistenceInfo(
       Persistence persistence,

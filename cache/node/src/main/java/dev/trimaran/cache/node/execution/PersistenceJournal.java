@@ -9,8 +9,8 @@ import dev.trimaran.cache.node.persistence.Persistence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes changes to the persistence, once it is set: the replay runs before that, and its requests
- * are logged already.
+ * Forwards changes to {@link Persistence} once it is attached. It is attached only after the
+ * replay, because replayed requests are already in the log.
  */
 final class PersistenceJournal implements Journal {
 
@@ -31,7 +31,10 @@ final class PersistenceJournal implements Journal {
     }
   }
 
-  /** The changes of one request are always in one frame; only {@link #abandon} needs the mark. */
+  /**
+   * Marks the start of a unit. One request's changes always share a frame, so only {@link #abandon}
+   * needs the mark.
+   */
   @Override
   public void begin() {
     if (depth++ == 0 && persistence != null) {
@@ -44,7 +47,10 @@ final class PersistenceJournal implements Journal {
     depth--;
   }
 
-  /** Takes back the changes of the running script and of its transaction, and logs no more. */
+  /**
+   * Discards the unwritten log entries of the running script and its transaction, and stops
+   * logging.
+   */
   void abandon() {
     if (persistence != null) {
       persistence.dropUnit();

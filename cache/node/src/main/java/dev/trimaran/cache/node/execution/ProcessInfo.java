@@ -15,15 +15,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of {@code INFO} for the process; some need Linux's {@code /proc}. Call this on the
- * cache's loop, which is what Redis calls the main thread.
+ * The {@code INFO} fields that describe the process. Some require Linux's {@code /proc}. This class
+ * must be called on the event loop, which corresponds to Redis's main thread.
  */
 final class ProcessInfo {
 
   private static final Path STAT = Path.of("/proc/self/stat");
   private static final Path STATUS = Path.of("/proc/self/status");
 
-  /** Ticks of {@code /proc/self/stat} in a second; the same on every Linux (proc(5), USER_HZ). */
+  /**
+   * Clock ticks per second in {@code /proc/self/stat}, which is the same on every Linux (proc(5),
+   * USER_HZ).
+   */
   private static final double TICKS = 100;
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -96,7 +99,7 @@ final class ProcessInfo {
         .getTotalMemorySize();
   }
 
-  /** Resident bytes of the process; the size of its heap where that is unknown. */
+  /** Returns the resident set size in bytes, or the heap size if that is unavailable. */
   static long residentBytes() {
     for (String line : lines(STATUS)) {
       if (line.startsWith("VmRSS:")) {
@@ -106,7 +109,10 @@ final class ProcessInfo {
     return Runtime.getRuntime().totalMemory();
   }
 
-  /** A number of ticks, by its position after the name of the program, which may contain spaces. */
+  /**
+   * Returns a CPU time field in seconds. Fields are counted from after the program name, which may
+   * contain spaces.
+   */
   private static @Nullable String ticks(int place) {
     List<String> lines = lines(STAT);
     if (lines.isEmpty()) {

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SAVE}, {@code BGSAVE}, {@code BGREWRITEAOF} and {@code LASTSAVE}. A snapshot does not stop
- * other clients: only the client that sent SAVE waits for it.
+ * Implements {@code SAVE}, {@code BGSAVE}, {@code BGREWRITEAOF} and {@code LASTSAVE}. Unlike in
+ * Redis, {@code SAVE} blocks only the client that sent it.
  */
 final class Saves {
 
@@ -39,7 +39,10 @@ final class Saves {
   private boolean another;
 
   /**
-   * @param current the connection whose request is running; null for the process itself
+   * Creates the commands.
+   *
+   * @param current supplies the connection whose request is running, or null for an in-process
+   *     request
    */
   Saves(CacheShutdown shutdown, Supplier<@Nullable Connection> current) {
     this.shutdown = shutdown;
@@ -113,7 +116,7 @@ final class Saves {
     begins(call, schedule, "Background saving started", "Background saving scheduled");
   }
 
-  /** Begins a snapshot, now or after the running one. */
+  /** Starts a snapshot now, or schedules it to follow the running snapshot. */
   private void begins(Call call, boolean schedule, String started, String scheduled) {
     if (schedule && required().isSaving()) {
       another = true;
@@ -134,29 +137,32 @@ final class Saves {
     }
   }
 
-  /** Whether another snapshot follows the running one. */
+  /** Returns whether another snapshot is scheduled after the running one. */
   boolean isScheduled() {
     return another;
   }
 
-  /** {@code CONFIG SET appendonly}. */
+  /** Handles {@code CONFIG SET appendonly}. */
   void appendOnly(boolean on) {
     if (switches != null) {
       switches.appendOnly(on, current.get());
     }
   }
 
-  /** {@code SHUTDOWN}. Returns the error that prevents it, or an empty text. */
+  /** Handles {@code SHUTDOWN}. Returns the error that prevents the shutdown, or an empty string. */
   String shutdown(Shutdown how) {
     return shutdown.ask(how, persistence, current.get());
   }
 
-  /** {@code SHUTDOWN ABORT}; returns false if there was nothing to abort. */
+  /** Handles {@code SHUTDOWN ABORT}. Returns false if no shutdown was in progress. */
   boolean abortShutdown() {
     return shutdown.abort();
   }
 
-  /** Whether its replies wait until the append log is turned on or off. */
+  /**
+   * Returns whether the connection's replies are held until the append-only log has been turned on
+   * or off.
+   */
   boolean holds(Connection connection) {
     return switches != null && switches.holds(connection);
   }
@@ -174,7 +180,8 @@ final class Saves {
   }
 
   /**
-   * Answers the clients whose snapshot has ended, and begins the next one if another was asked for.
+   * Replies to clients whose snapshot has finished, and starts the next snapshot if one is
+   * scheduled.
    */
   void settle() {
     Persistence active = persistence;

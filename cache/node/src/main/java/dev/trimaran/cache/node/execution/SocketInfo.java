@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** The fields of {@code INFO} for the sockets and their traffic. */
 final class SocketInfo {
 
-  /** For how many seconds the largest buffers are remembered, as in Redis. */
+  /** The number of seconds over which the largest buffer sizes are tracked, as in Redis. */
   private static final int RECENT = 8;
 
-  /** The counters at some moment. */
+  /** A sample of the counters. */
   private record Counts(
       long commands,
       long bytesIn,
@@ -56,7 +56,7 @@ final class SocketInfo {
         traffic.closedForMemories());
   }
 
-  /** Updates the rates; call this once a second. */
+  /** Updates the per-second rates. Must be called once per second. */
   void second(long commands) {
     long now = System.nanoTime();
     seconds = Math.max(1, now - lastNanos) / 1e9;

@@ -6,7 +6,7 @@ import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.cache.node.persistence.Persistence;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the figures of a node. */
+/** Collects the statistics of a node. */
 final class Stats {
 
   private Stats() {}

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Small text files beside the data: users ({@code ACL SAVE}) and parameters ({@code CONFIG
- * REWRITE}). Reading and writing blocks, for as long as a small file takes.
+ * Small text files in the data directory, which store users ({@code ACL SAVE}) and parameters
+ * ({@code CONFIG REWRITE}). Reads and writes block briefly.
  */
 final class TextFiles {
 
@@ -37,7 +37,7 @@ final class TextFiles {
     this.disk = disk;
   }
 
-  /** The text of a file, or null if there is none. */
+  /** Returns the content of a file, or null if the file does not exist. */
   @Nullable String read(String name) {
     try {
       if (!disk.exists(name)) {
@@ -56,7 +56,7 @@ final class TextFiles {
     }
   }
 
-  /** Replaces a file as a whole. */
+  /** Replaces a file atomically and durably. */
   void write(String name, String text) {
     String temporary = name + ".tmp";
     try {

@@ -7,16 +7,16 @@ import io.netty.util.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Polls for requests for a moment before the loop's thread sleeps: under load the next one often
- * comes sooner than a thread can sleep and wake up. After a moment in vain the thread sleeps
- * immediately the next time, and twice as many times after each further one, so that an idle server
- * stays idle.
+ * Busy-polls the sockets briefly before the event loop sleeps, because under load the next request
+ * often arrives faster than a thread can sleep and wake up. After an unsuccessful poll, the next
+ * poll is skipped, and the number of skipped polls roughly doubles with each further failure. An
+ * idle server therefore uses no CPU.
  */
 public final class BusyPolling implements SelectStrategy {
 
   static final long LINGER_NANOS = 50_000;
 
-  /** The most moments in vain that count; the loop then sleeps immediately up to 127 times. */
+  /** The cap on counted unsuccessful polls. At the cap, 127 polls are skipped between attempts. */
   static final int MOST_COUNTED_IN_VAIN = 7;
 
   private final LongSupplier nanoTime;
@@ -29,14 +29,17 @@ public final class BusyPolling implements SelectStrategy {
     this.nanoTime = nanoTime;
   }
 
-  /** For epoll; on a single processor, polling would keep other threads from running. */
+  /**
+   * Returns the strategy for epoll. Polling is disabled on a single processor, where it would
+   * starve other threads.
+   */
   public static SelectStrategyFactory factory() {
     return Runtime.getRuntime().availableProcessors() == 1
         ? DefaultSelectStrategyFactory.INSTANCE
         : () -> new BusyPolling(System::nanoTime);
   }
 
-  /** The number of sockets that are ready, or {@link #SELECT} where the thread shall sleep. */
+  /** Returns the number of ready sockets, or {@link #SELECT} if the thread should sleep. */
   @Override
   public int calculateStrategy(IntSupplier select, boolean hasTasks) throws Exception {
     int ready = select.get();

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Accepts clients and serves them on one event loop, which it shares with the {@link
- * RequestHandler}. The methods that are not public, and those of {@link Connection}, belong to that
- * loop.
+ * RequestHandler}. Its non-public methods, and all methods of {@link Connection}, must be called on
+ * that event loop.
  */
 public final class CacheListener {
 
@@ -58,9 +58,11 @@ public final class CacheListener {
   private long accepted;
 
   /**
-   * @param loop made by {@code transport}
-   * @param heap that all clients share
-   * @param onFailure called with an exception that is a bug, and must stop the node
+   * Creates a listener.
+   *
+   * @param loop an event loop created by {@code transport}
+   * @param heap the share of the heap that all clients draw from
+   * @param onFailure called with an exception that indicates a bug and must stop the node
    */
   public CacheListener(
       EventLoop loop,
@@ -79,10 +81,11 @@ public final class CacheListener {
   }
 
   /**
-   * Starts to accept at an address; port 0 takes a free one. Blocks; not to be called on the loop.
+   * Starts accepting connections on an address. Port 0 selects a free port. Blocks, so it must not
+   * be called on the event loop.
    *
-   * @param tls null for plain TCP
-   * @return the address that was taken
+   * @param tls the TLS context, or null for plain TCP
+   * @return the bound address
    */
   public InetSocketAddress open(InetSocketAddress address, @Nullable SslContext tls) {
     ServerBootstrap bootstrap =
@@ -92,7 +95,7 @@ public final class CacheListener {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true) // see Connection: it closes
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true) // Connection closes it
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT_MARKS)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
@@ -111,7 +114,9 @@ public final class CacheListener {
     return (InetSocketAddress) door.localAddress();
   }
 
-  /** Stops accepting; then closes all connections. Blocks; not to be called on the loop. */
+  /**
+   * Stops accepting and closes all connections. Blocks, so it must not be called on the event loop.
+   */
   public void close() {
     synchronized (doors) {
       for (Channel door : doors) {
@@ -128,7 +133,10 @@ public final class CacheListener {
         .syncUninterruptibly();
   }
 
-  /** New limits, for all clients from now on. On the loop, or before the first client. */
+  /**
+   * Sets the limits for all clients. Call this on the event loop, or before the first client
+   * connects.
+   */
   public void limits(ClientLimits limits) {
     this.limits = limits.within(heap);
   }
@@ -137,41 +145,41 @@ public final class CacheListener {
     return limits;
   }
 
-  /** All that are connected, the oldest first. */
+  /** Returns the open connections, oldest first. */
   public Set<Connection> connections() {
     return connections;
   }
 
-  /** Clients that were accepted since the start. */
+  /** Returns the number of connections accepted since startup. */
   public long accepted() {
     return accepted;
   }
 
-  /** The traffic of all connections since the start. */
+  /** Returns the traffic counters of all connections since startup. */
   public Traffic traffic() {
     return traffic;
   }
 
-  /** How the sockets are served: {@code epoll}, {@code io_uring} or {@code nio}. */
+  /** Returns the name of the transport: {@code epoll}, {@code io_uring} or {@code nio}. */
   public String transportName() {
     return transport.resolved().name().toLowerCase(Locale.ROOT);
   }
 
-  /** The port of the address that was opened first; 0 where none is open. */
+  /** Returns the TCP port of the first open address, or 0 if none is open. */
   public int port() {
     synchronized (doors) {
       return doors.isEmpty() ? 0 : ((InetSocketAddress) doors.getFirst().localAddress()).getPort();
     }
   }
 
-  /** Clients that were refused because there were too many. */
+  /** Returns the number of connections rejected because of the {@code maxclients} limit. */
   public long refused() {
     return refused;
   }
 
   /**
-   * Continues the connections that got a message outside their requests, or whose wait is over.
-   * Call this when no request is running.
+   * Resumes the connections that have an out-of-band message to send or are no longer blocked. Call
+   * this only when no request is running.
    */
   public void catchUp() {
     if (catchingUp) {
@@ -185,9 +193,9 @@ public final class CacheListener {
   }
 
   /**
-   * As {@link #catchUp}, but when the loop has served all sockets that were ready: the answers to
-   * many clients go out in a row, as Redis sends them. A client program with many connections then
-   * wakes up once for all of them, and sends its next requests together.
+   * Schedules {@link #catchUp} for after the event loop has served all ready sockets. Replies to
+   * many clients are then sent back to back, as in Redis. A client program with many connections
+   * wakes up once for all of them and sends its next requests together.
    */
   void catchUpSoon() {
     if (!catchingUpSoon) {
@@ -208,20 +216,21 @@ public final class CacheListener {
     }
   }
 
-  /** Whether the loop is in the middle of the sockets that are ready. */
+  /** Returns whether the event loop is currently iterating over ready sockets. */
   boolean isReading() {
     return loop instanceof SocketLoop sockets && sockets.isReading();
   }
 
-  /** Continues a connection once the loop has read all sockets that were ready. */
+  /** Resumes a connection after the event loop has read all ready sockets. */
   void postpone(Connection connection) {
     postponed.add(connection);
     catchUpSoon();
   }
 
   /**
-   * Serves the sockets that are ready, and runs the loop's tasks, from within a request that {@link
-   * RequestHandler#mayTakeLong}. First {@link Connection#freeze} the connection of that request.
+   * Serves ready sockets and runs pending tasks from within a {@linkplain
+   * RequestHandler#mayTakeLong long-running} request. The connection of that request must be
+   * {@linkplain Connection#freeze frozen} first.
    */
   public void serveMeanwhile() {
     boolean wasCatchingUp = catchingUp;
@@ -269,7 +278,7 @@ public final class CacheListener {
     return heap;
   }
 
-  /** The unsent replies of a new connection. */
+  /** Creates the output tracker for a new connection. */
   UnsentReplies unsent(Channel channel) {
     return new UnsentReplies(this, unsent, channel);
   }
@@ -294,14 +303,17 @@ public final class CacheListener {
     onFailure.accept(cause);
   }
 
-  /** The inputs of the loop, of which a connection keeps one while a request is incomplete. */
+  /**
+   * Returns the pool of input buffers. A connection holds a buffer only while it has unprocessed
+   * input.
+   */
   InputPool inputs() {
     return inputs;
   }
 
   /**
-   * Prefetches the keys of the next requests of a connection; returns for how many requests that
-   * was enough.
+   * Prefetches the keys of a connection's upcoming requests, and returns the number of requests
+   * covered.
    */
   int lookAhead(Connection connection, Input input) {
     int requests = lookahead.glance(input);

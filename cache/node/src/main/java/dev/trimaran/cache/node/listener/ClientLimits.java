@@ -3,21 +3,24 @@ package dev.trimaran.cache.node.listener;
 import dev.trimaran.cache.core.resp.RequestLimits;
 
 /**
- * What the clients of a listener may do to it; may be exchanged while it runs.
+ * The limits that a listener applies to its clients. They can be replaced at run time.
  *
- * @param clients how many at the same time ({@code maxclients}); one more gets an error and is
- *     closed
- * @param request of one request
- * @param queryBytes of requests that were read and not executed ({@code client-query-buffer-limit})
- * @param idleSeconds after which a silent client is disconnected ({@code timeout}); 0 for never
- * @param keepAliveSeconds of silence after which its TCP is probed ({@code tcp-keepalive}); 0 for
- *     never
- * @param frameSeconds within which a request that has begun must be complete; 0 for no limit
- * @param waitingBytes of replies that wait for all clients together; beyond it, who leaves much
- *     waiting is not read from
- * @param stuckSeconds within which such a client must take some of its replies
- * @param normal for those who only ask
- * @param pubsub for those who listen to channels
+ * @param clients the maximum number of concurrent connections ({@code maxclients}); any further
+ *     client gets an error and is disconnected
+ * @param request the limits for a single request
+ * @param queryBytes the maximum bytes of requests received but not yet executed ({@code
+ *     client-query-buffer-limit})
+ * @param idleSeconds the idle time after which a client is disconnected ({@code timeout}), or 0 to
+ *     disable
+ * @param keepAliveSeconds the idle time after which TCP keepalive probes are sent ({@code
+ *     tcp-keepalive}), or 0 to disable
+ * @param frameSeconds the time allowed for receiving the rest of a partial request, or 0 for no
+ *     limit
+ * @param waitingBytes the limit on unsent reply bytes across all clients; above it, the listener
+ *     stops reading from clients with a large backlog
+ * @param stuckSeconds the time within which such a client must read some of its replies
+ * @param normal the output buffer limit for normal clients
+ * @param pubsub the output buffer limit for Pub/Sub subscribers
  */
 public record ClientLimits(
     int clients,
@@ -31,7 +34,7 @@ public record ClientLimits(
     OutputLimit normal,
     OutputLimit pubsub) {
 
-  /** Redis's; a request that has begun may take five minutes. */
+  /** The Redis defaults, plus a five-minute timeout for a partial request. */
   public static final ClientLimits DEFAULT =
       new ClientLimits(
           10_000,
@@ -45,7 +48,7 @@ public record ClientLimits(
           OutputLimit.NORMAL,
           OutputLimit.PUBSUB);
 
-  /** The same, within what the heap has room for. */
+  /** Returns these limits, reduced to fit the heap. */
   public ClientLimits within(HeapShare heap) {
     long share = heap.forClient();
     return new ClientLimits(

@@ -19,12 +19,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client: its requests that have not run yet, and its replies that are not sent yet. All
- * methods belong to the listener's loop.
+ * A client connection, with its unexecuted requests and unsent replies. All methods must be called
+ * on the listener's event loop.
  *
- * <p>Its requests are executed in order. It stops while the reply of one must wait (a blocking
- * command, a sync of the append log, a pause) and while too many replies are unsent: then no
- * request runs, and soon the connection reads no more.
+ * <p>Requests are executed in order. Execution pauses while a reply has to wait (for a blocking
+ * command, a sync of the append-only log, or a client pause) and while too many replies are unsent.
+ * If input accumulates during a pause, the connection also stops reading from the socket.
  */
 public final class Connection extends ChannelInboundHandlerAdapter {
 
@@ -39,10 +39,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private @Nullable Input input;
   private @Nullable Object attachment;
 
-  /** The next request, which has waited for the loop to end its reads. */
+  /** The next request, if it was postponed until the event loop finishes its reads. */
   private @Nullable Arguments postponed;
 
-  /** What was read while it is frozen; null while it is not. */
+  /** The data read while the connection is frozen, or null if it is not frozen. */
   private @Nullable List<ByteBuf> frozen;
 
   private boolean halted;
@@ -62,12 +62,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     reply = new Reply(listener.heap().forClient(), listener.heap()::hasRoom);
   }
 
-  /** The buffer for its replies; see {@link #wrote}. */
+  /** Returns the reply buffer. See {@link #wrote}. */
   public Reply reply() {
     return reply;
   }
 
-  /** An object that the request handler keeps with the connection. */
+  /** Returns the object that the request handler has attached to this connection. */
   public @Nullable Object attachment() {
     return attachment;
   }
@@ -76,12 +76,14 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     attachment = mine;
   }
 
-  /** Sets whether the client has yet to log in: smaller limits hold for it until then. */
+  /**
+   * Sets whether the client has yet to authenticate. Smaller request limits apply until it does.
+   */
   public void unauthenticated(boolean is) {
     parser.unauthenticated(is);
   }
 
-  /** Sets whether the client has subscribed to channels: other limits hold for it then. */
+  /** Sets whether the client is a Pub/Sub subscriber, to which different limits apply. */
   public void listening(boolean is) {
     listening = is;
     unsent().listening(is);
@@ -95,33 +97,36 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     return channel().localAddress();
   }
 
-  /** Bytes received and not executed. */
+  /** Returns the number of bytes received but not yet executed. */
   public int queryBytes() {
     return input == null ? 0 : input.length();
   }
 
-  /** Bytes of replies that the client has not taken. */
+  /** Returns the number of reply bytes that have not been sent yet. */
   public long outputBytes() {
     return reply.length() + unsent().bytes();
   }
 
-  /** The number of writes that wait for the client. */
+  /** Returns the number of pending socket writes. */
   public int outputWrites() {
     return unsent().writes();
   }
 
-  /** Something was written to {@link #reply} outside a request: it is sent when the burst ends. */
+  /**
+   * Signals that {@link #reply} was written to outside a request. The data is sent at the end of
+   * the burst.
+   */
   public void wrote() {
     enlist();
   }
 
-  /** The reply that the client waited for is written: its next requests run soon. */
+  /** Signals that a blocked request has its reply, so that the following requests can run. */
   public void resume() {
     halted = false;
     enlist();
   }
 
-  /** The replies that were held back may be sent; the next requests are executed. */
+  /** Sends the replies that were held back, and executes the next requests. */
   public void release() {
     if (held) {
       held = false;
@@ -134,7 +139,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Lets the listener call {@link #catchUp} when no request is running. */
+  /** Asks the listener to call {@link #catchUp} when no request is running. */
   void enlist() {
     if (!enlisted) {
       enlisted = true;
@@ -152,8 +157,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Leaves its requests and its replies as they are until {@link #thaw}: a request that has not
-   * ended may still use both.
+   * Suspends the connection and leaves its buffers untouched until {@link #thaw}, because an
+   * unfinished request may still be using them.
    */
   public void freeze() {
     frozen = new ArrayList<>();
@@ -170,24 +175,24 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Whether one of its requests is running. */
+  /** Returns whether a request from this connection is running. */
   public boolean isRunning() {
     return running;
   }
 
-  /** Closes when all replies are sent. */
+  /** Closes the connection after all replies have been sent. */
   public void closeAfterReply() {
     closing = true;
     wrote();
   }
 
-  /** Closes immediately. */
+  /** Closes the connection immediately. */
   public void kill() {
     closing = true;
     channel().close();
   }
 
-  /** Whether it is about to be closed; with TLS that takes a moment. */
+  /** Returns whether the connection is being closed, which is not instantaneous with TLS. */
   public boolean isClosing() {
     return closing;
   }
@@ -261,7 +266,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     listener.catchUpSoon();
   }
 
-  /** The client has closed its side: it gets all its replies, and is closed. */
+  /**
+   * Handles a half-close by the client: sends all remaining replies and then closes the connection.
+   */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
@@ -288,7 +295,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Executes the requests that are complete. */
+  /** Executes the requests that have been received completely. */
   private void run() {
     if (running) {
       return;
@@ -355,11 +362,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Stops reading while what was read cannot be executed. */
+  /** Applies backpressure: stops reading while the buffered input cannot be executed. */
   private void throttle() {
     boolean stuck = halted || held || !unsent().hasRoom();
     boolean read = frozen == null && (!stuck || queryBytes() < HALTED_BYTES);
-    // Netty fails where it is to read again from a socket whose input has ended.
+    // Netty fails if reading is re-enabled on a socket whose input has been shut down.
     if (!over && channel().config().isAutoRead() != read) {
       channel().config().setAutoRead(read);
     }
@@ -413,8 +420,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Whether to disconnect the client because it is idle, sends a request too slowly, or takes its
-   * replies too slowly.
+   * Returns whether the client should be disconnected because it is idle, is sending a request too
+   * slowly, or is reading its replies too slowly.
    */
   boolean isOverdue(long nowNanos) {
     if (frozen != null) {
@@ -431,18 +438,19 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Frees memory that the replies have not needed since the last call, and runs requests if there
-   * is room again.
+   * Frees reply buffer memory that has been unused since the last call, and resumes pending
+   * requests if there is room again.
    */
   void trim() {
     reply.trim();
     if (input != null || postponed != null) {
-      enlist(); // Others may have taken their replies, and left room for those to come.
+      enlist(); // Other clients may have drained their replies and freed space.
     }
   }
 
   /**
-   * Whether an incomplete request takes too long: more than the limit and a second for each KiB.
+   * Returns whether a partial request has exceeded its timeout, which is extended by one second per
+   * KiB received.
    */
   private boolean isTrickling(long nowNanos, ClientLimits limits) {
     if (halfwaySinceNanos == 0 || limits.frameSeconds() == 0) {

@@ -3,17 +3,18 @@ package dev.trimaran.cache.node.listener;
 import java.util.function.LongSupplier;
 
 /**
- * The share of the JVM's heap that the cache may fill. A full heap would end the process, and
- * everything else that runs in it. So the entries have a fixed part, even if {@code maxmemory} is
- * higher, and no client can make the process hold more than the rest.
+ * The share of the JVM's heap that the cache may use. Exhausting the heap would crash the process,
+ * including everything else that runs in it. Entries are therefore limited to a fixed fraction,
+ * even if {@code maxmemory} is higher, and no client can make the process allocate more than the
+ * remainder.
  *
  * <pre>
- *   | entries: up to 3/4          | requests that are read, replies, what is being copied |
+ *   | entries: up to 3/4          | request buffers, replies, temporary copies |
  * </pre>
  */
 public final class HeapShare {
 
-  /** The part of any heap that the JVM and the libraries need. */
+  /** The bytes reserved for the JVM and libraries. */
   private static final long OWN_BYTES = 24L << 20;
 
   private final long bytes;
@@ -22,46 +23,49 @@ public final class HeapShare {
   private long queued;
 
   /**
-   * @param heapBytes bytes of the heap that the cache may fill
+   * Creates a share.
+   *
+   * @param heapBytes the number of heap bytes available to the cache
    */
   public HeapShare(long heapBytes) {
     bytes = Math.max(heapBytes - OWN_BYTES, heapBytes / 2);
   }
 
-  /** All of the heap. */
+  /** Returns a share that covers the whole heap. */
   public static HeapShare whole() {
     return new HeapShare(Runtime.getRuntime().maxMemory());
   }
 
-  /** Sets the source of the bytes that the entries take now. */
+  /** Sets the supplier of the entries' current size in bytes. */
   public void entries(LongSupplier now) {
     stored = now;
   }
 
-  /** The bytes that entries may take. */
+  /** Returns the maximum total size of the entries in bytes. */
   public long forEntries() {
     return bytes / 4 * 3;
   }
 
   /**
-   * The bytes that one client can make the process hold, in queued requests, a reply, or a string
-   * that grows. It is also the limit for the unsent replies of all clients together.
+   * Returns the maximum number of bytes that one client can make the process hold in queued
+   * requests, a reply, or a growing string. This is also the limit on the unsent replies of all
+   * clients combined.
    */
   public long forClient() {
     return bytes / 4;
   }
 
-  /** Whether the heap has room for an array of so many bytes. */
+  /** Returns whether the heap has room for an array of the given size in bytes. */
   public boolean hasRoom(long more) {
     return more <= bytes / 16 * 15 - stored.getAsLong() - received - queued;
   }
 
-  /** Sets the bytes of all queued requests. */
+  /** Sets the total size of all queued requests in bytes. */
   public void queued(long now) {
     queued = now;
   }
 
-  /** Adds to the bytes that were received and not executed; negative to subtract. */
+  /** Adjusts the count of bytes received but not yet executed. The argument may be negative. */
   void received(long more) {
     received += more;
   }

@@ -4,15 +4,15 @@ import dev.trimaran.cache.core.resp.Input;
 import java.util.ArrayDeque;
 
 /**
- * Keeps the input buffers that no connection needs at the moment. A connection has one only while
- * it has an incomplete request, so a few buffers serve many connections. Those that were not used
- * between two calls of {@link #trim} are freed.
+ * A pool of idle input buffers. A connection holds a buffer only while it has an incomplete
+ * request, so a few buffers can serve many connections. Buffers that go unused between two calls to
+ * {@link #trim} are freed.
  */
 final class InputPool {
 
   private static final int MOST = 64;
 
-  /** The size up to which a connection always gets its array. */
+  /** Buffers up to this size are always granted, without checking the heap. */
   private static final int LARGE_BYTES = 256 * 1024;
 
   private final HeapShare heap;
@@ -32,7 +32,7 @@ final class InputPool {
   }
 
   /**
-   * Makes room for so many bytes, unless the heap has none.
+   * Makes room for the given number of bytes. Returns false if the heap has no room.
    *
    * @param expected see {@link Input#reserve(int, int)}
    */

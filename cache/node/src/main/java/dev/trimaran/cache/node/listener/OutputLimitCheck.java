@@ -1,21 +1,24 @@
 package dev.trimaran.cache.node.listener;
 
 /**
- * Checks {@code client-output-buffer-limit}: how many bytes of replies wait for a client, and for
- * how long.
+ * Enforces {@code client-output-buffer-limit} for one client, tracking how long it has been over
+ * the soft limit.
  */
 final class OutputLimitCheck {
 
   private long softSinceNanos;
 
-  /** Takes the bytes that wait now; below the soft limit, the time above it starts at 0. */
+  /** Records the current backlog. A backlog within the soft limit resets the timer. */
   void waits(OutputLimit limit, long bytes) {
     if (softSinceNanos != 0 && bytes <= limit.softBytes()) {
       softSinceNanos = 0;
     }
   }
 
-  /** Whether so many bytes are over the limit now, or have been over the soft one for too long. */
+  /**
+   * Returns whether the backlog exceeds the hard limit, or has exceeded the soft limit for too
+   * long.
+   */
   boolean exceeds(OutputLimit limit, long bytes, long nowNanos) {
     if (limit.hardBytes() > 0 && bytes > limit.hardBytes()) {
       return true;

@@ -2,47 +2,54 @@ package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.cache.core.model.Arguments;
 
-/** Handles the requests of a listener's connections; called on the listener's loop. */
+/**
+ * Handles the requests of a listener's connections. All methods are called on the listener's event
+ * loop.
+ */
 public interface RequestHandler {
 
-  /** A client has connected. */
+  /** Called when a client has connected. */
   void opened(Connection connection);
 
   /**
-   * Runs one request and writes its reply to {@link Connection#reply}. The arguments are valid
-   * until this returns.
+   * Executes one request and writes its reply to {@link Connection#reply}. The arguments are valid
+   * only until this method returns.
    *
-   * @return whether the next request may run; else the connection waits for {@link
+   * @return true if the next request may run, or false if the connection must wait for {@link
    *     Connection#resume}
    */
   boolean request(Connection connection, Arguments arguments);
 
   /**
-   * Whether a request may take any time; it then runs where it can call {@link
-   * CacheListener#serveMeanwhile}.
+   * Returns whether a request may run for an unbounded time. Such a request is executed at a point
+   * where it can call {@link CacheListener#serveMeanwhile}.
    */
   default boolean mayTakeLong(Connection connection, Arguments arguments) {
     return false;
   }
 
   /**
-   * Prefetches for the next requests: they are probably about these keys, or about these members of
-   * the only key.
+   * Prefetches data for upcoming requests, which will probably access these keys, or these members
+   * of a single key.
    */
   default void ahead(Connection connection, Arguments keys, Arguments members) {}
 
   /**
-   * Ends the burst of requests that one read has brought, before their replies are sent.
+   * Called after the requests from one socket read have been executed, before their replies are
+   * sent.
    *
-   * @return whether the replies may be sent; else they wait for {@link Connection#release}
+   * @return true if the replies may be sent, or false if they must wait for {@link
+   *     Connection#release}
    */
   boolean burstEnds(Connection connection);
 
-  /** Whether replies will follow that a client still gets after it has closed its side. */
+  /**
+   * Returns whether replies are still outstanding, so that a half-closed connection must stay open.
+   */
   default boolean owesReplies(Connection connection) {
     return false;
   }
 
-  /** A client has disconnected. */
+  /** Called when a client has disconnected. */
   void closed(Connection connection);
 }

@@ -8,13 +8,13 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * The thread of a cache: reads the sockets that are ready, then runs its tasks, and again. A task
- * that takes long can let it take a {@link #turn} meanwhile; code that a read has called cannot,
- * because Netty's list of ready sockets is in use then.
+ * The cache's event loop, which alternates between reading ready sockets and running tasks. A
+ * long-running task can call {@link #turn} to run a nested iteration. Code called from a socket
+ * read cannot, because Netty's list of ready sockets is in use at that point.
  */
 public final class SocketLoop extends SingleThreadIoEventLoop {
 
-  /** Scripts run on this stack; the system provides only the pages that are used. */
+  /** Scripts run on this stack. The operating system commits only the pages that are used. */
   private static final long STACK_BYTES = 32L << 20;
 
   private boolean reading;
@@ -46,10 +46,10 @@ public final class SocketLoop extends SingleThreadIoEventLoop {
     return reading;
   }
 
-  /** Reads what is ready and runs the tasks, once and without waiting. */
+  /** Runs one non-blocking iteration: reads the ready sockets and runs pending tasks. */
   void turn() {
     Checks.that(!reading, "a nested event loop iteration must start from a task");
-    execute(() -> {}); // A loop with a task does not wait for sockets.
+    execute(() -> {}); // A pending task keeps runIo() from blocking.
     runIo();
     runAllTasks();
   }

@@ -7,15 +7,15 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 
-/** TLS from files in PEM. */
+/** Creates TLS contexts from PEM files. */
 public final class TlsContexts {
 
   private TlsContexts() {}
 
   /**
-   * A server's context; clients must show a certificate where an authority is given.
+   * Creates a server context. If a client CA is configured, clients must present a certificate.
    *
-   * @throws IOException when a file cannot be read, or is not what it should be
+   * @throws IOException if a file cannot be read or has invalid content
    */
   public static SslContext of(CacheConfig.Tls tls) throws IOException {
     PemFile.Identity identity = PemFile.identity(tls.certificate(), tls.key());

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
-/** Counts the traffic of a listener's connections; belongs to its loop. */
+/** Traffic counters for a listener's connections. Used only on the listener's event loop. */
 public final class Traffic {
 
   private long bytesIn;
@@ -29,42 +29,44 @@ public final class Traffic {
     outputs++;
   }
 
-  /** A client was closed because all clients together held too much memory. */
+  /** Counts a client that was closed because all clients combined used too much memory. */
   public void closedForMemory() {
     evicted++;
   }
 
-  /** Bytes received; with TLS, after decryption. */
+  /** Returns the number of bytes received, after TLS decryption. */
   public long bytesIn() {
     return bytesIn;
   }
 
-  /** Bytes sent. */
+  /** Returns the number of bytes sent. */
   public long bytesOut() {
     return bytesOut;
   }
 
-  /** Reads that returned bytes. */
+  /** Returns the number of socket reads that returned data. */
   public long reads() {
     return reads;
   }
 
-  /** Writes. */
+  /** Returns the number of socket writes. */
   public long writes() {
     return writes;
   }
 
-  /** Clients closed because their requests that had not run took too much memory. */
+  /**
+   * Returns the number of clients closed because their unexecuted requests used too much memory.
+   */
   public long closedForQueries() {
     return queries;
   }
 
-  /** Clients closed because they did not take their replies. */
+  /** Returns the number of clients closed because their unsent replies exceeded a limit. */
   public long closedForOutputs() {
     return outputs;
   }
 
-  /** Clients closed because all clients together held too much memory. */
+  /** Returns the number of clients closed because all clients combined used too much memory. */
   public long closedForMemories() {
     return evicted;
   }

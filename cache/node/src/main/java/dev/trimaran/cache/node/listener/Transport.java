@@ -16,20 +16,20 @@ import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 import java.util.Locale;
 
-/** By which system calls sockets are served. */
+/** The I/O mechanism used to serve sockets. */
 public enum Transport {
-  /** The best that works here: epoll on Linux, else NIO. */
+  /** The best available transport: epoll on Linux, and NIO elsewhere. */
   AUTO,
   EPOLL,
   IO_URING,
   NIO;
 
-  /** By its name in the configuration. */
+  /** Returns the transport with the given configuration name. */
   public static Transport named(String name) {
     return valueOf(name.toUpperCase(Locale.ROOT));
   }
 
-  /** What {@link #AUTO} stands for here; anything else as it is. */
+  /** Resolves {@link #AUTO} to a concrete transport. Other values are returned unchanged. */
   Transport resolved() {
     if (this != AUTO) {
       return this;
@@ -37,7 +37,9 @@ public enum Transport {
     return Epoll.isAvailable() ? EPOLL : NIO;
   }
 
-  /** Why it can't be used here, empty where it can. */
+  /**
+   * Returns the reason why this transport is unavailable, or an empty string if it is available.
+   */
   public String obstacle() {
     Throwable cause =
         switch (resolved()) {
@@ -49,10 +51,10 @@ public enum Transport {
   }
 
   /**
-   * A loop that serves sockets in this way.
+   * Creates an event loop that uses this transport.
    *
-   * @param name of its thread
-   * @param daemon whether the process may end while the thread runs
+   * @param name the name of the event loop's thread
+   * @param daemon whether the thread is a daemon thread
    */
   public SocketLoop loop(String name, boolean daemon) {
     IoHandlerFactory factory =

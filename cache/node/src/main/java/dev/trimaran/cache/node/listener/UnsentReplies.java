@@ -7,14 +7,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 
 /**
- * The replies that a client has not taken yet. Its requests still run, because a client may write a
- * whole pipeline before it reads. So the replies are kept, until those of all clients together
- * exceed their limit. From then on the requests of a client with many unsent replies wait until it
- * has taken some.
+ * Tracks the replies that a client has not read yet. The client's requests continue to run, because
+ * a client may write a whole pipeline before it reads anything. Replies are therefore buffered
+ * until the total across all clients exceeds its limit. From then on, a client with a large backlog
+ * is paused until it reads some of its replies.
  */
 final class UnsentReplies {
 
-  /** The replies of all clients of a listener. */
+  /** The total size of the unsent replies of all of a listener's clients. */
   static final class Total {
     private long bytes;
   }
@@ -40,14 +40,14 @@ final class UnsentReplies {
   }
 
   /**
-   * Sends the written replies and clears them; returns false if the process has no memory to keep
-   * them meanwhile.
+   * Writes the replies to the channel and clears the buffer. Returns false if there is no memory to
+   * buffer them.
    */
   boolean write(ChannelHandlerContext ctx, Reply reply) {
     ByteBuf out;
     try {
       out = ctx.alloc().directBuffer(reply.length());
-    } catch (OutOfMemoryError e) { // of memory beside the heap: nothing was begun
+    } catch (OutOfMemoryError e) { // out of direct memory; nothing has been written
       listener
           .log()
           .warn("closing a client because there is no memory for its reply: {}", e.toString());
@@ -57,23 +57,24 @@ final class UnsentReplies {
     }
     out.writeBytes(reply.array(), 0, reply.length());
     listener.traffic().wrote(reply.length());
-    reply.clear(); // before the write: it may make the channel writable again, which sends more
+    // Clear first, because the write can trigger a writability event that sends more.
+    reply.clear();
     ctx.writeAndFlush(out, ctx.voidPromise());
     return true;
   }
 
-  /** The number of writes that wait. */
+  /** Returns the number of pending socket writes. */
   int writes() {
     ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
     return waiting == null ? 0 : waiting.size();
   }
 
-  /** Whether another request may be executed. */
+  /** Returns whether another request may be executed. */
   boolean hasRoom() {
     return channel.isWritable() || count() < listener.limits().waitingBytes();
   }
 
-  /** Updates the bytes that wait for this client; returns those of all clients. */
+  /** Updates this client's contribution to the total, and returns the total for all clients. */
   long count() {
     long now = bytes();
     total.bytes += now - counted;
@@ -81,17 +82,17 @@ final class UnsentReplies {
     return total.bytes;
   }
 
-  /** The client has disconnected. */
+  /** Removes a disconnected client from the total. */
   void closed() {
     total.bytes -= counted;
     counted = 0;
   }
 
   /**
-   * Whether the client has taken nothing for too long while it sent requests that cannot run: both
-   * sides would wait for each other without end.
+   * Returns whether the client has read nothing for too long while its requests are paused. Client
+   * and server would otherwise wait for each other forever.
    *
-   * @param hasRequests whether there are any
+   * @param hasRequests whether the client has unexecuted requests
    */
   boolean isStuck(boolean hasRequests, long nowNanos) {
     long now = bytes();
@@ -109,23 +110,23 @@ final class UnsentReplies {
     return stuck;
   }
 
-  /** Sets whether the client has subscribed to channels: other limits hold for it then. */
+  /** Sets whether the client is a Pub/Sub subscriber, to which different limits apply. */
   void listening(boolean is) {
     listening = is;
   }
 
   /**
-   * Call this before more is sent: if the client is below its limit again, the time above it starts
-   * at 0.
+   * Resets the soft limit timer if the client is back within the limit. Call this before sending
+   * more.
    */
   void waits() {
     backlog.waits(limit(), bytes());
   }
 
   /**
-   * Whether the client exceeds its limit, or has exceeded the soft one for too long.
+   * Returns whether the client exceeds the hard limit, or has exceeded the soft limit for too long.
    *
-   * @param more bytes that are not sent yet
+   * @param more additional bytes that have not been written to the channel yet
    */
   boolean exceeds(int more, long nowNanos) {
     return backlog.exceeds(limit(), bytes() + more, nowNanos);

@@ -1,13 +1,19 @@
 /**
- * The sockets of a cache node. One event loop accepts connections, reads and parses requests, runs
- * them, and writes the replies, all on one thread. The replies to all requests of one read leave in
- * one write.
+ * The network layer of a cache node. A single event loop thread accepts connections, reads and
+ * parses requests, executes them, and writes the replies. The requests from one socket read form a
+ * <em>burst</em>, and their replies are sent in one write.
  *
  * <pre>
  *   CacheListener  ── accepts ──&gt;  Connection  ── Arguments ──&gt;  RequestHandler
- *                                     ^  Reply, written once a read burst  │
+ *                                     ^  Reply, written once per burst     │
  *                                     └────────────────────────────────────┘
  * </pre>
+ *
+ * <p>The package also protects the process from its clients. It limits the memory of request and
+ * reply buffers, stops reading from clients that do not read their replies (backpressure), and
+ * disconnects clients that exceed a limit.
+ *
+ * <p>See {@code docs/internals/cache.md} for details.
  */
 @NullMarked
 package dev.trimaran.cache.node.listener;

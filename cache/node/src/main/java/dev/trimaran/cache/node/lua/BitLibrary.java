@@ -4,10 +4,10 @@ import java.util.HexFormat;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntUnaryOperator;
 
-/** The table {@code bit}: operations on 32 bits, with the API of Lua BitOp 1.0. */
+/** The {@code bit} library: 32-bit operations with the API of Lua BitOp 1.0. */
 final class BitLibrary {
 
-  /** Adding this leaves a number's rounded whole part in the lowest bits of the double. */
+  /** Adding this constant leaves the rounded integer value in the low bits of the double. */
   private static final double SHIFTER = 0x1.8p52;
 
   private BitLibrary() {}
@@ -56,7 +56,7 @@ final class BitLibrary {
         });
   }
 
-  /** A negative number of digits asks for capitals. */
+  /** Formats a number as hexadecimal. A negative digit count selects uppercase. */
   private static int toHex(Lua lua) {
     int value = bits(lua, 1);
     long digits = lua.type(2) == Lua.NONE ? 8 : bits(lua, 2);

@@ -3,7 +3,10 @@ package dev.trimaran.cache.node.lua;
 import dev.trimaran.cache.core.text.Numbers;
 import java.util.Arrays;
 
-/** Bytes that a function in Java collects; they count for the script's memory and time. */
+/**
+ * A growable byte buffer for host functions. Its growth counts toward the script's memory and time
+ * limits.
+ */
 final class ByteSink {
 
   private static final int FIRST_BYTES = 256;
@@ -25,7 +28,7 @@ final class ByteSink {
     return length;
   }
 
-  /** Forgets all bytes, and frees a large array. */
+  /** Empties the buffer, and releases the array if it is large. */
   ByteSink clear() {
     length = 0;
     if (array.length > KEPT_BYTES) {
@@ -52,7 +55,7 @@ final class ByteSink {
     length += size;
   }
 
-  /** The lowest bytes of a number, the highest of them first. */
+  /** Appends the low {@code size} bytes of a number in big-endian order. */
   void addBigEndian(long value, int size) {
     for (int shift = 8 * (size - 1); shift >= 0; shift -= 8) {
       add((int) (value >>> shift));
@@ -64,7 +67,7 @@ final class ByteSink {
     length += Numbers.write(value, array, length);
   }
 
-  /** The string at an index of the stack. */
+  /** Appends the string at the given stack index. */
   void addString(int index) {
     long address = lua.stringAt(index);
     long size = lua.length();
@@ -73,7 +76,7 @@ final class ByteSink {
     length += (int) size;
   }
 
-  /** Pushes the bytes as a string, and forgets them. */
+  /** Pushes the bytes as a Lua string and empties the buffer. */
   void push() {
     lua.push(array, 0, length);
     clear();

@@ -17,18 +17,19 @@ import java.lang.invoke.MethodHandles;
 import java.util.Arrays;
 
 /**
- * Lua's C API (reference manual 5.1, section 3), and a few functions of the C library. A pointer is
- * a {@code long}. Use it only after {@link NativeLibrary#load} has succeeded.
+ * Bindings for Lua's C API (Lua 5.1 reference manual, section 3) and a few C library functions.
+ * Pointers are represented as {@code long}. This class may be used only after {@link
+ * NativeLibrary#load} has succeeded.
  *
- * <p>Each handle is a constant, and is called through the method of its signature. The compiler
- * inlines both, so a call costs a few nanoseconds.
+ * <p>Each method handle is a constant and is invoked through the helper method that matches its
+ * signature. The JIT compiler inlines both, so a call costs a few nanoseconds.
  */
 final class CApi {
 
   private static final Linker LINKER = Linker.nativeLinker();
   private static final SymbolLookup SYMBOLS = NativeLibrary.load().or(LINKER.defaultLookup());
 
-  /** All memory of the process, by its addresses. */
+  /** The entire address space of the process. */
   static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
   // These never allocate, so they never call back into Java.
@@ -93,7 +94,10 @@ final class CApi {
     return LINKER.downcallHandle(SYMBOLS.findOrThrow(name), descriptor(signature));
   }
 
-  /** Parameters, {@code >} and the result: {@code p} is a pointer or a size. */
+  /**
+   * Parses a signature: one letter per parameter, then {@code >} and the result. {@code p} is a
+   * pointer or size.
+   */
   private static FunctionDescriptor descriptor(String signature) {
     MemoryLayout[] layouts =
         signature
@@ -107,7 +111,10 @@ final class CApi {
         : FunctionDescriptor.of(layouts[parameters], Arrays.copyOf(layouts, parameters));
   }
 
-  /** A pointer by which C calls a method; valid as long as the arena. The method must not throw. */
+  /**
+   * Returns a C function pointer that calls a method and is valid while the arena is open. The
+   * method must not throw.
+   */
   static long callback(
       MethodHandles.Lookup lookup, Object target, String method, String signature, Arena arena) {
     FunctionDescriptor descriptor = descriptor(signature);
@@ -120,8 +127,8 @@ final class CApi {
   }
 
   /**
-   * Gives this thread the locale C for good. A JVM takes on the locale of its environment, and Lua
-   * would follow it: in the decimal point of numbers, and in the order of strings.
+   * Permanently switches this thread to the C locale. The JVM adopts the locale of its environment,
+   * which would otherwise affect Lua's decimal point and string ordering.
    */
   static void usePlainLocale(Arena arena) {
     try {

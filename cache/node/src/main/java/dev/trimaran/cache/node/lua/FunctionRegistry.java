@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code redis.register_function}: collects the functions of the library that is being loaded. */
 final class FunctionRegistry {
 
-  /** Makes the routine of a function, which Lua keeps under a number. */
+  /** Creates the routine for a function that is stored in Lua's registry. */
   interface Routines {
     Interpreter.Routine of(String name, int reference);
   }
@@ -73,7 +73,10 @@ final class FunctionRegistry {
     return 0;
   }
 
-  /** Reads the table of arguments, leaves name and callback at 1 and 2, returns the description. */
+  /**
+   * Reads the named arguments, leaves the name and callback at stack indexes 1 and 2, and returns
+   * the description.
+   */
   private static @Nullable String readNamed(Lua lua, Set<ScriptFlag> flags) {
     if (lua.type(1) != Lua.TABLE) {
       throw refused(

@@ -1,14 +1,14 @@
 package dev.trimaran.cache.node.lua;
 
-/** A function that scripts call, written in Java. */
+/** A function that is implemented in Java and called by scripts. */
 @FunctionalInterface
 interface HostFunction {
 
   /**
-   * Reads its arguments from the stack, and pushes its results.
+   * Reads the arguments from the Lua stack and pushes the results.
    *
    * @return the number of results
-   * @throws LuaError for the script that has called
+   * @throws LuaError to raise an error in the calling script
    */
   int call(Lua lua);
 }

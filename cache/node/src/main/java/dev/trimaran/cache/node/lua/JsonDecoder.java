@@ -9,12 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code cjson.decode}. Scripts pass its errors on, so they name tokens as Lua CJSON does; and
- * strings are bytes, not Unicode. A JSON library would do neither.
+ * Implements {@code cjson.decode}. A general JSON library cannot be used, for two reasons. Scripts
+ * pass the errors on, so the messages must name tokens as Lua CJSON does. Lua strings are also
+ * bytes, not Unicode text.
  */
 final class JsonDecoder {
 
-  /** The letters after a backslash, and the bytes that they stand for. */
+  /**
+   * The characters that may follow a backslash. {@link #ESCAPED} holds the bytes that they
+   * represent.
+   */
   static final String ESCAPES = "\"\\/bfnrt";
 
   static final String ESCAPED = "\"\\/\b\f\n\r\t";
@@ -22,7 +26,7 @@ final class JsonDecoder {
   private static final Pattern NUMBER =
       Pattern.compile("-?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?");
 
-  /** What C's {@code strtod} reads beside that, and JSON forbids. */
+  /** The additional number forms that C's {@code strtod} accepts but JSON forbids. */
   private static final Pattern INVALID =
       Pattern.compile(
           "[+-]?(?:(?<hex>0x\\p{XDigit}++)|(?<inf>inf(?:inity)?)|(?<nan>nan))|\\+(?=[\\d.])|-?(?=0\\d)",
@@ -51,7 +55,7 @@ final class JsonDecoder {
   private String text = "";
   private int at;
 
-  // Of the last token.
+  // The start offset of the last token, and the expected token for error messages.
   private int begin;
   private String expected = "";
 
@@ -77,7 +81,7 @@ final class JsonDecoder {
     return 1;
   }
 
-  /** Leaves the value at the top; {@link #next} has pushed a simple one already. */
+  /** Leaves the value on top of the stack. {@link #next} has already pushed a scalar value. */
   private void value(Token token, int depth) {
     switch (token) {
       case T_OBJ_BEGIN -> object(descend(depth));
@@ -255,7 +259,7 @@ final class JsonDecoder {
     at += 2;
   }
 
-  /** The UTF-16 unit that is escaped at an index; -1 where there is none. */
+  /** Returns the UTF-16 code unit escaped at the index, or -1 if there is no valid escape. */
   private int unit(int index) {
     boolean there =
         index + 6 <= text.length()

@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.lua;
 import dev.trimaran.cache.core.text.Numbers;
 import java.util.HexFormat;
 
-/** {@code cjson.encode}. */
+/** Implements {@code cjson.encode}. */
 final class JsonEncoder {
 
   private final Lua lua;
@@ -92,7 +92,10 @@ final class JsonEncoder {
     out.add(']');
   }
 
-  /** The highest key of a table whose keys are all whole and positive; else 0. */
+  /**
+   * Returns the highest key if all keys are positive integers, or 0 if the table is encoded as an
+   * object.
+   */
   private int arrayLength(int table) {
     long count = 0;
     int highest = 0;

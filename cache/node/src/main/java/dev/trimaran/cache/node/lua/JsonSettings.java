@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The settings of {@code cjson}, and the functions that read and change them. Each script begins
- * with the usual ones, so that no script changes what another writes.
+ * The {@code cjson} settings, and the Lua functions that read and change them. Each script starts
+ * with the defaults, so that one script cannot affect another script's output.
  */
 final class JsonSettings {
 
@@ -45,7 +45,7 @@ final class JsonSettings {
     keepsBuffer = ON;
   }
 
-  /** Fills the table {@code cjson}, with the API of Lua CJSON 2.1. */
+  /** Populates the {@code cjson} table with the API of Lua CJSON 2.1. */
   void define(Lua table) {
     JsonEncoder encoder = new JsonEncoder(table, this);
     JsonDecoder decoder = new JsonDecoder(table, this);
@@ -91,7 +91,10 @@ final class JsonSettings {
         lua -> decodesInvalid = choice(lua, 1, decodesInvalid, SWITCH));
   }
 
-  /** A function that changes each of its values whose argument is not nil, and returns all. */
+  /**
+   * Defines a function that updates each setting whose argument is not nil and returns all the
+   * settings.
+   */
   private static void setting(Lua table, String name, int values, Consumer<Lua> change) {
     table.define(
         name,

@@ -14,12 +14,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Lua state: its stack, its memory, and the calls from Lua to Java. Indexes are those of the C
- * API: from 1 at the bottom, from -1 at the top. Texts have one byte in each character.
+ * One Lua state, including its stack, its memory and the calls from Lua to Java. Stack indexes
+ * follow the C API: 1 is the bottom and -1 is the top. Java strings hold one byte per character.
  *
- * <p>Only C may raise an error, and there is no C of ours. But {@code lua_error} has the signature
- * of a hook. So a function in Java fails by pushing its error and making {@code lua_error} the hook
- * of its return; a script is ended by making it the hook of every instruction.
+ * <p>Only C code may raise a Lua error, and this project has no C code. However, {@code lua_error}
+ * can be installed as a debug hook. A host function fails by pushing its error and installing
+ * {@code lua_error} as the return hook. A script is aborted by installing it as a per-instruction
+ * hook.
  */
 final class Lua implements AutoCloseable {
 
@@ -32,7 +33,7 @@ final class Lua implements AutoCloseable {
   static final int TABLE = 5;
   static final int FUNCTION = 6;
 
-  /** The results of {@link #call} and {@link #load}, beside those of other errors. */
+  /** Status codes of {@link #call} and {@link #load}. Other codes indicate other errors. */
   static final int OK = 0;
 
   static final int OUT_OF_MEMORY = 4;
@@ -54,16 +55,15 @@ final class Lua implements AutoCloseable {
   private static final int DEFAULT_STEP = 200;
   private static final int WHOLE_CYCLE = 0;
 
-  /** Between two looks at the watchdog lie so many instructions, or so many allocated bytes. */
+  /** The watchdog is checked after this many instructions, or after {@link #ALLOCATED_BYTES}. */
   private static final int INSTRUCTIONS = 20_000;
 
   private static final long ALLOCATED_BYTES = 1 << 20;
   private static final int SCRATCH_BYTES = 16 << 10;
 
   /**
-   * Lua 5.1 writes up to 200 slots of 16 bytes beyond its stack when a function with many
-   * parameters and {@code ...} gets few arguments (CVE-2014-5461). So each block that could be a
-   * stack has that much room behind it.
+   * Padding for every block that could be a stack. Lua 5.1 writes up to 200 slots of 16 bytes past
+   * its stack if a vararg function with many parameters gets few arguments (CVE-2014-5461).
    */
   private static final long STACK_MARGIN = 4096;
 
@@ -81,7 +81,7 @@ final class Lua implements AutoCloseable {
   private final List<String> functionNames = new ArrayList<>();
   private final Map<String, Integer> names = new HashMap<>();
 
-  /** The coroutine whose stack the methods work on. */
+  /** The coroutine whose stack the methods operate on. */
   private long thread;
 
   private int running;
@@ -92,9 +92,7 @@ final class Lua implements AutoCloseable {
   private long usedBytes;
   private long unwatchedBytes;
 
-  /**
-   * Bytes allocated since the allocator asked the hook for a collection; -1 if it has not asked.
-   */
+  /** Bytes allocated since the allocator requested a collection, or -1 if none is pending. */
   private long overdueBytes = -1;
 
   private boolean exhausted;
@@ -140,9 +138,9 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Makes the hook run before the next instruction of the main coroutine. A function in C or
-   * another coroutine may allocate much more before then, so each further step of growth makes
-   * Lua's own collector finish a whole cycle. These calls only set fields of the Lua state.
+   * Makes the hook run before the main coroutine's next instruction. A C function or another
+   * coroutine may allocate much more before then, so each further step of growth makes Lua's own
+   * collector run a full cycle. These calls only set fields of the Lua state.
    */
   private void requestCollection(long more) {
     if (overdueBytes < 0) {
@@ -155,9 +153,7 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /**
-   * Collects garbage if that is due; returns whether the limit has room for the additional bytes.
-   */
+  /** Collects garbage if necessary, and returns whether the additional bytes fit the limit. */
   private boolean makeRoom(long bytes) {
     if (overdueBytes < 0 && !memory.needsCollection(bytes)) {
       return true;
@@ -175,7 +171,7 @@ final class Lua implements AutoCloseable {
     return size >= SMALLEST_STACK && size % 16 == 0 ? size + STACK_MARGIN : size;
   }
 
-  /** Few instructions can do much work, and so can coroutines, which count their own. */
+  /** Checks the watchdog by allocation, because instruction counts miss C calls and coroutines. */
   private boolean goesOnAfter(long bytes) {
     unwatchedBytes += bytes;
     return unwatchedBytes < ALLOCATED_BYTES || goesOn();
@@ -230,7 +226,7 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** An exception must not reach C: it ends the script, and {@link #call} throws it. */
+  /** Aborts the script. An exception must not reach C, so {@link #call} rethrows it later. */
   private void failed(Throwable cause) {
     bug = bug == null ? cause : bug;
     ended = true;
@@ -249,7 +245,7 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** Sets the usual hook again; whatever catches an error must call this. */
+  /** Restores the normal hook. Any code that catches an error must call this. */
   void caught() {
     hook(thread);
   }
@@ -274,10 +270,10 @@ final class Lua implements AutoCloseable {
   }
 
   /**
-   * Calls the function below its arguments, and leaves its results or its error.
+   * Calls the function below the arguments on the stack, and leaves its results or error there.
    *
-   * @param handler the index of the function that gets an error first; 0 for none
-   * @param goesOn asked from time to time; false ends the call
+   * @param handler the stack index of the error handler, or 0 for none
+   * @param goesOn polled periodically; returning false aborts the call
    */
   int call(int arguments, int results, int handler, BooleanSupplier goesOn) {
     begin(goesOn);
@@ -301,17 +297,17 @@ final class Lua implements AutoCloseable {
     return status;
   }
 
-  /** Whether the watchdog or the memory limit has ended the last call. */
+  /** Returns whether the watchdog or the memory limit aborted the last call. */
   boolean isEnded() {
     return ended;
   }
 
-  /** Whether the last call was ended because it held more memory than the limit allows. */
+  /** Returns whether the last call was aborted because it exceeded the memory limit. */
   boolean isExhausted() {
     return exhausted;
   }
 
-  /** Counts work of a function in Java; fails once the watchdog has ended the script. */
+  /** Accounts for work done by a host function, and throws if the script was aborted. */
   void worked(long bytes) {
     if (!goesOnAfter(bytes)) {
       throw LuaError.of("the script was aborted");
@@ -352,7 +348,7 @@ final class Lua implements AutoCloseable {
     CApi.run(CApi.INSERT, thread, index);
   }
 
-  /** Whether the stack has room for so many more values; a function begins with room for 20. */
+  /** Tries to make room for more stack values. A function starts with room for 20. */
   boolean reserve(int values) {
     return CApi.integer(CApi.CHECK_STACK, thread, values) != 0;
   }
@@ -365,13 +361,13 @@ final class Lua implements AutoCloseable {
     return TYPES.get(type(index) + 1);
   }
 
-  /** Whether it is a string, or a number, which Lua takes for one. */
+  /** Returns whether the value is a string, or a number, which Lua converts to a string. */
   boolean isString(int index) {
     int type = type(index);
     return type == STRING || type == NUMBER;
   }
 
-  /** Whether it is a number, or a string that Lua takes for one. */
+  /** Returns whether the value is a number, or a string that Lua can convert to a number. */
   boolean isNumber(int index) {
     return CApi.integer(CApi.IS_NUMBER, thread, index) != 0;
   }
@@ -384,7 +380,7 @@ final class Lua implements AutoCloseable {
     return CApi.number(CApi.TO_NUMBER, thread, index);
   }
 
-  /** The address of a string's bytes, which sets {@link #length}; the value must be a string. */
+  /** Returns the address of a string's bytes and sets {@link #length}. Strings only. */
   long stringAt(int index) {
     return CApi.pointer(CApi.STRING_AT, thread, index, lengthOut);
   }
@@ -393,7 +389,7 @@ final class Lua implements AutoCloseable {
     return CApi.MEMORY.get(JAVA_LONG, lengthOut);
   }
 
-  /** A copy of a string; a number becomes a string in its place. */
+  /** Returns a copy of a string. A number is converted to a string in place. */
   byte[] bytes(int index) {
     long address = CApi.pointer(CApi.TO_STRING, thread, index, lengthOut);
     byte[] bytes = new byte[mayHold(address == 0 ? 0 : length())];
@@ -405,7 +401,7 @@ final class Lua implements AutoCloseable {
     return new String(bytes(index), ISO_8859_1);
   }
 
-  /** Returns the size of an array that Java is about to make, or fails where it is too large. */
+  /** Returns the size of an array that Java is about to allocate, or throws if it is too large. */
   int mayHold(long bytes) {
     if (bytes > SCRATCH_BYTES && !memory.mayHold(bytes)) {
       throw LuaError.of(NO_MEMORY);
@@ -421,7 +417,7 @@ final class Lua implements AutoCloseable {
     CApi.run(CApi.PUSH_NIL, thread);
   }
 
-  /** The null pointer, which stands for JSON's null. */
+  /** Pushes the null pointer, which represents JSON's null. */
   void pushNull() {
     CApi.run(CApi.PUSH_POINTER, thread, 0L);
   }
@@ -461,7 +457,7 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  /** The allocator refuses nothing to Java, so Java keeps to the limit itself. */
+  /** Enforces the memory limit, which the allocator never enforces for calls from Java. */
   void checkRoom(long bytes) {
     if (!makeRoom(bytes)) {
       throw LuaError.of(NO_MEMORY);
@@ -484,7 +480,7 @@ final class Lua implements AutoCloseable {
     CApi.run(CApi.PUSH_CLOSURE, thread, CApi.address(symbol), 0);
   }
 
-  /** Adds a function to the table at the top, under its name. */
+  /** Adds a named function to the table on top of the stack. */
   void define(String name, HostFunction function) {
     pushName(name);
     push(functions.size());
@@ -531,12 +527,12 @@ final class Lua implements AutoCloseable {
     set(-3);
   }
 
-  /** Pops a key, nil at first, and pushes the next key and its value; false at the end. */
+  /** Pops a key (initially nil) and pushes the next key and value. Returns false at the end. */
   boolean next(int table) {
     return CApi.integer(CApi.NEXT, thread, table) != 0;
   }
 
-  /** Pops a value, and keeps it under the number that this returns. */
+  /** Pops a value into the registry and returns its reference. */
   int keep() {
     return CApi.integer(CApi.REFER, thread, REGISTRY);
   }
@@ -549,7 +545,7 @@ final class Lua implements AutoCloseable {
     CApi.run(CApi.RELEASE, thread, REGISTRY, reference);
   }
 
-  // The arguments of a function in Java.
+  // Arguments of host functions.
 
   LuaError badArgument(int index, String why) {
     return LuaError.of(
@@ -563,7 +559,7 @@ final class Lua implements AutoCloseable {
     return number(index);
   }
 
-  /** A whole number, or {@code otherwise} where the argument is nil or missing. */
+  /** Returns an integer argument, or {@code otherwise} if the argument is nil or missing. */
   long integerArgument(int index, long otherwise) {
     return type(index) <= NIL ? otherwise : (long) numberArgument(index);
   }

@@ -1,15 +1,20 @@
 package dev.trimaran.cache.node.lua;
 
-/** The failure of a {@link HostFunction}; Lua raises it in the script that has called. */
+/** An error thrown by a {@link HostFunction}, which Lua raises in the calling script. */
 final class LuaError extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** The form in which a script sees it. */
+  /** The form in which the script sees the error. */
   enum Form {
-    /** A string that begins with the position of the call, as errors of Lua's libraries do. */
+    /**
+     * A string prefixed with the position of the call, like the errors of Lua's standard libraries.
+     */
     TEXT,
-    /** A table whose field {@code err} is an error reply, as errors of {@code redis} are. */
+    /**
+     * A table whose {@code err} field is an error reply, like the errors of the {@code redis}
+     * library.
+     */
     REPLY
   }
 
@@ -25,7 +30,9 @@ final class LuaError extends RuntimeException {
   }
 
   /**
-   * @param text with its prefix, such as {@code ERR}; one byte in each character
+   * Creates an error in the form of a Redis error reply.
+   *
+   * @param text the message including its prefix, such as {@code ERR}, with one byte per character
    */
   static LuaError reply(String text) {
     return new LuaError(Form.REPLY, text);

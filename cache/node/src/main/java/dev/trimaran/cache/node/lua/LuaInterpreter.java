@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interpreter of one cache. Scripts and functions have a {@link Sandbox} each, so neither sees
- * the other's values. A cache that gets no script never loads the native library.
+ * The Lua interpreter of one cache. Scripts and functions run in separate {@link Sandbox}es, so
+ * they cannot see each other's values. The native library is loaded only when the first script or
+ * function is compiled.
  */
 public final class LuaInterpreter implements Interpreter, AutoCloseable {
 
@@ -22,9 +23,10 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
   private @Nullable Sandbox functions;
 
   /**
-   * Its thread needs a large stack: Lua nests up to 200 calls of C, and each may take 8 KiB.
+   * Creates an interpreter. The calling thread needs a large stack, because Lua nests up to 200 C
+   * calls of up to 8 KiB each.
    *
-   * @param hasHeap whether the heap has room for an array of so many bytes
+   * @param hasHeap tests whether the heap has room for an array of the given size in bytes
    */
   public LuaInterpreter(Randomness randomness, LongPredicate hasHeap) {
     this.randomness = randomness;
@@ -50,7 +52,7 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
   private Sandbox open() {
     NativeLibrary.load();
     long limit = memory.maxBytes();
-    memory.maxBytes(Long.MAX_VALUE); // The other sandbox may have taken all.
+    memory.maxBytes(Long.MAX_VALUE); // The other sandbox may have used up the limit.
     Sandbox opened = new Sandbox(memory, randomness.nextLong());
     memory.maxBytes(limit);
     return opened;
@@ -80,7 +82,7 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
     return Stream.of(scripts, functions).filter(Objects::nonNull);
   }
 
-  /** Frees all memory; no script is running, and none runs again. */
+  /** Frees all memory. No script may be running, and none may be run afterward. */
   @Override
   public void close() {
     sandboxes().forEach(Sandbox::close);

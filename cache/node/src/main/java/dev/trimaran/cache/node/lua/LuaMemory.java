@@ -3,11 +3,11 @@ package dev.trimaran.cache.node.lua;
 import java.util.function.LongPredicate;
 
 /**
- * The memory of all Lua states of a cache, outside the heap.
+ * Accounts for the off-heap memory of all Lua states of a cache.
  *
- * <p>The limit applies to the values that scripts hold, not to their garbage. Lua 5.1 cannot
- * collect garbage inside its allocator, so the allocator lets the usage pass the limit, up to twice
- * the limit, and {@link Lua} calls {@link #fits} at the next point where a collection is safe.
+ * <p>The limit applies to live values, not to garbage. Lua 5.1 cannot collect garbage inside its
+ * allocator, so the allocator lets usage grow to twice the limit, and {@link Lua} calls {@link
+ * #fits} at the next point where a collection is safe.
  */
 final class LuaMemory {
 
@@ -23,7 +23,9 @@ final class LuaMemory {
   private long liveBytes;
 
   /**
-   * @param hasHeap whether the heap has room for an array of so many bytes
+   * Creates the accounting.
+   *
+   * @param hasHeap tests whether the heap has room for an array of the given size in bytes
    * @param collectAll runs a full collection in every Lua state
    */
   LuaMemory(LongPredicate hasHeap, Runnable collectAll) {
@@ -43,20 +45,23 @@ final class LuaMemory {
     return more <= maxBytes - usedBytes;
   }
 
-  /** Whether the allocator may grow a block by {@code more} bytes to {@code size} bytes. */
+  /** Returns whether the allocator may grow a block by {@code more} bytes to {@code size} bytes. */
   boolean mayAllocate(long size, long more) {
     return size <= maxBytes && usedBytes + more - maxBytes <= maxBytes;
   }
 
   /**
-   * The minimum growth between two full collections. Without it, a script that holds almost the
-   * whole limit would cause a collection at every allocation.
+   * Returns the minimum growth between two full collections. Without it, a script that uses almost
+   * the whole limit would trigger a collection on every allocation.
    */
   long stepBytes() {
     return maxBytes / STEPS;
   }
 
-  /** Whether {@code more} bytes would double the usage of the last collection or pass the limit. */
+  /**
+   * Returns whether {@code more} bytes would double the usage since the last collection or exceed
+   * the limit.
+   */
   boolean needsCollection(long more) {
     long live = Math.min(liveBytes, maxBytes);
     return usedBytes + more - live > Math.clamp(maxBytes - live, stepBytes(), live + stepBytes());
@@ -77,7 +82,7 @@ final class LuaMemory {
     liveBytes = usedBytes;
   }
 
-  /** Whether a function in Java may hold a copy or a result of so many bytes. */
+  /** Returns whether a host function may allocate a Java array of the given size. */
   boolean mayHold(long bytes) {
     return bytes <= Math.min(maxBytes, Integer.MAX_VALUE - 8) && hasHeap.test(bytes);
   }

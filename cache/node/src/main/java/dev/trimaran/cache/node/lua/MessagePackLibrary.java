@@ -1,12 +1,12 @@
 package dev.trimaran.cache.node.lua;
 
 /**
- * The table {@code cmsgpack}: values in the MessagePack format, with the API of lua-cmsgpack 0.4.
- * Like that it knows neither binaries nor extensions.
+ * The {@code cmsgpack} library: MessagePack encoding with the API of lua-cmsgpack 0.4. Like the
+ * original, it does not support the binary and extension types.
  */
 final class MessagePackLibrary {
 
-  /** Tables that lie deeper are packed as nil, so a table may hold itself. */
+  /** Tables nested deeper than this are packed as nil, which makes cyclic tables safe. */
   private static final int MOST_NESTED = 16;
 
   private static final int NIL = 0xC0;
@@ -79,7 +79,7 @@ final class MessagePackLibrary {
     }
   }
 
-  /** The type of 32 bits follows that of 16. */
+  /** Writes a length header. The 32-bit type code is the 16-bit type code plus one. */
   private void packHead(long count, boolean isShort, int shortType, int type16) {
     if (isShort) {
       out.add(shortType | (int) count);
@@ -102,7 +102,7 @@ final class MessagePackLibrary {
     }
   }
 
-  /** The types of 1, 2, 4 and 8 bytes follow each other. */
+  /** Writes an integer. The type codes for 1, 2, 4 and 8 bytes are consecutive. */
   private void packInteger(long value) {
     if (value >= -32 && value <= 127) {
       out.add((int) value);
@@ -115,7 +115,7 @@ final class MessagePackLibrary {
     out.addBigEndian(value, 1 << step);
   }
 
-  /** A table is an array where its keys are 1 to n, and nothing else. */
+  /** Writes a table as an array if its keys are exactly 1 to n, and otherwise as a map. */
   private void packTable(int table, int depth) {
     if (depth == MOST_NESTED) {
       out.add(NIL);
@@ -146,7 +146,9 @@ final class MessagePackLibrary {
     }
   }
 
-  /** Without a limit and an offset it returns all values; else the next offset before them. */
+  /**
+   * Unpacks values. If a limit or offset is given, the next offset is returned before the values.
+   */
   private int unpack(long limit, long offset) {
     in = lua.stringArgument(1);
     if (limit < 0 || offset < 0) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NativeLibrary {
 
-  /** A place from which the dynamic linker may be able to load a library. */
+  /** A location from which the dynamic linker may be able to load a library. */
   @FunctionalInterface
   interface Location {
     SymbolLookup load(String name, byte[] library) throws IOException;
@@ -37,9 +37,10 @@ final class NativeLibrary {
   private NativeLibrary() {}
 
   /**
-   * The symbols of the library.
+   * Loads the library if necessary and returns its symbols.
    *
-   * @throws CommandException where it does not run on this machine; it has the remedy
+   * @throws CommandException if the library cannot be loaded on this machine; the message says how
+   *     to fix that
    */
   static synchronized SymbolLookup load() {
     if (loaded == null) {
@@ -78,7 +79,10 @@ final class NativeLibrary {
             .formatted(reason, remedy));
   }
 
-  /** The library for Windows exports no C API, and is of no use here. */
+  /**
+   * Returns the library's file name. Windows is unsupported, because its library does not export
+   * the C API.
+   */
   private static String name() {
     String system = System.getProperty("os.name");
     String processor = System.getProperty("os.arch");
@@ -109,7 +113,10 @@ final class NativeLibrary {
     }
   }
 
-  /** A temporary file below a directory; it is deleted as soon as it is loaded. */
+  /**
+   * Returns a location that uses a temporary file under a directory, and deletes the file after
+   * loading.
+   */
   static Location directory(String parent) {
     return (name, library) -> {
       Path directory = Files.createTempDirectory(Path.of(parent), "trimaran-lua");

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.node.lua;
 
 /**
- * {@code math.random} and {@code math.randomseed}. The generator is POSIX's {@code lrand48}, as in
- * Redis: after the same seed a script draws the same numbers there and here.
+ * Implements {@code math.random} and {@code math.randomseed} with POSIX's {@code lrand48}
+ * generator, so that a given seed produces the same numbers as in Redis.
  */
 final class RandomLibrary {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The table {@code redis}: a script's way to the cache. */
+/** The {@code redis} library, through which scripts access the cache. */
 final class RedisLibrary {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisLibrary.class);
@@ -34,7 +34,7 @@ final class RedisLibrary {
     replies = new ReplyPusher(lua);
   }
 
-  /** Sets the cache of the script that begins; null at its end. */
+  /** Sets the host for the script that is about to run, or null when the script ends. */
   void host(@Nullable ScriptHost next) {
     host = next;
     bytes.clear();
@@ -104,7 +104,7 @@ final class RedisLibrary {
     }
   }
 
-  /** The arguments of a call as a request; a number keeps all its digits. */
+  /** Converts the call's arguments to a request. Numbers are formatted at full precision. */
   private Arguments request(Lua lua) {
     int count = lua.top();
     if (count == 0) {
@@ -180,7 +180,7 @@ final class RedisLibrary {
       words.add(i > 2 && lua.isString(i) ? " " : "");
       words.add(word, 0, word.length);
     }
-    // A script must not be able to forge a line of the log.
+    // Replace control characters, so that a script cannot forge log lines.
     String line = new String(words.array(), 0, words.length(), UTF_8).replaceAll("\\p{Cntrl}", " ");
     switch (LEVELS.get(level)) {
       case "WARNING" -> LOG.warn("script: {}", line);
@@ -190,7 +190,10 @@ final class RedisLibrary {
     return 0;
   }
 
-  /** A text of one word is a message, and gets the prefix that all errors have. */
+  /**
+   * Implements {@code redis.error_reply}. A single word is treated as a message and gets the prefix
+   * ERR.
+   */
   private static int errorReply(Lua lua) {
     if (lua.top() != 1 || lua.type(1) != Lua.STRING) {
       return table(lua, "err", "ERR wrong number or type of arguments");
@@ -217,7 +220,8 @@ final class RedisLibrary {
   }
 
   /**
-   * Checks its argument, and changes nothing: a log without some effects would give another state.
+   * Implements {@code redis.set_repl}, which only validates its argument. Omitting effects from the
+   * log would make a replay produce a different state.
    */
   private static int setTargets(Lua lua) {
     if (lua.top() != 1) {

@@ -6,7 +6,7 @@ import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.text.Doubles;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** Turns the reply of a command into a Lua value, by the rules of Redis's scripting API. */
+/** Converts a command's reply to a Lua value, following the rules of Redis's scripting API. */
 final class ReplyPusher {
 
   private static final int FORMAT_BYTES = 3;

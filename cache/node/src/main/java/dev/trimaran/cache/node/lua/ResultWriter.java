@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.trimaran.cache.core.reply.Reply;
 
-/** Turns the value that a script returns into a reply, by the rules of Redis's scripting API. */
+/** Converts a script's return value to a reply, following the rules of Redis's scripting API. */
 final class ResultWriter {
 
   private static final byte[] LINE_END = {'\r', '\n'};
   private static final int FORMAT_BYTES = 3;
 
-  /** What the watchdog is told for each table. */
+  /** The amount of work reported to the watchdog for each table. */
   private static final int TABLE_WORK = 64;
 
   private final Lua lua;
@@ -23,9 +23,9 @@ final class ResultWriter {
   }
 
   /**
-   * Pops the value at the top, and writes it.
+   * Pops the top value and writes it as a reply.
    *
-   * @param resp3 whether the script has asked for RESP3, which has booleans
+   * @param resp3 whether the script selected RESP3, which has a boolean type
    */
   void write(Reply reply, boolean resp3) {
     hasBooleans = resp3;
@@ -33,13 +33,13 @@ final class ResultWriter {
     bytes.clear();
   }
 
-  /** A reply of one line; a line end within the text becomes a space. */
+  /** Writes a single-line reply, replacing line breaks in the text with spaces. */
   static void line(Reply reply, char kind, String text) {
     reply.raw((kind + text.replace('\r', ' ').replace('\n', ' ')).getBytes(ISO_8859_1));
     reply.raw(LINE_END);
   }
 
-  /** Writes the value at an index, and removes it with all above it. */
+  /** Writes the value at an index, and pops it and everything above it. */
   private void value(Reply reply, int index) {
     switch (lua.type(index)) {
       case Lua.STRING -> {
@@ -54,7 +54,10 @@ final class ResultWriter {
     lua.top(index - 1);
   }
 
-  /** What does not fit is the lowest integer, as with Redis on x86-64. */
+  /**
+   * Converts to an integer. Out-of-range values become {@code Long.MIN_VALUE}, as in Redis on
+   * x86-64.
+   */
   private static long whole(double number) {
     return Math.abs(number) < 0x1p63 ? (long) number : Long.MIN_VALUE;
   }
@@ -72,7 +75,7 @@ final class ResultWriter {
   private void table(Reply reply, int table) {
     lua.worked(TABLE_WORK);
     if (reply.isSpilled()) {
-      return; // A table that holds itself twice would take for ever.
+      return; // A table that contains itself twice would take exponential time.
     }
     if (!lua.reserve(12)) {
       reply.error("ERR reached lua stack limit");
@@ -82,7 +85,10 @@ final class ResultWriter {
     }
   }
 
-  /** Writes a table that stands for another type than an array; false where it is none. */
+  /**
+   * Writes a table that represents a reply type other than an array. Returns false for any other
+   * table.
+   */
   private boolean special(Reply reply, int table) {
     if (lua.field(table, "err") == Lua.STRING) {
       line(reply, '-', lua.text(-1).replaceAll("(?<![\r\n])[\r\n]++\\z", ""));
@@ -126,7 +132,7 @@ final class ResultWriter {
     return true;
   }
 
-  /** The elements up to the first nil. */
+  /** Writes the elements before the first nil as an array. */
   private void list(Reply reply, int table) {
     int count = 0;
     while (lua.element(table, count + 1) != Lua.NIL) {

@@ -19,18 +19,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A Lua state in which code of clients runs. It has no library for files, processes or other code;
- * {@code sandbox.lua} chooses what scripts see, and makes all of it read-only.
+ * A Lua state for running client code. It has no libraries for accessing files, running processes
+ * or loading code. {@code sandbox.lua} selects the globals that scripts can see and makes them
+ * read-only.
  */
 final class Sandbox implements AutoCloseable {
 
   private static final List<String> NATIVE_LIBRARIES =
       List.of("base", "table", "string", "math", "debug");
 
-  /** The first byte of compiled Lua, which Lua 5.1 runs without checking it. */
+  /** The first byte of precompiled Lua bytecode, which Lua 5.1 would run without verification. */
   private static final byte COMPILED = 0x1B;
 
-  /** The index at which a run has its error handler. */
+  /** The stack index of the error handler during a run. */
   private static final int HANDLER = 1;
 
   private final LuaMemory memory;
@@ -40,7 +41,7 @@ final class Sandbox implements AutoCloseable {
   private final ResultWriter results;
   private final JsonSettings json = new JsonSettings();
 
-  // Values of sandbox.lua.
+  // Registry references to the values that sandbox.lua returns.
   private final int handler;
   private final int globals;
   private final int libraryGlobals;
@@ -100,7 +101,7 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** An error was caught; the outermost handler passes its position. */
+  /** Called by Lua when an error is caught. The outermost handler passes the error's position. */
   private int caught(Lua caller) {
     caller.caught();
     if (caller.top() > 0) {
@@ -114,7 +115,7 @@ final class Sandbox implements AutoCloseable {
     return new Kept(name, lua.keep(), false);
   }
 
-  /** Pushes the function of some code. */
+  /** Compiles code and pushes the resulting function. */
   private void compile(byte[] code, String source, String errorPrefix) {
     if (code.length > 0 && code[0] == COMPILED) {
       throw new CommandException(
@@ -146,7 +147,7 @@ final class Sandbox implements AutoCloseable {
     return functions;
   }
 
-  /** Gives code the global variables of a library, or the usual ones again. */
+  /** Switches between the globals for loading a library and the normal globals. */
   private void loading(boolean is) {
     lua.pushKept(scope);
     lua.pushKept(is ? libraryGlobals : globals);
@@ -195,7 +196,9 @@ final class Sandbox implements AutoCloseable {
       clean();
     }
 
-    /** A function gets them as its arguments, a script as two global variables. */
+    /**
+     * Passes the keys and arguments: as parameters to a function, or as KEYS and ARGV to a script.
+     */
     private void pushArguments(Arguments request, int keys) {
       if (isFunction) {
         pushList(request, 3, 3 + keys);
@@ -235,7 +238,10 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** The error reply for the error at the top; {@code killed} if the watchdog ended the call. */
+  /**
+   * Returns the error reply for the error on top of the stack, or {@code killed} if the watchdog
+   * aborted the call.
+   */
   private String error(int status, String killed) {
     if (lua.isEnded()) {
       return lua.isExhausted() ? outOfMemory() : killed;
@@ -260,7 +266,10 @@ final class Sandbox implements AutoCloseable {
         + " bytes) or than is free on the heap";
   }
 
-  /** Empties the stack; and the garbage of one script must not take the room of the next. */
+  /**
+   * Empties the stack, and collects garbage if it could reduce the memory available to the next
+   * script.
+   */
   private void clean() {
     lua.top(0);
     long garbage = lua.usedBytes() - collectedBytes;

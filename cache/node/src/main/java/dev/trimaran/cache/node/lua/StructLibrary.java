@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.lua;
 
-/** The table {@code struct}: values as C lays them out, with the API of Lua's struct 0.2. */
+/** The {@code struct} library: packs and unpacks C structures with the API of Lua struct 0.2. */
 final class StructLibrary {
 
   private static final int MOST_INTEGER_BYTES = 32;
@@ -33,7 +33,7 @@ final class StructLibrary {
       text = lua.stringArgument(1);
     }
 
-    /** Goes to the next option that stands for bytes; false at the end. */
+    /** Advances to the next option that consumes or produces bytes. Returns false at the end. */
     boolean next() {
       while (at < text.length && text[at] != 0) {
         option = (char) (text[at++] & 0xFF);
@@ -87,13 +87,13 @@ final class StructLibrary {
       return at == from ? otherwise : (int) value;
     }
 
-    /** The bytes to skip, so that the value at an offset is aligned. */
+    /** Returns the number of padding bytes needed to align the value at the offset. */
     int padding(long offset) {
       int unit = Math.min(size, alignment);
       return size == 0 || option == 'c' ? 0 : (int) (unit - (offset & (unit - 1))) & (unit - 1);
     }
 
-    /** How many bits the byte at an index of the value is shifted. */
+    /** Returns the bit shift for the byte at the given index within the value. */
     int shift(int index) {
       return 8 * (bigEndian ? size - 1 - index : index);
     }
@@ -175,7 +175,10 @@ final class StructLibrary {
     }
   }
 
-  /** {@code c0} takes its length from the value before, which it replaces. */
+  /**
+   * Unpacks a fixed-length string. {@code c0} takes its length from the previous value and replaces
+   * that value.
+   */
   private static int unpackCounted(Lua lua, Format format, byte[] data, int at) {
     long size = format.size;
     if (size == 0) {

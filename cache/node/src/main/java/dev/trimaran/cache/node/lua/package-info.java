@@ -1,6 +1,6 @@
 /**
- * Lua 5.1 for scripts and functions: the real interpreter, a native library, with Redis's libraries
- * written in Java.
+ * Runs scripts and functions on the native Lua 5.1 interpreter, with Redis's Lua libraries
+ * implemented in Java.
  *
  * <pre>
  *   LuaInterpreter -> Sandbox -> Lua -> CApi -> the native library
@@ -9,14 +9,15 @@
  *      bit, struct, math.random
  * </pre>
  *
- * <p>Lua raises an error by {@code longjmp}, which must never cross a Java frame. So Java calls
- * only functions that raise none: it reads and writes tables raw, and {@link
- * dev.trimaran.cache.node.lua.LuaMemory} refuses no memory while Java has called. A function in
- * Java fails by a {@link dev.trimaran.cache.node.lua.LuaError}, which {@link
- * dev.trimaran.cache.node.lua.Lua} lets the interpreter raise after the function has returned.
+ * <p>Lua raises errors with {@code longjmp}, which must never cross a Java stack frame. Java
+ * therefore calls only C API functions that cannot raise an error. It uses raw table access, and
+ * {@link dev.trimaran.cache.node.lua.LuaMemory} never denies an allocation that Java initiates. A
+ * host function (a function written in Java) reports failure by throwing a {@link
+ * dev.trimaran.cache.node.lua.LuaError}, and {@link dev.trimaran.cache.node.lua.Lua} has the
+ * interpreter raise it after the function returns.
  *
- * <p>Everything here belongs to the cache's loop. More in docs/internals/cache.md, section
- * "Scripts".
+ * <p>Everything in this package runs on the cache's event loop. See {@code docs/internals/cache.md}
+ * for details.
  */
 @NullMarked
 package dev.trimaran.cache.node.lua;

@@ -11,12 +11,15 @@ import java.util.Set;
 /**
  * The configuration of a cache node.
  *
- * @param listeners where clients connect to; none for a cache that only its own process uses
- * @param memory what it may hold
- * @param durability what of it survives
- * @param password that clients must give, if any ({@code requirepass})
- * @param keyspaceEvents the classes of events that are published ({@code notify-keyspace-events})
- * @param debugCommand who may use {@code DEBUG}: {@code no}, {@code local} or {@code yes}
+ * @param listeners the addresses and limits for client connections; a purely embedded cache has no
+ *     addresses
+ * @param memory the memory limit, eviction policy and number of databases
+ * @param durability the persistence settings
+ * @param password the password that clients must send, if any ({@code requirepass})
+ * @param keyspaceEvents the classes of keyspace notifications to publish ({@code
+ *     notify-keyspace-events})
+ * @param debugCommand which clients may use {@code DEBUG}: {@code no} (none), {@code local} or
+ *     {@code yes} (all)
  */
 public record CacheConfig(
     Listeners listeners,
@@ -32,7 +35,7 @@ public record CacheConfig(
         "the DEBUG command setting must be no, local or yes, not " + debugCommand);
   }
 
-  /** Without {@code DEBUG}. */
+  /** Creates a configuration with {@code DEBUG} disabled. */
   public CacheConfig(
       Listeners listeners,
       Memory memory,
@@ -43,11 +46,13 @@ public record CacheConfig(
   }
 
   /**
-   * @param addresses several may be; a port 0 takes a free one
+   * The settings for client connections.
+   *
+   * @param addresses the addresses to listen on; port 0 selects a free port
    * @param transport {@code auto}, {@code epoll}, {@code io_uring} or {@code nio}
-   * @param tls with which all of them speak TLS
-   * @param maxClients connections at the same time
-   * @param idleSeconds after which a silent client is disconnected, 0 for never
+   * @param tls the TLS settings, which apply to all addresses
+   * @param maxClients the maximum number of concurrent connections
+   * @param idleSeconds the idle time after which a client is disconnected, or 0 to disable
    */
   public record Listeners(
       List<InetSocketAddress> addresses,
@@ -64,18 +69,20 @@ public record CacheConfig(
   }
 
   /**
-   * Files in PEM.
+   * The PEM files for TLS.
    *
-   * @param certificate and the certificates of those that signed it
-   * @param key its private key
-   * @param clientAuthority where given, clients must show a certificate that it has signed
+   * @param certificate the server's certificate chain
+   * @param key the server's private key
+   * @param clientAuthority if present, the CA that must have signed each client's certificate
    */
   public record Tls(Path certificate, Path key, Optional<Path> clientAuthority) {}
 
   /**
-   * @param maxBytes 0 for no limit ({@code maxmemory})
-   * @param policy {@code maxmemory-policy}, in Redis's words
-   * @param databases how many ({@code databases}), 1 to 1,024
+   * The memory settings.
+   *
+   * @param maxBytes the memory limit in bytes, or 0 for no limit ({@code maxmemory})
+   * @param policy the name of the eviction policy ({@code maxmemory-policy})
+   * @param databases the number of databases, from 1 to 1,024 ({@code databases})
    */
   public record Memory(long maxBytes, String policy, int databases) {
 
@@ -91,13 +98,15 @@ public record CacheConfig(
   }
 
   /**
-   * @param appendOnly whether changes are logged ({@code appendonly})
-   * @param sync when the log is forced to disk ({@code appendfsync})
-   * @param savePoints when snapshots are taken by themselves ({@code save})
+   * The persistence settings.
+   *
+   * @param appendOnly whether changes are written to the append-only log ({@code appendonly})
+   * @param sync when the log is synced to disk ({@code appendfsync})
+   * @param savePoints when snapshots are taken automatically ({@code save})
    */
   public record Durability(boolean appendOnly, SyncPolicy sync, List<SavePoint> savePoints) {
 
-    /** Nothing survives. */
+    /** No persistence. */
     public static final Durability NONE = new Durability(false, SyncPolicy.EVERYSEC, List.of());
 
     public Durability {

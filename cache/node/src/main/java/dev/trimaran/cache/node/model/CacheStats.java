@@ -1,23 +1,23 @@
 package dev.trimaran.cache.node.model;
 
 /**
- * What a cache node has done since its start, and what it holds.
+ * The statistics of a cache node. Counters are cumulative since startup.
  *
- * @param clients connected now
- * @param accepted clients since the start
- * @param refusedClients of which there were too many
- * @param commands executed
- * @param keys held now, in all databases
- * @param volatileKeys those with a deadline
- * @param usedBytes by entries and indexes
- * @param maxBytes the limit in force: {@code maxmemory} or the cache's share of the heap, whichever
- *     is lower
- * @param hits lookups that found a key
- * @param misses lookups that did not
- * @param expired keys whose deadline has come
- * @param evicted keys that gave way to others
- * @param logBytes length of the append log
- * @param lastSaveMs when the last good snapshot was begun, milliseconds since the epoch
+ * @param clients the number of connected clients
+ * @param accepted the number of connections accepted
+ * @param refusedClients the number of connections rejected because of the client limit
+ * @param commands the number of commands executed
+ * @param keys the current number of keys in all databases
+ * @param volatileKeys the current number of keys with a TTL
+ * @param usedBytes the memory used by entries and indexes
+ * @param maxBytes the effective memory limit: {@code maxmemory} or the cache's share of the heap,
+ *     whichever is lower
+ * @param hits the number of lookups that found a key
+ * @param misses the number of lookups that found no key
+ * @param expired the number of keys that expired
+ * @param evicted the number of keys that were evicted
+ * @param logBytes the size of the append-only log
+ * @param lastSaveMs the start time of the last successful snapshot, in milliseconds since the epoch
  */
 public record CacheStats(
     long clients,
@@ -35,6 +35,6 @@ public record CacheStats(
     long logBytes,
     long lastSaveMs) {
 
-  /** Of a node that has just begun. */
+  /** The statistics of a node that has just started. */
   public static final CacheStats NONE = new CacheStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -1,19 +1,19 @@
 package dev.trimaran.cache.node.model;
 
 /**
- * How long the append log may become before a snapshot makes it short without being asked for.
+ * Controls how large the append-only log may grow before it is compacted by an automatic snapshot.
  *
- * @param percent of the snapshot's size that the log may reach; 0: there is no limit ({@code
- *     auto-aof-rewrite-percentage})
- * @param leastBytes of snapshot and log together, below which both are left alone ({@code
+ * @param percent the maximum log size as a percentage of the snapshot size, or 0 for no limit
+ *     ({@code auto-aof-rewrite-percentage})
+ * @param leastBytes the combined size of snapshot and log below which no compaction happens ({@code
  *     auto-aof-rewrite-min-size})
  */
 public record LogGrowth(long percent, long leastBytes) {
 
-  /** Redis's. */
+  /** The Redis defaults: 100 percent and 64 MiB. */
   public static final LogGrowth DEFAULT = new LogGrowth(100, 64L * 1024 * 1024);
 
-  /** Whether so long a log asks for a snapshot. */
+  /** Returns whether a log of this size should trigger a snapshot. */
   public boolean isPassed(long snapshotBytes, long logBytes) {
     return percent > 0
         && snapshotBytes + logBytes > leastBytes

@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When a snapshot is taken without being asked for: so many seconds after the last, if so many
- * changes were made since ({@code save}).
+ * A rule for automatic snapshots ({@code save}). A snapshot is taken when at least {@code seconds}
+ * have passed and at least {@code changes} changes have been made since the last snapshot.
  */
 public record SavePoint(long seconds, long changes) {
 
-  /** Redis's. */
+  /** The Redis defaults. */
   public static final List<SavePoint> DEFAULT = parse("3600 1 300 100 60 10000");
 
   /**
-   * Seconds and changes in turn, separated by spaces; none in an empty text.
+   * Parses space-separated pairs of seconds and changes. A blank string yields an empty list.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static List<SavePoint> parse(String text) {
     List<SavePoint> points = new ArrayList<>();
@@ -35,7 +35,7 @@ public record SavePoint(long seconds, long changes) {
     return List.copyOf(points);
   }
 
-  /** As {@link #parse} reads them. */
+  /** Formats save points in the form that {@link #parse} accepts. */
   public static String text(List<SavePoint> points) {
     return String.join(
         " ", points.stream().map(point -> point.seconds() + " " + point.changes()).toList());

@@ -1,11 +1,11 @@
 package dev.trimaran.cache.node.model;
 
-/** When the append log is forced to disk ({@code appendfsync}). */
+/** Specifies when the append-only log is synced to disk ({@code appendfsync}). */
 public enum SyncPolicy {
-  /** Before the reply to a change is sent. */
+  /** Syncs before replying to a write. */
   ALWAYS,
-  /** Once a second: a power failure loses up to about two. */
+  /** Syncs once per second. A power failure can lose up to about two seconds of writes. */
   EVERYSEC,
-  /** When the operating system sees fit. */
+  /** Leaves syncing to the operating system. */
   NO
 }

@@ -1,4 +1,4 @@
-/** The configuration of a cache node. */
+/** The configuration and statistics types of a cache node. */
 @NullMarked
 package dev.trimaran.cache.node.model;
 

@@ -17,13 +17,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the append log. It works in steps, and one begins when the last has ended. What is
- * appended while a step runs (under {@link SyncPolicy#ALWAYS} a write and its sync) becomes the
- * next step, so requests share a sync: a group commit. Nothing is written to a file before all
- * earlier files are durable. Therefore a log without a seal is the last one.
+ * Writes the append-only log. Disk operations run as a sequence of steps, one at a time. With
+ * {@link SyncPolicy#ALWAYS}, a step is a write followed by a sync. All requests appended during one
+ * step are written by the next step, so they share a sync (group commit).
  *
- * <p>A step that finds the disk full is tried again every second; its requests stay in memory. All
- * methods belong to the cache's loop, and completions run on it.
+ * <p>Nothing is written to a file until all earlier files are durable. A log without a seal (the
+ * frame that marks a file as complete) is therefore always the last log.
+ *
+ * <p>A step that fails because the disk is full is retried every second, and its requests stay in
+ * memory. All methods and completions run on the cache's event loop.
  */
 final class AppendLog {
 
@@ -37,29 +39,31 @@ final class AppendLog {
   private long generation;
   private Batch filling = new Batch();
 
-  /** Steps that still need the files which the start has read. */
+  /** The number of pending steps that still need the files read at startup. */
   private int unfinishedOfStart;
 
   private long lastTimeMs;
   private long firstTimeMs;
 
-  /** The end of what was written or is being written, and of what is durable of it. */
+  /** The end offset of all submitted writes: durablePosition <= position. */
   private long position;
 
   private long durablePosition;
   private boolean syncing;
   private boolean dirty;
 
-  /** Requests: 0 <= durable <= appended. */
+  /** Request counts: 0 <= durable <= appended. */
   private long appended;
 
   private long durable;
   private long marked;
 
   /**
-   * @param loop runs tasks on the cache's loop
-   * @param onFailure called when the disk has failed; the log writes nothing after that
-   * @param onProgress called when {@link #durable} may have grown
+   * Creates the log writer.
+   *
+   * @param loop runs tasks on the cache's event loop
+   * @param onFailure called if the disk fails, after which nothing more is written
+   * @param onProgress called when {@link #durable} may have increased
    */
   AppendLog(
       Disk disk,
@@ -72,12 +76,12 @@ final class AppendLog {
     steps = new Steps(loop, this::takeBatch, onFailure, onProgress);
   }
 
-  /** Whether a log is being written. */
+  /** Returns whether a log file is open. */
   boolean isOpen() {
     return file != null;
   }
 
-  /** Whether the disk is full, so that requests wait in memory. */
+  /** Returns whether the disk is full, so that requests are being held in memory. */
   boolean isFull() {
     return steps.isFull();
   }
@@ -94,25 +98,25 @@ final class AppendLog {
     return new LogState(position, filling.isEmpty() ? 0 : filling.length(), syncing);
   }
 
-  /** The number of requests appended so far; {@link #rewriteUnsynced} counts as one. */
+  /** Returns the number of requests appended so far. {@link #rewriteUnsynced} counts as one. */
   long appended() {
     return appended;
   }
 
   /**
-   * How many of the requests are as safe as the policy promises before a reply: 0 <= durable <=
-   * appended.
+   * Returns the number of requests that are durable enough to acknowledge under the sync policy.
    */
   long durable() {
     return durable;
   }
 
   /**
-   * Makes durable what a start has read. The last process may have been killed during a sync, or
-   * have stopped because one failed. A sync that follows a failed one may succeed without storing
-   * anything, so this writes again what was not known to be durable. It counts as appended: no
-   * client gets a reply that depends on it before it is as safe as the policy promises. Call this
-   * before {@link #resume} and {@link #begin}, so that it comes before all their writes.
+   * Makes the logs read at startup durable. The previous process may have been killed during a
+   * sync, or stopped because a sync failed. After a failed sync, another sync can succeed without
+   * storing anything, so this method rewrites all data that is not known to be durable.
+   *
+   * <p>The rewrite counts as an appended request, so replies that depend on the data wait for it as
+   * the sync policy requires. Call this before {@link #resume} and {@link #begin}.
    */
   void rewriteUnsynced(List<Recovery.Log> found) {
     if (found.isEmpty()) {
@@ -135,7 +139,7 @@ final class AppendLog {
     steps.go();
   }
 
-  /** Continues a file that was read, and cuts what follows its last sound frame. Blocks. */
+  /** Reopens a recovered log for appending, and truncates it after its last valid frame. Blocks. */
   void resume(Recovery.Log last) throws IOException {
     long end = last.end();
     LogFile resumed = new LogFile(disk, last.generation());
@@ -163,10 +167,10 @@ final class AppendLog {
   }
 
   /**
-   * Ends the file, if one is open, and begins the next, which gets all later requests. Blocks while
-   * the file is created.
+   * Seals the current file, if any, and starts a new file for later requests. Blocks while the file
+   * is created.
    *
-   * @param continued the log that the new one continues; see {@link Layout}
+   * @param continued the log that the new log continues; see {@link Layout}
    */
   void begin(long generation, long continued, long nowMs) throws IOException {
     LogFile next = new LogFile(disk, generation);
@@ -189,7 +193,7 @@ final class AppendLog {
     steps.go();
   }
 
-  /** Runs a task once the files that the start has read may be deleted. */
+  /** Runs a task once the files read at startup may be deleted. */
   void afterStart(Runnable task) {
     if (unfinishedOfStart == 0) {
       task.run();
@@ -203,9 +207,9 @@ final class AppendLog {
   }
 
   /**
-   * Ends the file; another may be begun later.
+   * Seals the current file. A new file can be started later.
    *
-   * @param done runs on the loop when the whole file is durable
+   * @param done runs on the event loop when the whole file is durable
    */
   void end(long nowMs, Runnable done) {
     seal(nowMs, done);
@@ -241,18 +245,18 @@ final class AppendLog {
     }
   }
 
-  /** A transaction or a script begins. */
+  /** Marks the start of a transaction or script. */
   void mark() {
     filling.mark();
     marked = appended;
   }
 
-  /** Drops what was appended since {@link #mark}; nothing is appended after that. */
+  /** Discards the requests appended since {@link #mark}. Nothing may be appended afterward. */
   void rewind() {
     filling.rewind();
   }
 
-  /** Whether replies wait for requests from before {@link #mark}. */
+  /** Returns whether replies are waiting for requests appended before {@link #mark}. */
   boolean isAwaited() {
     return policy == SyncPolicy.ALWAYS && durable < marked;
   }
@@ -269,18 +273,19 @@ final class AppendLog {
     appended++;
   }
 
-  /** Appends a record of a cluster, which has its time in itself. */
+  /** Appends a cluster record, which carries its own timestamp. */
   void appendRecord(byte[] record, int offset, int length) {
     StoredRecords.write(record, offset, length, filling);
     appended++;
   }
 
   /**
-   * Writes what was appended, unless a step is running. While the disk is full, replies do not
-   * wait: the cache refuses writes then, and what clients read may be lost with the process.
+   * Starts writing the appended requests, unless a step is already running. While the disk is full,
+   * replies do not wait: the cache rejects writes, and data that clients read may be lost in a
+   * crash.
    *
-   * @return whether replies may be sent now; else when {@link #durable} has reached what {@link
-   *     #appended} is now
+   * @return true if replies may be sent now, or false if they must wait until {@link #durable}
+   *     reaches the current value of {@link #appended}
    */
   boolean settle() {
     check();
@@ -289,7 +294,7 @@ final class AppendLog {
         || (policy == SyncPolicy.ALWAYS ? durable == appended : filling.length() < BACKLOG_BYTES);
   }
 
-  /** Writes and syncs all that was appended. Blocks. */
+  /** Writes and syncs all appended requests. Blocks. */
   void flush() throws IOException {
     LogFile log = file;
     if (log == null) {
@@ -301,8 +306,8 @@ final class AppendLog {
   }
 
   /**
-   * Syncs the file if that is due, and tries again what found the disk full. Call this once a
-   * second.
+   * Syncs the file if a sync is due, and retries a step that found the disk full. Must be called
+   * once per second.
    */
   void everySecond() {
     steps.again();
@@ -334,7 +339,7 @@ final class AppendLog {
     steps.close(done);
   }
 
-  /** Adds a step that writes what was appended. */
+  /** Queues a step that writes the appended requests. */
   private void takeBatch() {
     LogFile to = file;
     if (filling.isEmpty() || to == null) {
@@ -366,7 +371,7 @@ final class AppendLog {
         });
   }
 
-  /** Checks the counters, once for each burst of requests. */
+  /** Checks the invariants, once per burst of requests. */
   private void check() {
     Checks.that(durable <= appended, "durable requests were appended", durable, appended);
     Checks.that(

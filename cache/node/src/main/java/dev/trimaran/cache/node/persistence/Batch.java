@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Collects the requests of one frame in an array that is reused. A request is added whole, or in
- * pieces: {@link #begin}, then {@link #argument} for each argument.
+ * Collects the requests of one frame in a reusable array. A request is added either with {@link
+ * #add}, or piecewise by calling {@link #begin} and then {@link #argument} for each argument.
  */
 final class Batch implements EntryRequests.Sink {
 
@@ -19,14 +19,14 @@ final class Batch implements EntryRequests.Sink {
   private byte[] array = new byte[FIRST_BYTES];
   private int end = Layout.FRAME_HEADER_BYTES;
 
-  /** Where the requests begin that {@link #rewind} drops. */
+  /** The offset that {@link #rewind} returns to. */
   private int mark = Layout.FRAME_HEADER_BYTES;
 
   void mark() {
     mark = end;
   }
 
-  /** Drops the requests since {@link #mark}. */
+  /** Discards the requests added since {@link #mark}. */
   void rewind() {
     end = mark;
   }
@@ -35,7 +35,7 @@ final class Batch implements EntryRequests.Sink {
     return end == Layout.FRAME_HEADER_BYTES;
   }
 
-  /** Bytes of the frame so far, its header included. */
+  /** Returns the current size of the frame in bytes, including its header. */
   int length() {
     return end;
   }
@@ -47,12 +47,12 @@ final class Batch implements EntryRequests.Sink {
     }
   }
 
-  /** Moves the time on: the requests that follow ran so many milliseconds later. */
+  /** Records that the following requests ran the given number of milliseconds later. */
   void later(int milliseconds) {
     begin(milliseconds, 0);
   }
 
-  /** A request of so many arguments, which follow. */
+  /** Starts a request with the given number of arguments. */
   @Override
   public void begin(int database, int arguments) {
     varint(database);
@@ -68,11 +68,11 @@ final class Batch implements EntryRequests.Sink {
   }
 
   /**
-   * The frame of what was added; its bytes are valid until {@link #clear}.
+   * Completes the frame and returns its bytes, which are valid until {@link #clear}.
    *
    * @param kind {@link Layout#REQUESTS} or {@link Layout#SEAL}
-   * @param timeMs when the requests were executed
-   * @param synced how much of the file is durable now
+   * @param timeMs the time at which the first request was executed
+   * @param synced the number of bytes of the file that are currently durable
    */
   ByteBuffer frame(int kind, long timeMs, long synced) {
     ByteBuffer header = ByteBuffer.wrap(array).order(ByteOrder.BIG_ENDIAN);

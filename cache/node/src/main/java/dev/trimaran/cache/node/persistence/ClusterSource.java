@@ -9,7 +9,10 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.replication.StoredRecords;
 import dev.trimaran.cache.core.store.VNodeStore;
 
-/** The state of a node in a cluster as records: each entry with its virtual node and version. */
+/**
+ * The snapshot source for a cluster node. Each entry is written as a record with its virtual node
+ * and version.
+ */
 public final class ClusterSource implements SnapshotSource {
 
   private final StoreSource alone;
@@ -38,7 +41,10 @@ public final class ClusterSource implements SnapshotSource {
     return alone.changes();
   }
 
-  /** The table keeps the libraries; a snapshot has them too, because it is also a backup. */
+  /**
+   * Also writes the function libraries. The cluster table stores them, but a snapshot must work as
+   * a backup too.
+   */
   @Override
   public Moment begin(EntryRequests.Sink sink) {
     node.primaries().units().commit();

@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One completion for several operations of the same {@link Disk.IoQueue I/O queue}, which complete
- * in their order. It reports the first failure.
+ * Combines several operations on the same {@link Disk.IoQueue I/O queue}, which complete in order,
+ * into one completion that reports the first failure.
  */
 final class CombinedCompletion {
 

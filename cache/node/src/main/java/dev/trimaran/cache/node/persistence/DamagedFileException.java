@@ -4,7 +4,8 @@ import dev.trimaran.base.port.Disk;
 import java.io.IOException;
 
 /**
- * A file is damaged where it was durable once: cutting it there would lose acknowledged changes.
+ * Thrown when a file is corrupt in a part that had already been synced, so that truncating it there
+ * would lose acknowledged changes.
  */
 public final class DamagedFileException extends IOException {
 
@@ -31,12 +32,12 @@ public final class DamagedFileException extends IOException {
     this.offset = offset;
   }
 
-  /** Its name in the directory. */
+  /** Returns the file's name within the data directory. */
   public String file() {
     return file;
   }
 
-  /** Where in the file, in bytes. */
+  /** Returns the byte offset of the corruption. */
   public long offset() {
     return offset;
   }

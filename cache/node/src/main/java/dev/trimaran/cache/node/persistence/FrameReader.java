@@ -7,16 +7,16 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the frames of one file in their order. Blocks. */
+/** Reads the frames of one file in order. All methods block. */
 final class FrameReader {
 
   private static final int WINDOW_BYTES = 1024 * 1024;
 
   /**
-   * A sound frame, valid until the next is read.
+   * An intact frame, whose bytes are valid until the next frame is read.
    *
-   * @param synced how much of the file was durable when it was written
-   * @param end where the next frame begins
+   * @param synced the number of bytes of the file that were durable when the frame was written
+   * @param end the offset of the next frame
    */
   record Frame(int kind, long timeMs, long synced, ByteBuffer requests, long end) {}
 
@@ -41,7 +41,7 @@ final class FrameReader {
     return Layout.FileHeader.decode(bytes.flip());
   }
 
-  /** The frame at {@code position}; null where there is none, or none that is sound. */
+  /** Returns the frame at {@code position}, or null if there is no intact frame there. */
   @Nullable Frame frame(long position) throws IOException {
     if (size - position < Layout.FRAME_HEADER_BYTES) {
       return null;
@@ -69,10 +69,10 @@ final class FrameReader {
   }
 
   /**
-   * Searches after an unreadable offset for a sound frame that was written when that offset was
-   * durable already: then the file is damaged there, and not just incomplete.
+   * Searches past an unreadable offset for an intact frame that was written after that offset had
+   * been synced. Such a frame proves that the file is corrupt, rather than ending in a torn write.
    *
-   * @return the offset of that frame, or -1
+   * @return the offset of the frame, or -1 if there is none
    */
   long laterDurableFrame(long unreadable) throws IOException {
     for (long at = unreadable + 1; at <= size - Layout.FRAME_HEADER_BYTES; at++) {
@@ -106,7 +106,7 @@ final class FrameReader {
     return 0;
   }
 
-  /** Passes the requests of a frame to a replayer; returns false where they are malformed. */
+  /** Passes the requests of a frame to a replayer. Returns false if they are malformed. */
   static boolean replay(Frame frame, Arguments scratch, Replayer target) {
     ByteBuffer rest = frame.requests().duplicate();
     long timeMs = frame.timeMs();

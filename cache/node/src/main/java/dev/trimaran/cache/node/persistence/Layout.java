@@ -6,7 +6,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of the files; numbers are big-endian.
+ * The file format. Sizes are in bytes, and numbers are big-endian.
  *
  * <pre>
  *   file    magic 8 | version 4 | kind 4 | generation 8 | continued 8 | created ms 8 | crc 4
@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
  *   time    varint milliseconds | varint 0
  * </pre>
  *
- * <p>A frame's time is that of its first request; a request without arguments adds its milliseconds
- * to the time.
+ * <p>A frame's time is the time of its first request. A {@code time} entry, which looks like a
+ * request without arguments, advances the time for the requests that follow.
  *
- * <p>The checksums are CRC-32C of all that follows them in the header, and of the requests. {@code
- * synced} is how much of the file was durable when the frame was written. If a frame is unreadable,
- * and a later one shows that it was durable, the file is damaged; otherwise it has a torn tail.
+ * <p>Checksums are CRC-32C. The file checksum covers the preceding header fields. A frame checksum
+ * covers the length and everything after the checksum, including the requests.
+ *
+ * <p>{@code synced} is the number of bytes of the file that were durable when the frame was
+ * written. If a frame is unreadable and a later frame shows that it had been synced, the file is
+ * corrupt. Otherwise the file merely ends in a torn write.
  */
 final class Layout {
 
@@ -38,19 +41,19 @@ final class Layout {
   /** A frame of requests. */
   static final int REQUESTS = 1;
 
-  /** The last frame of a file that is complete. */
+  /** The frame that marks a file as complete. */
   static final int SEAL = 2;
 
-  /** The log continues no other: the cache was empty. */
+  /** The log has no predecessor, because the cache was empty. */
   static final long FROM_NOTHING = -1;
 
-  /** The log began together with a snapshot, and means nothing without it. */
+  /** The log was started together with a snapshot and is unusable without it. */
   static final long WITH_SNAPSHOT = 0;
 
   static final int LOG = 1;
   static final int SNAPSHOT = 2;
 
-  /** Frames are cut at about this size; one request is never cut. */
+  /** The target frame size. A request is never split across frames. */
   static final int FRAME_BYTES = 256 * 1024;
 
   private static final long FILE_MAGIC = 0x5452494d43414348L;
@@ -70,12 +73,12 @@ final class Layout {
     return String.format(Locale.ROOT, "cache-%016x.tmp", generation);
   }
 
-  /** The log continues an earlier snapshot. */
+  /** Returns the {@code continued} value for a log that continues an earlier snapshot. */
   static long afterSnapshot(long generation) {
     return -1 - generation;
   }
 
-  /** The generation in the name of a file; {@link Long#MAX_VALUE} for files of others. */
+  /** Returns the generation in a file name, or {@link Long#MAX_VALUE} for an unrelated file. */
   static long generation(String name) {
     return name.matches("cache-[0-9a-f]{16}\\.(log|snapshot|tmp)")
         ? Long.parseUnsignedLong(name.substring(6, 22), 16)
@@ -86,10 +89,10 @@ final class Layout {
    * The header of a file.
    *
    * @param kind {@link #LOG} or {@link #SNAPSHOT}
-   * @param generation that it begins
-   * @param continued of a log: the generation of the log that it continues, {@link #FROM_NOTHING},
-   *     {@link #WITH_SNAPSHOT} or {@link #afterSnapshot}
-   * @param createdMs milliseconds since the epoch
+   * @param generation the generation that the file belongs to
+   * @param continued for a log, the generation of the preceding log, or {@link #FROM_NOTHING},
+   *     {@link #WITH_SNAPSHOT} or a value from {@link #afterSnapshot}
+   * @param createdMs the creation time in milliseconds since the epoch
    */
   record FileHeader(int version, int kind, long generation, long continued, long createdMs) {
 
@@ -101,7 +104,7 @@ final class Layout {
       return bytes.flip();
     }
 
-    /** Null where these bytes are no header. */
+    /** Decodes a header, or returns null if the bytes are not a valid header. */
     static @Nullable FileHeader decode(ByteBuffer bytes) {
       if (bytes.remaining() < FILE_HEADER_BYTES
           || bytes.getLong(0) != FILE_MAGIC
@@ -123,7 +126,7 @@ final class Layout {
     }
   }
 
-  /** The checksum of a frame that lies at {@code offset}, header and all. */
+  /** Computes the checksum of the frame whose header starts at {@code offset}. */
   static int frameCrc(byte[] array, int offset, int end) {
     CRC32C crc = new CRC32C();
     crc.update(array, offset + FRAME_LENGTH, FRAME_CRC - FRAME_LENGTH);

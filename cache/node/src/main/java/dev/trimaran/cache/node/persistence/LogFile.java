@@ -5,8 +5,7 @@ import dev.trimaran.base.port.DiskFile;
 import java.io.IOException;
 
 /**
- * A file of the append log. After a write that found the disk full, the file has to be opened
- * again.
+ * A file of the append-only log. It must be reopened after a write fails because the disk is full.
  */
 final class LogFile {
 
@@ -14,7 +13,7 @@ final class LogFile {
   private final long generation;
   private DiskFile now;
 
-  /** Opens it, which blocks. */
+  /** Opens the file. Blocks. */
   LogFile(Disk disk, long generation) throws IOException {
     this.disk = disk;
     this.generation = generation;

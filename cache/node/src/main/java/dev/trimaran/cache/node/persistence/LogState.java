@@ -1,10 +1,10 @@
 package dev.trimaran.cache.node.persistence;
 
 /**
- * Figures of the append log.
+ * The statistics of the append-only log.
  *
- * @param bytes length of the file that is written, with what is being written
- * @param waitingBytes appended and not yet written
- * @param isSyncing whether the sync of every second is running
+ * @param bytes the size of the current file, including writes in progress
+ * @param waitingBytes the bytes that have been appended but not yet written
+ * @param isSyncing whether the once-per-second sync is in progress
  */
 public record LogState(long bytes, long waitingBytes, boolean isSyncing) {}

@@ -25,8 +25,8 @@ record ObsoleteFiles(Disk disk) {
   }
 
   /**
-   * Deletes files that a start has found to be obsolete, once the names of the files that replaced
-   * them are durable.
+   * Deletes files that recovery found to be obsolete. It first syncs the directory, so that the
+   * files that replace them are durable.
    */
   void delete(List<String> obsolete) {
     if (obsolete.isEmpty()) {

@@ -17,16 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the cache on disk: writes the append log and, in the background, snapshots; reads both at
- * the start. All methods belong to the cache's loop.
+ * Persists the cache: writes the append-only log, writes snapshots in the background, and reads
+ * both at startup. All methods must be called on the cache's event loop.
  */
 public final class Persistence {
 
   private static final Logger LOG = LoggerFactory.getLogger(Persistence.class);
 
   /**
-   * Below this much free space writes are refused. It is for the requests until the next check, and
-   * for keys that expire meanwhile.
+   * Writes are rejected when free disk space falls below this reserve. The reserve absorbs the
+   * requests that arrive before the next check, and the keys that expire in the meantime.
    */
   private static final long RESERVE_BYTES = 64L << 20;
 
@@ -50,13 +50,17 @@ public final class Persistence {
   private SnapshotStats saved;
   private Runnable onSaved = () -> {};
 
-  /** The dependencies of the persistence: the loop of its cache, the clock, and two callbacks. */
+  /**
+   * The dependencies of {@link Persistence}: the cache's event loop, the clock and two callbacks.
+   */
   public record PersistenceContext(
       Executor loop, Clock clock, Consumer<Throwable> onFailure, Runnable onProgress) {}
 
   /**
-   * @param context {@code onFailure} is called when the log cannot be written, and must stop the
-   *     node; {@code onProgress} when {@link #durable} has grown
+   * Creates the persistence layer.
+   *
+   * @param context its {@code onFailure} is called if the log cannot be written, and must stop the
+   *     node; its {@code onProgress} is called when {@link #durable} increases
    */
   public Persistence(
       Disk disk, Durability durability, SnapshotSource source, PersistenceContext context) {
@@ -77,9 +81,10 @@ public final class Persistence {
   }
 
   /**
-   * Replays the stored files, and begins to log. Blocks; the first call, and made once.
+   * Replays the stored files and starts logging. Blocks. Must be called once, before any other
+   * method.
    *
-   * @throws IOException when what is stored is damaged or of another release, or the disk fails
+   * @throws IOException if a file is corrupt or has an unsupported format, or the disk fails
    */
   public void start(Replayer replayer) throws IOException {
     long began = clock.nanoTime();
@@ -106,7 +111,7 @@ public final class Persistence {
     }
   }
 
-  /** Replays the stored files, with all changes so far. Blocks. */
+  /** Flushes the log and replays the stored files, including all changes so far. Blocks. */
   public void read(Replayer replayer) throws IOException {
     log.flush();
     Recovery.read(disk, replayer);
@@ -129,67 +134,73 @@ public final class Persistence {
     log.begin(generation, before, clock.currentTimeMillis());
   }
 
-  /** Logs a request, if a log is kept. */
+  /** Appends a request to the log, if logging is enabled. */
   public void append(long nowMs, int database, Arguments request) {
     if (log.isOpen()) {
       log.append(nowMs, database, request);
     }
   }
 
-  /** Logs a record of a cluster, if a log is kept. */
+  /** Appends a cluster record to the log, if logging is enabled. */
   public void appendRecord(byte[] record, int offset, int length) {
     if (log.isOpen()) {
       log.appendRecord(record, offset, length);
     }
   }
 
-  /** A transaction or a script begins. */
+  /** Marks the start of a transaction or script. */
   public void beginUnit() {
     log.mark();
   }
 
-  /** Forgets the requests of a script that the end of the process cuts short. */
+  /** Discards the requests of a script that is aborted by a shutdown. */
   public void dropUnit() {
     log.rewind();
   }
 
-  /** Whether replies that were written before {@link #beginUnit} must wait for the log. */
+  /** Returns whether replies written before {@link #beginUnit} must wait for the log. */
   public boolean holdsReplies() {
     return log.isOpen() && log.isAwaited();
   }
 
-  /** An entry may be about to change. Call this before the change while {@link #isWalking}. */
+  /**
+   * Lets a running snapshot save an entry before it changes. Must be called while {@link
+   * #isWalking} is true.
+   */
   public void changing(Keyspace keys, byte[] key, int offset, int length) {
     run.changing(keys, key, offset, length);
   }
 
-  /** Whether {@link #changing} must be called. */
+  /**
+   * Returns whether a snapshot is scanning the keys, in which case {@link #changing} must be
+   * called.
+   */
   public boolean isWalking() {
     return run.isWalking();
   }
 
-  /** A whole database was emptied or exchanged: a running snapshot begins again. */
+  /** Signals that a whole database was flushed or swapped, which restarts a running snapshot. */
   public void databasesReplaced() {
     run.databasesReplaced();
   }
 
   /**
-   * Writes the requests that were logged.
+   * Starts writing the appended requests.
    *
-   * @return whether replies may be sent now; else once {@link #durable} has reached what {@link
-   *     #appended} is now
+   * @return true if replies may be sent now, or false if they must wait until {@link #durable}
+   *     reaches the current value of {@link #appended}
    */
   public boolean settle() {
     run.settle();
     return !log.isOpen() || log.settle();
   }
 
-  /** Requests logged so far. */
+  /** Returns the number of requests appended so far. */
   public long appended() {
     return log.appended();
   }
 
-  /** How many of them are as safe as the sync policy promises. */
+  /** Returns the number of appended requests that are as durable as the sync policy requires. */
   public long durable() {
     return log.durable();
   }
@@ -198,24 +209,26 @@ public final class Persistence {
     return saved;
   }
 
-  /** The file of the last good snapshot; Redis's name for it while there is none. */
+  /**
+   * Returns the file name of the last successful snapshot, or {@code dump.rdb} if there is none.
+   */
   public String snapshotName() {
     return snapshot == 0 ? RedisFile.NAME : Layout.snapshot(snapshot);
   }
 
-  /** Whether a snapshot is being written. */
+  /** Returns whether a snapshot is being written. */
   public boolean isSaving() {
     return run.isActive();
   }
 
-  /** When the running snapshot began, in milliseconds since the epoch. */
+  /** Returns the start time of the running snapshot, in milliseconds since the epoch. */
   public long savingSinceMs() {
     return startedMs;
   }
 
   /**
-   * Turns the append log on or off. A new log begins together with a snapshot, after the running
-   * one if there is one.
+   * Turns the append-only log on or off. A new log starts together with a base snapshot, after any
+   * running snapshot has finished.
    */
   public void appendOnly(boolean on) {
     durability = new Durability(on, durability.sync(), durability.savePoints());
@@ -226,14 +239,14 @@ public final class Persistence {
   }
 
   /**
-   * Whether the last {@link #appendOnly} is not complete: the first snapshot of the log, or the
-   * last sync, is still running.
+   * Returns whether the last {@link #appendOnly} call is still in progress, because the new log's
+   * base snapshot or the old log's final sync has not finished.
    */
   public boolean isSwitching() {
     return flushes > 0 || durability.appendOnly() && !(log.isOpen() && hasBase);
   }
 
-  /** Whether changes are logged. */
+  /** Returns whether changes are being logged. */
   public boolean isLogging() {
     return log.isOpen();
   }
@@ -257,7 +270,7 @@ public final class Persistence {
     }
   }
 
-  /** Figures of all logs since the last good snapshot together. */
+  /** Returns the combined statistics of all logs since the last successful snapshot. */
   public LogState log() {
     LogState now = log.state();
     return new LogState(earlierBytes + now.bytes(), now.waitingBytes(), now.isSyncing());
@@ -281,7 +294,8 @@ public final class Persistence {
   }
 
   /**
-   * Begins a snapshot of the present state, and with it a new log. Returns false if one is running.
+   * Starts a snapshot of the current state, and a new log with it. Returns false if a snapshot is
+   * already running.
    */
   public boolean snapshot() {
     if (run.isActive()) {
@@ -307,22 +321,22 @@ public final class Persistence {
     }
   }
 
-  /** Sets how long the log may become before a snapshot begins. */
+  /** Sets how large the log may grow before a snapshot starts automatically. */
   public void growth(LogGrowth limit) {
     schedule.growth(limit);
   }
 
-  /** Whether there are save points, and the last snapshot has failed. */
+  /** Returns whether save points are configured and the last snapshot failed. */
   public boolean isFailing() {
     return saved.failedMs() != 0 && !durability.savePoints().isEmpty();
   }
 
-  /** Whether the disk is almost full, so that the log may soon have no room. */
+  /** Returns whether logging is enabled and the disk is almost full. */
   public boolean isAlmostFull() {
     return full && log.isOpen();
   }
 
-  /** Whether the disk is full, so that logged requests wait in memory. */
+  /** Returns whether the disk is full, so that logged requests are being held in memory. */
   public boolean isFull() {
     return log.isFull();
   }
@@ -339,12 +353,18 @@ public final class Persistence {
     }
   }
 
-  /** Whether anything has changed since the last good snapshot began, or since the start. */
+  /**
+   * Returns whether anything has changed since the last successful snapshot started, or since
+   * startup.
+   */
   public boolean hasChanged() {
     return source.changes() != saved.changes();
   }
 
-  /** Whether the end of the process would lose changes that the configuration wants to keep. */
+  /**
+   * Returns whether exiting now would lose changes that should be persisted according to the
+   * configuration.
+   */
   public boolean isBehind() {
     boolean isLogged = log.isOpen() && hasBase;
     boolean isKept = durability.appendOnly() || !durability.savePoints().isEmpty();
@@ -352,8 +372,8 @@ public final class Persistence {
   }
 
   /**
-   * Syncs the log, checks the free space, and begins a snapshot if one is due. Call this once a
-   * second.
+   * Syncs the log, checks the free disk space, and starts a snapshot if one is due. Must be called
+   * once per second.
    */
   public void everySecond() {
     log.everySecond();
@@ -371,7 +391,7 @@ public final class Persistence {
     }
   }
 
-  /** Writes and syncs the log, and ends. {@code done} is called on any thread. */
+  /** Writes, syncs and closes the log. {@code done} may be called on any thread. */
   public void close(Runnable done, Consumer<Throwable> onFailure) {
     run.abandon("the node is shutting down");
     log.close(failure -> {
@@ -404,7 +424,10 @@ public final class Persistence {
     }
   }
 
-  /** Sets what runs, on the loop, when a snapshot has succeeded or failed, or a log has ended. */
+  /**
+   * Sets the callback that runs on the event loop when a snapshot succeeds or fails, or a log is
+   * sealed.
+   */
   public void whenSaved(Runnable listener) {
     onSaved = listener;
   }

@@ -3,11 +3,11 @@ package dev.trimaran.cache.node.persistence;
 /**
  * The progress of a snapshot.
  *
- * @param keys keys written so far; some count twice
- * @param all the number of keys when it began
+ * @param keys the number of keys written so far; a key may be counted twice
+ * @param all the number of keys when the snapshot started
  */
 public record Progress(long keys, long all) {
 
-  /** Nothing is being written. */
+  /** The value when no snapshot is running. */
   public static final Progress NONE = new Progress(0, 0);
 }

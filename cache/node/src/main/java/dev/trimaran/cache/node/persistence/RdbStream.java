@@ -12,8 +12,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot file of Redis. For each value it only finds the end and records the bytes:
- * {@code RESTORE} deserializes them.
+ * Reads a Redis RDB file. It does not decode values. It only finds where each value ends and
+ * captures its bytes, which {@code RESTORE} then deserializes.
  */
 final class RdbStream {
 
@@ -31,7 +31,7 @@ final class RdbStream {
   private static final int INFORMATION = 0xFA;
   private static final int SIZES = 0xFB;
 
-  /** Types of values that the cache does not have. */
+  /** Value types that the cache does not support. */
   private static final int MODULE_VALUE = 7;
 
   private static final int HASH_LISTPACK_WITH_DEADLINES = 25;
@@ -54,7 +54,7 @@ final class RdbStream {
     this.file = file;
   }
 
-  /** Begins to record all bytes that are read, until {@link #recorded}. */
+  /** Starts capturing the bytes that are read, which {@link #recorded} returns. */
   void record() {
     recorded = 0;
   }
@@ -122,7 +122,7 @@ final class RdbStream {
     }
   }
 
-  /** A little-endian number. */
+  /** Reads a little-endian number. */
   long fixed(int bytes) throws IOException {
     long value = 0;
     for (int i = 0; i < bytes; i++) {
@@ -150,7 +150,7 @@ final class RdbStream {
     };
   }
 
-  /** A key or a name as text; Redis may have stored it as a number. */
+  /** Reads a string, which Redis may have encoded as an integer or compressed. */
   byte[] string() throws IOException {
     int first = one();
     if (first >> 6 == 3) {
@@ -204,7 +204,7 @@ final class RdbStream {
     }
   }
 
-  /** Skips a part that is not a key; returns false where a key follows. */
+  /** Skips a metadata section. Returns false if the code introduces a key instead. */
   boolean skipAside(int code) throws IOException {
     switch (code) {
       case INFORMATION -> skipStrings(2);
@@ -227,7 +227,7 @@ final class RdbStream {
     }
   }
 
-  /** Skips a value; returns whether the cache has its type. */
+  /** Skips a value, and returns whether the cache supports its type. */
   boolean value(int type, byte[] key) throws IOException {
     switch (type) {
       case RdbType.STRING,
@@ -285,12 +285,12 @@ final class RdbStream {
         skip(8);
       } else {
         int size = one();
-        skip(size < 253 ? size : 0); // else it is an infinity, or no number
+        skip(size < 253 ? size : 0); // 253 and above encode NaN and the infinities
       }
     }
   }
 
-  /** Pairs of a kind and a value, until the kind is 0. */
+  /** Skips a module value: pairs of opcode and value, terminated by opcode 0. */
   private void skipModule() throws IOException {
     for (long kind = length(); kind != 0; kind = length()) {
       switch ((int) kind) {
@@ -321,7 +321,7 @@ final class RdbStream {
     }
   }
 
-  /** Compares the checksum at the end of the file, if there is one. */
+  /** Verifies the checksum at the end of the file, unless it is zero (disabled). */
   void checkEnd() throws IOException {
     long expected = Crc64.more(sum, window, 0, at);
     long stored = fixed(8);

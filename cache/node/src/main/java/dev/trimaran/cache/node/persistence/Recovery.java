@@ -13,21 +13,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the stored files at the start: finds where a torn tail begins, and refuses damaged files.
- * Blocks.
+ * Reads the stored files at startup. It detects a torn write at the end of the log and rejects
+ * corrupt files. All methods block.
  */
 final class Recovery {
 
   /**
-   * The result of reading.
+   * The result of recovery.
    *
-   * @param generation the highest generation that was read; 0 where there was nothing
-   * @param highest the highest generation in any file name; the next must be higher
-   * @param logs all that were read, in their order
-   * @param snapshot the generation of the snapshot, 0 where there is none
-   * @param snapshotBytes its size
-   * @param requests how many were replayed from logs
-   * @param obsolete files that are not needed any more
+   * @param generation the highest generation that was read, or 0 if there was none
+   * @param highest the highest generation in any file name; the next generation must be higher
+   * @param logs the logs that were read, in order
+   * @param snapshot the generation of the snapshot, or 0 if there is none
+   * @param snapshotBytes the size of the snapshot
+   * @param requests the number of requests replayed from logs
+   * @param obsolete the files that are no longer needed
    */
   record Recovered(
       long generation,
@@ -38,12 +38,12 @@ final class Recovery {
       long requests,
       List<String> obsolete) {
 
-    /** The last log, or null. */
+    /** Returns the last log, or null if there is none. */
     @Nullable Log log() {
       return logs.isEmpty() ? null : logs.getLast();
     }
 
-    /** Bytes of all logs up to their last sound frames. */
+    /** Returns the total size of all logs, each up to its last intact frame. */
     long logBytes() {
       return logs.stream().mapToLong(Log::end).sum();
     }
@@ -52,9 +52,9 @@ final class Recovery {
   /**
    * A log that was read: 0 <= synced <= end.
    *
-   * @param synced how much of it was certainly durable when its last frame was written
-   * @param end the end of its last sound frame
-   * @param sealed whether it has a seal, so that the next request needs another log
+   * @param synced the number of bytes known to be durable when the last frame was written
+   * @param end the end offset of the last intact frame
+   * @param sealed whether the log is sealed, so that further requests need a new log
    */
   record Log(long generation, long synced, long end, boolean sealed) {}
 
@@ -77,8 +77,8 @@ final class Recovery {
   /**
    * Replays the stored files.
    *
-   * @throws DamagedFileException when acknowledged changes are unreadable
-   * @throws IOException when the disk fails, or the files are of another release
+   * @throws DamagedFileException if acknowledged changes are unreadable
+   * @throws IOException if the disk fails or a file has an unsupported format
    */
   static Recovered read(Disk disk, Replayer target) throws IOException {
     return new Recovery(disk, target).read();
@@ -128,7 +128,7 @@ final class Recovery {
     }
   }
 
-  /** Replays a snapshot in a file of any name. */
+  /** Replays a snapshot from a file with an arbitrary name. */
   static void readCopy(Disk disk, String name, Replayer target) throws IOException {
     new Recovery(disk, target).snapshot(name);
   }
@@ -154,7 +154,7 @@ final class Recovery {
     }
   }
 
-  /** Replays the logs from a generation on. */
+  /** Replays the logs, starting at the given generation. */
   private List<Log> logs(long from) throws IOException {
     List<Log> read = new ArrayList<>();
     Log last = null;
@@ -196,14 +196,14 @@ final class Recovery {
     return read;
   }
 
-  /** Whether a log is to be replayed after those before it. */
+  /** Returns whether a log continues the data read so far and should be replayed. */
   private boolean continues(FileHeader header, long from, @Nullable Log last) throws IOException {
     long generation = header.generation();
     if (last == null && generation == from) {
       return true;
     }
     if (header.continued() == Layout.WITH_SNAPSHOT) {
-      // Its snapshot was never completed, and until then it promised nothing.
+      // Its base snapshot was never completed, so the log was never in effect.
       return false;
     }
     long expected =

@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the {@code dump.rdb} of Redis in the cache's directory. A cache without files of its own
- * begins with its keys. The file may also be a copy of one of the cache's own snapshots. It is not
- * changed.
+ * Imports a Redis {@code dump.rdb} from the cache's directory if the cache has no files of its own.
+ * The file may also be a renamed copy of one of the cache's own snapshots. It is never modified.
  */
 final class RedisFile {
 
@@ -43,11 +42,11 @@ final class RedisFile {
   }
 
   /**
-   * Replays the file as requests that make its keys. Blocks.
+   * Replays the file as requests that create its keys. Blocks.
    *
-   * @param isWanted whether the cache has no files of its own; else this only logs that the file is
-   *     not read
-   * @return whether it was read
+   * @param isWanted whether the cache has no files of its own; if false, this method only logs that
+   *     the file is ignored
+   * @return whether the file was read
    */
   static boolean read(Disk disk, boolean isWanted, Replayer target, long nowMs) throws IOException {
     if (!disk.exists(NAME)) {
@@ -118,7 +117,7 @@ final class RedisFile {
     }
   }
 
-  /** Reads one key; {@code use} is the option of {@code RESTORE} for its eviction order, if any. */
+  /** Reads one key. {@code use} is the IDLETIME or FREQ option for {@code RESTORE}, if any. */
   private void key(int database, long deadline, List<String> use, int type) throws IOException {
     byte[] key = in.string();
     in.record();

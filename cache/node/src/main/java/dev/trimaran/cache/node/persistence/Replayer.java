@@ -2,15 +2,15 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.cache.core.model.Arguments;
 
-/** Executes stored requests again. */
+/** Replays stored requests. */
 @FunctionalInterface
 public interface Replayer {
 
   /**
-   * Executes a request.
+   * Executes a stored request.
    *
-   * @param timeMs when it ran first, in milliseconds since the epoch
-   * @param request valid until this returns
+   * @param timeMs the time of the original execution, in milliseconds since the epoch
+   * @param request the request, which is valid only until this method returns
    */
   void replay(long timeMs, int database, Arguments request);
 }

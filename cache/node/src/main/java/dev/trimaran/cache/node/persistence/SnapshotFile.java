@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the file of a snapshot, which has a temporary name until it is complete and durable. All
- * methods belong to the cache's loop, and completions run on it.
+ * Writes a snapshot file, which has a temporary name until it is complete and durable. All methods
+ * and completions run on the cache's event loop.
  */
 final class SnapshotFile {
 
@@ -31,11 +31,11 @@ final class SnapshotFile {
   private boolean ended;
 
   /**
-   * Blocks while the file is created.
+   * Creates the file. Blocks.
    *
-   * @param onProgress called when more can be written
-   * @param done called on the loop: with null when the snapshot has its final name durably, else
-   *     with the failure
+   * @param onProgress called when more data can be written
+   * @param done called on the event loop with the failure, or with null once the snapshot has been
+   *     durably renamed
    */
   SnapshotFile(Disk disk, Executor loop, Generation of, Runnable onProgress, Completion done)
       throws IOException {
@@ -52,22 +52,22 @@ final class SnapshotFile {
     file.write(0, header.encode(), this::unlessFailed);
   }
 
-  /** The number of a snapshot, and the time of the state that it holds. */
+  /** The generation number of a snapshot, and the point in time that it captures. */
   record Generation(long number, long nowMs) {}
 
-  /** The batch for the requests of the state; call {@link #cut} after each. */
+  /** Returns the batch to add requests to. Call {@link #cut} after each entry. */
   Batch batch() {
     return filling;
   }
 
-  /** Writes a frame if the batch has enough for one. */
+  /** Writes a frame if the batch has reached the target frame size. */
   void cut() {
     if (filling.length() >= Layout.FRAME_BYTES) {
       submit(Layout.REQUESTS);
     }
   }
 
-  /** Whether so many writes wait for the disk that the walk should pause. */
+  /** Returns whether so many writes are pending that the scan should pause. */
   boolean isFull() {
     return writes >= MOST_WRITES;
   }
@@ -96,7 +96,7 @@ final class SnapshotFile {
     }
   }
 
-  /** Gives up the snapshot, and deletes its file. */
+  /** Aborts the snapshot and deletes its file. */
   void abandon(String why) {
     end(new IOException(why));
   }

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a snapshot: walks over the state in short slices between the requests of clients, and writes
- * it to a file. All methods belong to the cache's loop.
+ * Takes a snapshot by scanning the keys in short time slices between client requests and writing
+ * them to a file. All methods must be called on the cache's event loop.
  */
 final class SnapshotRun {
 
@@ -27,15 +27,16 @@ final class SnapshotRun {
   private boolean abandoning;
   private long bytes;
 
-  /** Called on the loop. */
+  /** Receives the outcome of a snapshot on the event loop. */
   interface Listener {
 
     /**
-     * A whole database was emptied or exchanged: the snapshot was given up, and another must begin.
+     * Called when the snapshot was aborted because a whole database was flushed or swapped. A new
+     * snapshot must be started.
      */
     void overtaken();
 
-    /** The snapshot is durable, or has failed. */
+    /** Called when the snapshot is durable or has failed. */
     void ended(@Nullable IOException failure);
   }
 
@@ -54,12 +55,12 @@ final class SnapshotRun {
     sliceLater();
   }
 
-  /** Whether one is being written. */
+  /** Returns whether a snapshot is being written. */
   boolean isActive() {
     return file != null;
   }
 
-  /** Whether {@link #changing} must be called. */
+  /** Returns whether the scan is in progress, in which case {@link #changing} must be called. */
   boolean isWalking() {
     return walk != null;
   }
@@ -80,7 +81,7 @@ final class SnapshotRun {
     return walking == null ? Progress.NONE : walking.progress();
   }
 
-  /** Bytes of the last file that was written. */
+  /** Returns the size of the last snapshot written, in bytes. */
   long bytes() {
     return bytes;
   }
@@ -92,7 +93,10 @@ final class SnapshotRun {
     }
   }
 
-  /** Ends the walk if a whole database was emptied or exchanged: it must not take another step. */
+  /**
+   * Aborts the scan if a whole database was flushed or swapped, because the scan can no longer
+   * continue.
+   */
   void settle() {
     boolean due = overtaken && walk != null;
     overtaken = false;
@@ -111,7 +115,7 @@ final class SnapshotRun {
     }
   }
 
-  /** Takes some steps of the walk, for half a millisecond: clients notice no delay. */
+  /** Scans for up to half a millisecond, so that clients notice no delay. */
   private void slice() {
     sliceDue = false;
     settle();

@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides when a snapshot begins automatically, by Redis's rules. */
+/** Decides when to start an automatic snapshot, following Redis's rules. */
 final class SnapshotSchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
 
-  /** The pause after a failed snapshot, before another begins automatically. */
+  /** The delay after a failed snapshot before the next automatic attempt. */
   private static final long RETRY_MS = 5_000;
 
   private LogGrowth growth = LogGrowth.DEFAULT;
@@ -21,15 +21,15 @@ final class SnapshotSchedule {
     growth = limit;
   }
 
-  /** Whether the pause after a failed snapshot is over. */
+  /** Returns whether the delay after a failed snapshot has elapsed. */
   static boolean mayTry(SnapshotStats saved, long nowMs) {
     return saved.failedMs() == 0 || nowMs - saved.failedMs() > RETRY_MS;
   }
 
   /**
-   * Whether one of the save points is reached.
+   * Returns whether a save point has been reached.
    *
-   * @param changes since the last snapshot
+   * @param changes the number of changes since the last snapshot
    */
   boolean isDue(List<SavePoint> points, SnapshotStats saved, long nowMs, long changes) {
     for (SavePoint point : points) {
@@ -42,7 +42,7 @@ final class SnapshotSchedule {
     return false;
   }
 
-  /** Whether the log is too long in comparison with its snapshot. */
+  /** Returns whether the log has grown too large relative to its snapshot. */
   boolean isLong(SnapshotStats saved, long logBytes) {
     boolean isLong = growth.isPassed(saved.bytes(), logBytes);
     if (isLong) {

@@ -6,13 +6,15 @@ import dev.trimaran.cache.core.keyspace.Databases;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 import java.util.stream.IntStream;
 
-/** The state that a snapshot writes; it belongs to the cache's loop. */
+/**
+ * The state that a snapshot is taken from. All methods must be called on the cache's event loop.
+ */
 public interface SnapshotSource {
 
-  /** The moment at which a snapshot has begun. */
+  /** The point in time at which a snapshot started. */
   interface Moment {
 
-    /** Whether an entry is as it was then. */
+    /** Returns whether an entry is unchanged since that point. */
     boolean has(Keyspace keys, long place);
   }
 
@@ -24,21 +26,28 @@ public interface SnapshotSource {
         .sum();
   }
 
-  /** How many changes were made since the start. */
+  /** Returns the number of changes since startup. */
   long changes();
 
-  /** Begins a snapshot: passes on the requests that make what belongs to no key. */
+  /**
+   * Starts a snapshot, and emits the requests for state that is not stored in keys, such as
+   * function libraries.
+   */
   Moment begin(EntryRequests.Sink sink);
 
-  /** The place of a key, or {@link Keyspace#ABSENT}; this counts as no use. */
+  /**
+   * Returns the location of a key's entry, or {@link Keyspace#ABSENT}, without counting as an
+   * access.
+   */
   default long peek(Keyspace keys, byte[] key, int offset, int length) {
     return keys.find(key, offset, length, Access.PEEK);
   }
 
   /**
-   * Passes on the requests that make an entry as it is now, whatever its key held before.
+   * Emits the requests that recreate an entry in its current state, replacing any previous value of
+   * the key.
    *
-   * @param place of a live entry
+   * @param place the location of a live entry
    */
   void describe(Keyspace keys, long place, EntryRequests.Sink sink);
 }

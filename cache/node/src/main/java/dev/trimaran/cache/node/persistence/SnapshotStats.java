@@ -1,15 +1,17 @@
 package dev.trimaran.cache.node.persistence;
 
 /**
- * The results of the snapshots so far.
+ * Statistics about past snapshots.
  *
- * @param lastMs when the last good one began; at first, when the cache started
- * @param changes the number of changes at that time
- * @param failedMs when the last one failed; 0 if it succeeded
- * @param tookMs duration of the last good one; -1 if there was none
- * @param count successful ones since the start
- * @param failures failed ones since the last good one
- * @param bytes size of the last good one, even from before the start; 0 if there is none
+ * @param lastMs the start time of the last successful snapshot, or the cache's start time if there
+ *     has been none
+ * @param changes the change count at that time
+ * @param failedMs the time at which the last snapshot failed, or 0 if it succeeded
+ * @param tookMs the duration of the last successful snapshot, or -1 if there has been none
+ * @param count the number of successful snapshots since startup
+ * @param failures the number of failures since the last successful snapshot
+ * @param bytes the size of the last successful snapshot, even if it predates startup, or 0 if there
+ *     is none
  */
 public record SnapshotStats(
     long lastMs, long changes, long failedMs, long tookMs, long count, long failures, long bytes) {

@@ -7,21 +7,23 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Writes the state of one moment while the cache continues to change. An entry whose version is not
- * newer than that moment is as it was then. The walk writes it when it gets there, and {@link
- * #changing} writes it before a command changes it. An entry written twice does no harm, because
- * the requests are the same. An entry that was created or changed since is not written: the log has
- * it.
+ * Writes a point-in-time snapshot while the cache continues to change. An entry whose version is
+ * not newer than the start of the snapshot still has its original value. The scan writes such an
+ * entry when it reaches it, and {@link #changing} writes it earlier if a command is about to modify
+ * it. Writing an entry twice is harmless, because the requests are identical. Entries created or
+ * changed after the start are skipped, because the log records those changes.
  *
- * <p>Why not a copy of the process, as Redis makes by {@code fork}: a JVM cannot. Why not the state
- * as the walk finds it: the log begins at one moment, and its requests (such as {@code INCR}) are
- * correct only on the state of that moment.
+ * <p>Redis gets a consistent view by calling {@code fork}, which a JVM cannot do. Simply writing
+ * each entry as the scan finds it would be wrong: the log starts at one point in time, and requests
+ * such as {@code INCR} replay correctly only on the state at that point.
  */
 final class SnapshotWalk {
 
   private static final int ENTRIES = 64;
 
-  /** Larger entries are remembered, so that one that is often about to change is written once. */
+  /**
+   * Entries above this size are tracked, so that {@link #changing} writes each of them only once.
+   */
   private static final long LARGE_BYTES = 4096;
 
   private final SnapshotSource source;
@@ -33,7 +35,7 @@ final class SnapshotWalk {
   private long entries;
   private final long all;
 
-  /** Begins the walk: it writes the present state. */
+  /** Starts a scan that captures the current state. */
   SnapshotWalk(SnapshotSource source, SnapshotFile file) {
     this.source = source;
     this.file = file;
@@ -46,9 +48,9 @@ final class SnapshotWalk {
   }
 
   /**
-   * Writes some entries.
+   * Writes the next few entries.
    *
-   * @return whether there are more
+   * @return whether more entries remain
    */
   boolean step() {
     Databases databases = source.databases();
@@ -63,7 +65,10 @@ final class SnapshotWalk {
     return database < databases.count();
   }
 
-  /** Writes an entry that may be about to change, if it is still as it was. */
+  /**
+   * Writes an entry that may be about to change, unless it has already changed since the snapshot
+   * started.
+   */
   void changing(Keyspace keys, byte[] key, int offset, int length) {
     long place = source.peek(keys, key, offset, length);
     if (place == Keyspace.ABSENT || !moment.has(keys, place)) {

@@ -12,15 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The disk operations of the append log, in steps: each begins when the last has succeeded. A step
- * that finds the disk full is tried again by {@link #again}; after any other failure no step
- * begins. All methods belong to the cache's loop.
+ * Runs the disk operations of the append-only log as a sequence of steps. Each step starts when the
+ * previous step has succeeded. A step that fails because the disk is full is retried by {@link
+ * #again}. After any other failure, no further step runs. All methods must be called on the cache's
+ * event loop.
  */
 final class Steps {
 
   private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
 
-  /** Disk operations; the completion is called when all of them have ended. */
+  /** A group of disk operations that calls the completion when all of them have finished. */
   interface Action {
     void begin(Completion completion) throws IOException;
   }
@@ -39,7 +40,9 @@ final class Steps {
   private boolean failed;
 
   /**
-   * @param onIdle adds a step, if there is something to write
+   * Creates an empty sequence.
+   *
+   * @param onIdle called when no step is queued, so that it can add one
    * @param onProgress called when a step has succeeded
    */
   Steps(Executor loop, Runnable onIdle, Consumer<IOException> onFailure, Runnable onProgress) {
@@ -50,22 +53,21 @@ final class Steps {
   }
 
   /**
-   * Adds a step.
+   * Queues a step.
    *
-   * @param file the file that it writes, opened again after the disk was full; null if there is
-   *     none
-   * @param then runs on the loop when it has succeeded
+   * @param file the file that the step writes, which is reopened after a disk-full error, or null
+   * @param then runs on the event loop when the step has succeeded
    */
   void add(@Nullable LogFile file, Action action, Runnable then) {
     waiting.add(new Step(file, action, then));
   }
 
-  /** Whether a step has found the disk full, and waits for {@link #again}. */
+  /** Returns whether a step has found the disk full and is waiting for {@link #again}. */
   boolean isFull() {
     return withoutRoom != null;
   }
 
-  /** Begins the next step, unless one is running. */
+  /** Starts the next step, unless a step is running. */
   void go() {
     if (running != null || failed || isFull()) {
       return;
@@ -79,7 +81,7 @@ final class Steps {
     }
   }
 
-  /** Tries the step again that has found the disk full. */
+  /** Retries the step that found the disk full. */
   void again() {
     Step again = withoutRoom;
     if (again != null && running == null && !failed) {
@@ -99,7 +101,7 @@ final class Steps {
     }
   }
 
-  /** Runs all steps and reports the result; now a full disk is a failure too. */
+  /** Runs all steps and reports the result. From this point, a full disk counts as a failure. */
   void close(Completion done) {
     if (failed) {
       done.done(null); // onFailure has reported it.
@@ -154,7 +156,7 @@ final class Steps {
     }
   }
 
-  /** Ends the log: what follows a lost write must not be written. */
+  /** Stops the log permanently, because nothing may be written after a lost write. */
   private void failed(IOException failure) {
     failed = true;
     Completion completion = closing;

@@ -9,7 +9,10 @@ import dev.trimaran.cache.core.script.Libraries;
 import dev.trimaran.cache.core.script.Library;
 import java.util.function.LongSupplier;
 
-/** The state of a node alone as requests. */
+/**
+ * The snapshot source for a standalone node. Entries are written as the requests that recreate
+ * them.
+ */
 public final class StoreSource implements SnapshotSource {
 
   private final Databases databases;
@@ -19,8 +22,10 @@ public final class StoreSource implements SnapshotSource {
   private final EntryRequests requests = new EntryRequests();
 
   /**
-   * @param version the stamp of the last change
-   * @param changes the number of changes since the start
+   * Creates the source.
+   *
+   * @param version supplies the version stamp of the last change
+   * @param changes supplies the number of changes since startup
    */
   public StoreSource(
       Databases databases, Libraries libraries, LongSupplier version, LongSupplier changes) {

@@ -1,25 +1,28 @@
 /**
- * Keeps a cache on disk: an append log of requests, and snapshots, which are logs that begin from
- * nothing. Both are files of frames with checksums; a frame holds the requests of one write.
+ * Persists a cache with an append-only log of requests and with snapshots. A snapshot is itself a
+ * list of requests that rebuilds the state from an empty cache. Both kinds of file consist of
+ * checksummed frames, and each frame holds the requests of one disk write.
  *
  * <pre>
- *   cache-0000000000000007.snapshot   the state when generation 7 began
- *   cache-0000000000000007.log        changes since then
- *   cache-0000000000000008.log        changes while the next snapshot is written ...
- *   cache-0000000000000008.tmp        ... here: the state when generation 8 began
+ *   cache-0000000000000007.snapshot   the state at the start of generation 7
+ *   cache-0000000000000007.log        the changes since then
+ *   cache-0000000000000008.log        the changes made while the next snapshot is written
+ *   cache-0000000000000008.tmp        that snapshot: the state at the start of generation 8
  * </pre>
  *
- * <p>A complete and durable snapshot gets its final name; then the files of earlier generations are
- * deleted. So a crash at any time leaves a complete snapshot, or none yet, and every log since.
+ * <p>A snapshot gets its final name only when it is complete and durable, and only then are the
+ * files of earlier generations deleted. A crash at any point therefore leaves the latest complete
+ * snapshot, if there is one, and every log written since.
  *
- * <p>{@link dev.trimaran.cache.node.persistence.Persistence} is the entry: {@link
+ * <p>{@link dev.trimaran.cache.node.persistence.Persistence} is the entry point. {@link
  * dev.trimaran.cache.node.persistence.AppendLog} writes the log, {@link
- * dev.trimaran.cache.node.persistence.SnapshotRun} a snapshot while commands run, and {@link
- * dev.trimaran.cache.node.persistence.Recovery} reads both at the start. A crash may leave a torn
- * tail, which is cut. The start refuses a file that is damaged where it was durable once, because
- * cutting it there would lose acknowledged changes.
+ * dev.trimaran.cache.node.persistence.SnapshotRun} writes a snapshot while commands continue to
+ * run, and {@link dev.trimaran.cache.node.persistence.Recovery} reads both at startup. A crash can
+ * leave a torn write at the end of the log, which recovery truncates. If a file is corrupt in a
+ * part that had already been synced, startup fails instead, because truncating there would lose
+ * acknowledged changes.
  *
- * <p>More in docs/internals/cache.md, section "On disk".
+ * <p>See {@code docs/internals/cache.md} for details.
  */
 @NullMarked
 package dev.trimaran.cache.node.persistence;
