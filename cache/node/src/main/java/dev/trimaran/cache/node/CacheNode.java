@@ -244,9 +244,14 @@ public final class CacheNode implements AutoCloseable {
     return execution.stats();
   }
 
+  /** Returns the {@code INFO} metrics that monitoring needs, at most one second old. */
+  public ServerFigures metrics() {
+    return execution.figures();
+  }
+
   /** Same as {@link #metrics}. */
   public ServerFigures figures() {
-    return execution.figures();
+    return metrics();
   }
 
   /** Returns the node's recent cluster status, or an empty optional for a standalone node. */

@@ -13,6 +13,11 @@ public record LogGrowth(long percent, long leastBytes) {
   /** The Redis defaults: 100 percent and 64 MiB. */
   public static final LogGrowth DEFAULT = new LogGrowth(100, 64L * 1024 * 1024);
 
+  /** Returns the combined size of snapshot and log below which no compaction happens. */
+  public long minBytes() {
+    return leastBytes;
+  }
+
   /** Returns whether a log of this size should trigger a snapshot. */
   public boolean isPassed(long snapshotBytes, long logBytes) {
     return percent > 0

@@ -286,9 +286,14 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return moved || expired;
   }
 
-  /** Returns whether this worker is the active worker. */
-  public synchronized boolean isAtWork() {
+  /** Returns whether this worker is the active worker rather than a standby. */
+  public synchronized boolean isActive() {
     return lease.isHeld();
+  }
+
+  /** Same as {@link #isActive}. */
+  public boolean isAtWork() {
+    return isActive();
   }
 
   private Duration untilDue(Duration patience) {
