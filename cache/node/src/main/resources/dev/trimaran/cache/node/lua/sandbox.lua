@@ -161,7 +161,7 @@ end
 -- Lua 5.1 runs compiled code without checking it.
 local function load_source(...)
   if type((...)) == "string" and match(..., "^\27") then
-    return nil, "compiled Lua is refused"
+    return nil, "compiled Lua is not accepted"
   end
   return loadstring(...)
 end

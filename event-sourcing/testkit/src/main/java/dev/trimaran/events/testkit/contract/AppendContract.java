@@ -205,19 +205,20 @@ interface AppendContract extends LogUnderTest {
     String[] tags = new String[65];
     Arrays.setAll(tags, i -> "tag:" + i);
     String tooLong = "x".repeat((64 << 10) + 1);
+    // The keys are patterns. Each alternative is the wording of release 0.2.0, which still passes.
     Map<String, Append> faults =
         Map.of(
-            "an append names a stream", all(),
-            "$all", all(any("$all", event("Happened"))),
-            "$ce-order", all(any("$ce-order", event("Happened"))),
-            "tags allows 64", all(any(stream, event("Happened", tags))),
-            "a tag is not empty", all(any(stream, event("Happened", ""))),
-            "the type of an event", all(any(stream, event(tooLong))),
-            "the name of a stream", all(any(tooLong, event("Happened"))));
+            "an append must name at least one stream|an append names a stream", all(),
+            "\\$all", all(any("$all", event("Happened"))),
+            "\\$ce-order", all(any("$ce-order", event("Happened"))),
+            "the limit on tags is 64|tags allows 64", all(any(stream, event("Happened", tags))),
+            "a tag must not be empty|a tag is not empty", all(any(stream, event("Happened", ""))),
+            "the event type|the type of an event", all(any(stream, event(tooLong))),
+            "the stream name|the name of a stream", all(any(tooLong, event("Happened"))));
     faults.forEach((fault, append) -> {
       EventLogException refusal =
           catchThrowableOfType(EventLogException.class, () -> log().append(append));
-      assertThat(refusal).as(fault).isNotNull().hasMessageContaining(fault);
+      assertThat(refusal).as(fault).isNotNull().hasMessageFindingMatch(fault);
       assertThat(refusal.kind()).isEqualTo(EventLogException.Kind.INVALID);
     });
     assertThat(stream(log(), stream)).isEmpty();

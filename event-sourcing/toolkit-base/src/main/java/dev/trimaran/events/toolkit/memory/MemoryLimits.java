@@ -33,7 +33,7 @@ final class MemoryLimits {
    * @throws EventLogException if a limit is exceeded
    */
   static void check(Append append) {
-    check(!append.writes().isEmpty(), "an append must write to at least one stream");
+    check(!append.writes().isEmpty(), "an append must name at least one stream");
     long events = 0;
     long bytes = 0;
     for (StreamAppend write : append.writes()) {
@@ -45,10 +45,10 @@ final class MemoryLimits {
     }
     check(
         events <= APPEND_EVENTS,
-        "the append has " + events + " events, but the appendEvents limit is " + APPEND_EVENTS);
+        "the append has " + events + " events, but appendEvents allows " + APPEND_EVENTS);
     check(
         bytes <= APPEND_BYTES,
-        "the append has " + bytes + " bytes, but the appendBytes limit is " + APPEND_BYTES);
+        "the append has " + bytes + " bytes, but appendBytes allows " + APPEND_BYTES);
     if (append.condition() != null) {
       check(append.condition().none());
     }
@@ -79,7 +79,7 @@ final class MemoryLimits {
     text("the event type", event.type());
     check(
         event.tags().size() <= TAGS,
-        "the event has " + event.tags().size() + " tags, but the tags limit is " + TAGS);
+        "the event has " + event.tags().size() + " tags, but the limit on tags is " + TAGS);
     for (String tag : event.tags()) {
       check(!tag.isEmpty(), "a tag must not be empty");
       text("a tag", tag);
@@ -87,7 +87,7 @@ final class MemoryLimits {
     long bytes = (long) event.data().length + event.metadata().length;
     check(
         bytes <= EVENT_BYTES,
-        "the event has " + bytes + " bytes, but the eventBytes limit is " + EVENT_BYTES);
+        "the event has " + bytes + " bytes, but eventBytes allows " + EVENT_BYTES);
     return bytes;
   }
 
@@ -95,7 +95,7 @@ final class MemoryLimits {
     int bytes = text.getBytes(UTF_8).length;
     check(
         bytes <= STREAM_NAME_BYTES,
-        what + " has " + bytes + " bytes, but the streamNameBytes limit is " + STREAM_NAME_BYTES);
+        what + " has " + bytes + " bytes, but streamNameBytes allows " + STREAM_NAME_BYTES);
   }
 
   private static void check(boolean kept, String fault) {
