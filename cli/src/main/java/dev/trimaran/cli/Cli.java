@@ -138,7 +138,7 @@ final class Cli {
         new CliError(
             ExitCode.USAGE,
             "USAGE",
-            words[1] + " has a help page of its own",
+            words[1] + " is a separate program with its own help text",
             "trimaran " + String.join(" ", command));
     command.addFirst(System.getProperty("trimaran.launcher", ""));
     try {
@@ -219,7 +219,7 @@ final class Cli {
         ExitCode.FAILED,
         "FAILED",
         cause instanceof IOException io ? Failures.ofFile(io) : failure.toString(),
-        "TRIMARAN_DEBUG=1 in the environment shows where it happened");
+        "set TRIMARAN_DEBUG=1 in the environment to print a stack trace");
   }
 
   /** The format of errors, known before the command line is understood. */

@@ -6,21 +6,27 @@ import picocli.CommandLine.Command;
 @Command(
     name = "trimaran",
     description =
-        "A key-value store, a cache and an event store for clients of etcd, Redis and KurrentDB.",
+        "Runs and manages Trimaran: a key-value store, a cache and an event store for clients of"
+            + " etcd, Redis and KurrentDB.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "Also, each with a --help of its own:",
+      "More commands (each has its own --help):",
       "  server      Runs one node in the foreground.",
-      "  etcd        Runs one node in the foreground, with etcd's flags.",
-      "  trace       Shows a recorded trace of Raft in the dashboard's viewer.",
-      "  learn       The course: twelve weeks of exercises, and bugs to hunt.",
-      "  bench       Measures, beside the peers.",
-      "  chaos       Breaks a cluster of processes, and checks what clients were told.",
-      "  package     Makes an archive of a checkout that runs by itself.",
+      "  etcd        Runs one node in the foreground, configured with etcd's flags.",
+      "  trace       Opens a recorded Raft trace in the dashboard's viewer.",
+      "  learn       Runs the twelve-week course, with exercises and bug hunts.",
+      "  bench       Runs benchmarks of Trimaran and comparable systems.",
+      "  chaos       Injects faults into a cluster and checks the clients' results.",
+      "  package     Builds a self-contained archive from a source checkout.",
       "",
-      "Exit codes: 0 done, 1 failed, 2 usage, 3 cannot connect, 4 not found or wrong",
-      "state, 5 outcome unknown, 6 not allowed, 130 interrupted."
+      "Exit codes: 0 success, 1 failure, 2 usage error, 3 cannot connect, 4 not found or wrong"
+          + " state, 5 outcome unknown, 6 permission denied, 130 interrupted.",
+      "",
+      "Examples:",
+      "  trimaran demo",
+      "  trimaran up --nodes 3",
+      "  trimaran kv put hello world"
     })
 final class RootCommand {}

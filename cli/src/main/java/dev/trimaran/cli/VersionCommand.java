@@ -10,7 +10,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran version}. */
 @Command(
     name = "version",
-    description = "Prints the versions of this program and of its Java.",
+    description = "Prints the versions of Trimaran and of the Java runtime.",
+    footer = {"", "Example:", "  trimaran version -o json"},
     mixinStandardHelpOptions = true)
 final class VersionCommand implements Runnable {
 

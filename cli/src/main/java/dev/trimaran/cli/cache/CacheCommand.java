@@ -5,6 +5,16 @@ import picocli.CommandLine.Command;
 /** {@code trimaran cache}; the verbs are commands of their own. */
 @Command(
     name = "cache",
-    description = "The cache, over the Redis protocol: of Trimaran and of Redis.",
+    description = {
+      "Reads, writes and inspects the cache.",
+      "These subcommands use the Redis protocol, so all except hotkeys and bigkeys also work with"
+          + " Redis."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran cache set greeting hello --ttl 60",
+      "  trimaran cache get greeting"
+    },
     mixinStandardHelpOptions = true)
 public final class CacheCommand {}

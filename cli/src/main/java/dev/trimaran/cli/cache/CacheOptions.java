@@ -40,41 +40,42 @@ public final class CacheOptions {
   @Option(
       names = {"--endpoint", "--endpoints"},
       paramLabel = "HOST:PORT",
-      description = {
-        "Where the cache serves, several with commas (default: $TRIMARAN_CACHE_ENDPOINT, else the",
-        "cluster in --dir, else 127.0.0.1:6379)."
-      })
+      description =
+          "Addresses of the cache, separated by commas (default: $TRIMARAN_CACHE_ENDPOINT if set,"
+              + " otherwise the cluster in --dir, otherwise 127.0.0.1:6379).")
   @Nullable String endpoint;
 
   @Option(
       names = "--dir",
       paramLabel = "D",
-      description = "Directory of a local cluster to speak to (default: ./.trimaran).")
+      description = "Directory of the local cluster to connect to (default: ./.trimaran).")
   @Nullable Path directory;
 
   @Option(
       names = {"-n", "--database"},
       paramLabel = "N",
-      description = "Number of the database (default: 0).")
+      description = "Number of the Redis database to use (default: 0).")
   @Nullable Integer database;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
       description =
-          "User whose password is in $TRIMARAN_CACHE_PASSWORD (default: the default one).")
+          "User to authenticate as (default: the default user). The password is read from"
+              + " $TRIMARAN_CACHE_PASSWORD.")
   @Nullable String user;
 
-  @Option(names = "--tls", description = "Speak TLS; the JVM's authorities are trusted.")
+  @Option(
+      names = "--tls",
+      description = "Connect with TLS, trusting the JVM's default certificate authorities.")
   boolean tls;
 
   @Option(
       names = "--tls-ca",
       paramLabel = "FILE",
-      description = {
-        "Speak TLS, and trust the certificates in FILE (PEM) alone: of the authority or of the",
-        "cache."
-      })
+      description =
+          "Connect with TLS, trusting only the certificates in this PEM file. The file can contain"
+              + " a CA certificate or the cache's own certificate.")
   @Nullable Path authority;
 
   @Option(
@@ -82,7 +83,7 @@ public final class CacheOptions {
       converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "5",
-      description = "How long a request may take (default: 5).")
+      description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
   private List<String> fallbacks = List.of();
@@ -115,7 +116,7 @@ public final class CacheOptions {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "NO_CACHE",
-          "no local cluster with a cache lives in " + directory,
+          "there is no local cluster with a cache in " + directory,
           "start one with: trimaran up --dir " + directory);
     }
     return Endpoints.of(local.isEmpty() ? List.of(HERE) : local);
@@ -157,7 +158,7 @@ public final class CacheOptions {
           ExitCode.DENIED,
           "DENIED",
           String.valueOf(e.getMessage()),
-          "give the password in the environment: " + PASSWORD);
+          "set the password in the environment variable " + PASSWORD);
     } catch (JedisDataException e) {
       throw refused(String.valueOf(e.getMessage()));
     } catch (JedisConnectionException e) {
@@ -198,13 +199,19 @@ public final class CacheOptions {
   private static CliError refused(String text) {
     if (text.contains("may or may not last")) {
       return new CliError(
-          ExitCode.INDEFINITE, "INDEFINITE", text, "look whether it was done before you repeat it");
+          ExitCode.INDEFINITE,
+          "INDEFINITE",
+          text,
+          "check whether the write was applied before you retry it");
     }
     boolean denied =
         text.startsWith("NOAUTH") || text.startsWith("WRONGPASS") || text.startsWith("NOPERM");
     return denied
         ? new CliError(
-            ExitCode.DENIED, "DENIED", text, "give the password in the environment: " + PASSWORD)
+            ExitCode.DENIED,
+            "DENIED",
+            text,
+            "set the password in the environment variable " + PASSWORD)
         : new CliError(ExitCode.FAILED, "REFUSED", text, "");
   }
 
@@ -218,7 +225,8 @@ public final class CacheOptions {
             + " ("
             + Failures.reason(failure)
             + "); a write may or may not have happened",
-        "read before you repeat a write; a blocking command needs a longer --timeout");
+        "check whether a write was applied before you retry it; for a blocking command, increase"
+            + " --timeout");
   }
 
   private static CliError unreachable(String address, JedisConnectionException failure) {
@@ -230,10 +238,10 @@ public final class CacheOptions {
     return new CliError(
         ExitCode.UNREACHABLE,
         "UNREACHABLE",
-        "cannot speak to a cache at " + address + ": " + Failures.reason(cause),
+        "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
         TransportErrors.isHangUp(cause)
             ? Service.CACHE.portHint() + "; if it uses TLS, add --tls or --tls-ca FILE"
-            : "see what runs with trimaran ps, start a cluster with trimaran up, or name another with"
-                + " --endpoint");
+            : "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
+                + " another cluster with --endpoint");
   }
 }

@@ -54,11 +54,12 @@ abstract sealed class CacheVerb implements Runnable {
   /** {@code trimaran cache get}. */
   @Command(
       name = "get",
-      description = "Prints the string of a key.",
+      description = "Prints the string value of a key.",
+      footer = {"", "Example:", "  trimaran cache get greeting"},
       mixinStandardHelpOptions = true)
   static final class Get extends CacheVerb {
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "Key to read.")
     String key = "";
 
     Get(Console console) {
@@ -89,26 +90,30 @@ abstract sealed class CacheVerb implements Runnable {
   }
 
   /** {@code trimaran cache set}. */
-  @Command(name = "set", description = "Sets the string of a key.", mixinStandardHelpOptions = true)
+  @Command(
+      name = "set",
+      description = "Sets a key to a string value.",
+      footer = {"", "Example:", "  trimaran cache set greeting hello --ttl 60"},
+      mixinStandardHelpOptions = true)
   static final class Set extends CacheVerb {
 
-    @Parameters(paramLabel = "KEY", index = "0")
+    @Parameters(paramLabel = "KEY", index = "0", description = "Key to write.")
     String key = "";
 
-    @Parameters(paramLabel = "VALUE", index = "1")
+    @Parameters(paramLabel = "VALUE", index = "1", description = "Value to store.")
     String value = "";
 
     @Option(
         names = "--ttl",
         converter = Converters.Seconds.class,
         paramLabel = "SECONDS",
-        description = "It expires after so long.")
+        description = "Time to live of the key, in seconds (default: the key does not expire).")
     @Nullable Duration ttl;
 
-    @Option(names = "--if-absent", description = "Only where the key does not exist.")
+    @Option(names = "--if-absent", description = "Set the key only if it does not exist.")
     boolean ifAbsent;
 
-    @Option(names = "--if-present", description = "Only where the key exists.")
+    @Option(names = "--if-present", description = "Set the key only if it already exists.")
     boolean ifPresent;
 
     Set(Console console) {
@@ -132,7 +137,7 @@ abstract sealed class CacheVerb implements Runnable {
         throw new CliError(
             ExitCode.NOT_FOUND,
             "CONDITION",
-            "the key " + key + (ifAbsent ? " exists already" : " does not exist"),
+            "the key " + key + (ifAbsent ? " already exists" : " does not exist"),
             "");
       }
       answer("set", done);
@@ -142,11 +147,12 @@ abstract sealed class CacheVerb implements Runnable {
   /** {@code trimaran cache del}. */
   @Command(
       name = "del",
-      description = "Removes keys, and prints how many.",
+      description = "Deletes keys and prints how many were deleted.",
+      footer = {"", "Example:", "  trimaran cache del greeting session:42"},
       mixinStandardHelpOptions = true)
   static final class Del extends CacheVerb {
 
-    @Parameters(paramLabel = "KEY", arity = "1..*")
+    @Parameters(paramLabel = "KEY", arity = "1..*", description = "Keys to delete.")
     List<String> keys = List.of();
 
     Del(Console console) {
@@ -162,11 +168,15 @@ abstract sealed class CacheVerb implements Runnable {
   /** {@code trimaran cache ttl}. */
   @Command(
       name = "ttl",
-      description = "Prints the seconds that a key has left, or none.",
+      description = {
+        "Prints the remaining time to live of a key, in seconds.",
+        "Prints \"none\" if the key does not expire."
+      },
+      footer = {"", "Example:", "  trimaran cache ttl greeting"},
       mixinStandardHelpOptions = true)
   static final class Ttl extends CacheVerb {
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "Key to inspect.")
     String key = "";
 
     Ttl(Console console) {
@@ -184,13 +194,21 @@ abstract sealed class CacheVerb implements Runnable {
   }
 
   /** {@code trimaran cache expire}. */
-  @Command(name = "expire", description = "Lets a key expire.", mixinStandardHelpOptions = true)
+  @Command(
+      name = "expire",
+      description = "Sets the time to live of an existing key.",
+      footer = {"", "Example:", "  trimaran cache expire greeting 300"},
+      mixinStandardHelpOptions = true)
   static final class Expire extends CacheVerb {
 
-    @Parameters(paramLabel = "KEY", index = "0")
+    @Parameters(paramLabel = "KEY", index = "0", description = "Key that should expire.")
     String key = "";
 
-    @Parameters(paramLabel = "SECONDS", index = "1", converter = Converters.Seconds.class)
+    @Parameters(
+        paramLabel = "SECONDS",
+        index = "1",
+        converter = Converters.Seconds.class,
+        description = "Time to live, in seconds. A value of 0 or less deletes the key.")
     Duration ttl = Duration.ZERO;
 
     Expire(Console console) {
@@ -214,11 +232,17 @@ abstract sealed class CacheVerb implements Runnable {
   /** {@code trimaran cache info}. */
   @Command(
       name = "info",
-      description = "What the cache says of itself, in all sections or some.",
+      description = "Prints the cache's statistics, as the Redis INFO command does.",
+      footer = {"", "Example:", "  trimaran cache info memory stats"},
       mixinStandardHelpOptions = true)
   static final class Info extends CacheVerb {
 
-    @Parameters(paramLabel = "SECTION", arity = "0..*")
+    @Parameters(
+        paramLabel = "SECTION",
+        arity = "0..*",
+        description =
+            "INFO sections to print, or \"everything\" for all sections (default: the server's"
+                + " default sections).")
     List<String> sections = List.of();
 
     Info(Console console) {
@@ -243,14 +267,19 @@ abstract sealed class CacheVerb implements Runnable {
   /** {@code trimaran cache do}. */
   @Command(
       name = "do",
-      description = {"Sends any Redis command.", "Example: trimaran cache do HSET user:1 name Ada"},
+      description = "Sends any Redis command and prints the reply.",
+      footer = {"", "Example:", "  trimaran cache do HSET user:1 name Ada"},
       mixinStandardHelpOptions = true)
   static final class Do extends CacheVerb {
 
-    @Parameters(paramLabel = "COMMAND", index = "0")
+    @Parameters(paramLabel = "COMMAND", index = "0", description = "Name of the Redis command.")
     String command = "";
 
-    @Parameters(paramLabel = "ARGUMENT", index = "1..*", arity = "0..*")
+    @Parameters(
+        paramLabel = "ARGUMENT",
+        index = "1..*",
+        arity = "0..*",
+        description = "Arguments of the Redis command.")
     List<String> arguments = List.of();
 
     Do(Console console) {

@@ -15,7 +15,7 @@ public record RingHealth(
 
   /** What people read. */
   public String line() {
-    return "ring: %s of %s nodes alive; %s: %s unavailable, %s with fewer copies, %s moving"
+    return "ring: %s of %s nodes alive; %s: %s unavailable, %s under-replicated, %s moving"
         .formatted(
             alive,
             nodes,

@@ -18,7 +18,8 @@ import redis.clients.jedis.Connection;
 /** {@code trimaran cache scan}. */
 @Command(
     name = "scan",
-    description = "Lists keys in their order, without blocking the cache.",
+    description = "Lists keys in sorted order, without blocking the cache.",
+    footer = {"", "Example:", "  trimaran cache scan --match 'user:*' --type hash"},
     mixinStandardHelpOptions = true)
 final class ScanCommand implements Runnable {
 
@@ -27,10 +28,17 @@ final class ScanCommand implements Runnable {
   @Mixin private final CacheOptions connection = new CacheOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--match", paramLabel = "PATTERN", description = "With *, ? and [...].")
+  @Option(
+      names = "--match",
+      paramLabel = "PATTERN",
+      description =
+          "List only keys that match this glob pattern, which can contain *, ? and [...].")
   @Nullable String pattern;
 
-  @Option(names = "--type", paramLabel = "TYPE", description = "string, hash, list, set, zset.")
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      description = "List only keys of this type: string, hash, list, set, zset or stream.")
   @Nullable String type;
 
   ScanCommand(Console console) {

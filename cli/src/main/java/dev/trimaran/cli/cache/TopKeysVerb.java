@@ -22,7 +22,10 @@ abstract sealed class TopKeysVerb implements Runnable {
   @Mixin private final CacheOptions connection = new CacheOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--count", paramLabel = "N", description = "How many; ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "Maximum number of keys to list (default: ${DEFAULT-VALUE}).")
   int count = 10;
 
   TopKeysVerb(Console console) {
@@ -35,7 +38,7 @@ abstract sealed class TopKeysVerb implements Runnable {
       throw new CliError(
           ExitCode.USAGE,
           "USAGE",
-          "--count is " + count + ", but at least one key is asked for",
+          "--count is " + count + ", but must be at least 1",
           "--count 10");
     }
     Object reply = connection.ask(open -> RedisReply.of(open, command, arguments));
@@ -67,7 +70,8 @@ abstract sealed class TopKeysVerb implements Runnable {
   /** {@code trimaran cache hotkeys}. */
   @Command(
       name = "hotkeys",
-      description = "The keys that most requests go to, in the last one to two minutes.",
+      description = "Lists the most requested keys of the last one to two minutes.",
+      footer = {"", "Example:", "  trimaran cache hotkeys --count 5"},
       mixinStandardHelpOptions = true)
   static final class Hot extends TopKeysVerb {
 
@@ -87,11 +91,15 @@ abstract sealed class TopKeysVerb implements Runnable {
   /** {@code trimaran cache bigkeys}. */
   @Command(
       name = "bigkeys",
-      description = "The keys that hold most.",
+      description = "Lists the largest keys.",
+      footer = {"", "Example:", "  trimaran cache bigkeys --by elements"},
       mixinStandardHelpOptions = true)
   static final class Big extends TopKeysVerb {
 
-    @Option(names = "--by", paramLabel = "WHAT", description = "bytes or elements.")
+    @Option(
+        names = "--by",
+        paramLabel = "WHAT",
+        description = "Measure by which keys are ranked: bytes or elements (default: bytes).")
     String by = "bytes";
 
     Big(Console console) {
@@ -104,7 +112,7 @@ abstract sealed class TopKeysVerb implements Runnable {
         throw new CliError(
             ExitCode.USAGE,
             "USAGE",
-            "--by is " + by + ", but keys are ordered by bytes or by elements",
+            "--by is " + by + ", but must be bytes or elements",
             "--by elements");
       }
       show(

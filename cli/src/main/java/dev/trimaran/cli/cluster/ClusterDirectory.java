@@ -156,7 +156,12 @@ final class ClusterDirectory {
         added.add(number);
       } else if (!text.isBlank()) {
         throw badFile(
-            layoutFile() + " has '" + text + "' in " + ADDED + ", which is no added node");
+            layoutFile()
+                + " has '"
+                + text
+                + "' in "
+                + ADDED
+                + ", which is not the number of an added node");
       }
     }
     added.removeIf(number -> isGone(layout.member(number)));
@@ -212,8 +217,8 @@ final class ClusterDirectory {
       throw new CliError(
           ExitCode.FAILED,
           "BUSY",
-          "another trimaran up works on " + path,
-          "wait for it, or choose another --dir");
+          "another trimaran up is already running in " + path,
+          "wait for it to finish, or choose another --dir");
     }
     return lock;
   }
@@ -250,10 +255,10 @@ final class ClusterDirectory {
           layoutFile()
               + " has format "
               + format
-              + ", and this trimaran knows "
+              + ", but this release reads formats up to "
               + RING_VERSION
-              + ": a newer one has made the cluster",
-          "use that trimaran, or a later one; leave the file as it is");
+              + ": the cluster was created by a newer release",
+          "use that release or a later one; do not edit the file");
     }
     return properties;
   }
@@ -278,9 +283,8 @@ final class ClusterDirectory {
         ExitCode.FAILED,
         "BAD_CLUSTER_FILE",
         message,
-        "correct the file: nodes=3, host=127.0.0.1, port-base=2379, cache-port=6379,"
-            + " cache-vnodes=1, cache-cluster-port=7001 and events-port=2113"
-            + " are what trimaran up writes by default");
+        "correct the file; by default, trimaran up writes nodes=3, host=127.0.0.1, port-base=2379,"
+            + " cache-port=6379, cache-vnodes=1, cache-cluster-port=7001 and events-port=2113");
   }
 
   private Path unfinishedRestore() {
@@ -307,7 +311,7 @@ final class ClusterDirectory {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "NOT_RESTORED",
-          "a backup was to be restored into " + path + ", and that has not succeeded",
+          "the restore of a backup into " + path + " has not completed",
           "restore again: trimaran stream restore BACKUP "
               + option()
               + ", or choose another --dir for an empty cluster");
@@ -316,7 +320,7 @@ final class ClusterDirectory {
 
   /** Removes what an unfinished restore has left; the logs stay. */
   void clearUnfinishedRestore() throws IOException {
-    Checks.that(isRestoreUnfinished(), "only what can be restored again is removed");
+    Checks.that(isRestoreUnfinished(), "only the data of an unfinished restore may be deleted");
     for (int i = 1; i <= Layout.MOST_NODES; i++) {
       clear(path.resolve("n" + i).resolve("data"));
     }
@@ -356,7 +360,7 @@ final class ClusterDirectory {
                 ExitCode.NOT_FOUND,
                 "NO_CLUSTER",
                 "there is no cluster in " + path,
-                "start one with: trimaran up " + option() + "   (or name its --dir)"));
+                "start one with: trimaran up " + option() + "   (or select another --dir)"));
   }
 
   void write(Layout layout, Transport events) throws IOException {

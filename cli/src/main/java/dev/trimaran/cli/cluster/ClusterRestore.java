@@ -64,7 +64,7 @@ final class ClusterRestore {
 
   private CliError failure(Member failed, Map<Member, Process> processes) throws IOException {
     List<String> lines = cluster.logged(failed);
-    String why = lines.isEmpty() ? "it ended without a word" : lines.getLast();
+    String why = lines.isEmpty() ? "the process exited without any output" : lines.getLast();
     List<String> restored = new ArrayList<>();
     List<String> stopped = new ArrayList<>();
     for (Member member : processes.keySet()) {
@@ -83,8 +83,7 @@ final class ClusterRestore {
                 why.replaceFirst("^trimaran: ", ""),
                 names(restored),
                 names(stopped)),
-        "a cluster begins with all its nodes: mend the cause, then restore again into "
-            + cluster.path());
+        "all nodes must be restored: fix the cause, then restore again into " + cluster.path());
   }
 
   private static String names(List<String> members) {

@@ -9,7 +9,7 @@ final class DirectoryOption {
   @Option(
       names = "--dir",
       paramLabel = "D",
-      description = "Directory of the cluster (default: ./.trimaran).")
+      description = "Directory of the local cluster (default: ./.trimaran).")
   Path path = LocalCluster.DEFAULT_DIRECTORY;
 
   ClusterDirectory open() {

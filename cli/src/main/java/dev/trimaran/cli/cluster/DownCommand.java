@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 /** {@code trimaran down}. */
 @Command(
     name = "down",
-    description = "Stops the nodes of a local cluster; their data stays.",
+    description = "Stops the nodes of a local cluster and keeps their data.",
+    footer = {"", "Examples:", "  trimaran down", "  trimaran down --timeout 10 --force"},
     mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
 
@@ -42,10 +43,10 @@ public final class DownCommand implements Callable<Integer> {
       converter = Converters.Wait.class,
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "How long to wait for a graceful stop (default: 30).")
+      description = "Time to wait for a graceful shutdown, in seconds (default: 30).")
   Duration timeout = Duration.ofSeconds(30);
 
-  @Option(names = "--force", description = "Kill the nodes that have not stopped by then.")
+  @Option(names = "--force", description = "Kill nodes that are still running after the timeout.")
   boolean force;
 
   public DownCommand(Console console) {
@@ -91,7 +92,7 @@ public final class DownCommand implements Callable<Integer> {
               + " did not stop within "
               + BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString()
               + " s",
-          "trimaran down --force kills what does not stop");
+          "run trimaran down --force to kill the remaining nodes");
     }
     String line =
         stopped.isEmpty()

@@ -25,16 +25,28 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "fault",
     description = {
-      "Breaks a local cluster that was started with --chaos. Each fault heals by itself.",
-      "  kill      SIGKILL; the node starts again afterwards",
-      "  pause     SIGSTOP: it hangs",
-      "  resume    ends a kill or a pause now",
-      "  restart   SIGKILL, and a new start at once",
-      "  cut       nothing passes between it and the others; clients still reach it",
-      "  oneway    it hears the others, and they do not hear it",
-      "  slow      all between it and the others is late",
-      "  lossy     a part of it is lost",
-      "  heal      ends all faults, of one node or of all"
+      "Injects a fault into a local cluster.",
+      "The cluster must have been started with trimaran up --chaos. Each fault ends automatically"
+          + " after the time given by --for.",
+      "",
+      "Faults:",
+      "  kill      Kills the node with SIGKILL, and restarts it when the fault ends.",
+      "  pause     Suspends the node with SIGSTOP.",
+      "  resume    Ends a kill or pause fault immediately.",
+      "  restart   Kills the node with SIGKILL and restarts it immediately.",
+      "  cut       Partitions the node from its peers. Clients can still reach it.",
+      "  oneway    Drops the messages that the node sends to its peers.",
+      "  slow      Delays all messages between the node and its peers.",
+      "  lossy     Drops some of the messages between the node and its peers.",
+      "  heal      Ends all faults on one node, or on all nodes if NODE is omitted.",
+      ""
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran fault kill leader --for 10",
+      "  trimaran fault slow n2 --delay 500",
+      "  trimaran fault heal"
     },
     mixinStandardHelpOptions = true)
 public final class FaultCommand implements Callable<Integer> {
@@ -60,37 +72,47 @@ public final class FaultCommand implements Callable<Integer> {
   @Mixin private final DirectoryOption directory = new DirectoryOption();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(index = "0", paramLabel = "FAULT", description = "One of the words above.")
+  @Parameters(
+      index = "0",
+      paramLabel = "FAULT",
+      description = "Fault to inject, from the list above.")
   Fault fault = Fault.heal;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "NODE",
-      description = "n1, n2, ..., or leader: that of the key-value store.")
+      description =
+          "Target node: a name such as n1, or \"leader\" for the leader of the key-value store.")
   String node = "";
 
   @Option(
       names = "--for",
       converter = Converters.WholeSeconds.class,
       paramLabel = "SECONDS",
-      description = "1 to 3600 (default: 30).")
+      description = "Duration of the fault, from 1 to 3600 seconds (default: 30).")
   long seconds = 30;
 
   @Option(
       names = "--to",
       paramLabel = "NODE",
-      description = "Hit only the network between it and this one (default: all others).")
+      description =
+          "Apply a network fault only to the link to this node (default: the links to all other"
+              + " nodes).")
   String to = "";
 
   @Option(
       names = "--delay",
       converter = Converters.WholeMillis.class,
       paramLabel = "MS",
-      description = "Of slow, each way (default: 200).")
+      description =
+          "Delay added in each direction by the slow fault, in milliseconds (default: 200).")
   long delayMs = 200;
 
-  @Option(names = "--loss", paramLabel = "PERCENT", description = "Of lossy (default: 30).")
+  @Option(
+      names = "--loss",
+      paramLabel = "PERCENT",
+      description = "Percentage of messages dropped by the lossy fault (default: 30).")
   int lossPercent = 30;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -105,7 +127,7 @@ public final class FaultCommand implements Callable<Integer> {
     within("--delay", delayMs, 10_000);
     within("--loss", lossPercent, 100);
     if (node.isEmpty() && fault != Fault.heal) {
-      throw usage("name the node to " + fault, "trimaran fault " + fault + " leader");
+      throw usage("the fault " + fault + " requires a node", "trimaran fault " + fault + " leader");
     }
     boolean lasts = !Set.of(Fault.resume, Fault.restart, Fault.heal).contains(fault);
     onlyIf(lasts, "--for");
@@ -137,7 +159,7 @@ public final class FaultCommand implements Callable<Integer> {
 
   private void onlyIf(boolean applies, String option) {
     if (!applies && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-      throw usage(option + " does not apply to " + fault, "leave it out");
+      throw usage(option + " does not apply to " + fault, "remove the option");
     }
   }
 
@@ -151,8 +173,11 @@ public final class FaultCommand implements Callable<Integer> {
       others.remove(victim);
       if (others.isEmpty() && isOfNetwork()) {
         throw usage(
-            fault + " acts between two nodes, and there is only " + victim.name(),
-            "name another node with --to, in a cluster of two or more nodes");
+            fault
+                + " affects the link between two nodes, but only "
+                + victim.name()
+                + " is selected",
+            "specify a different node with --to, in a cluster of two or more nodes");
       }
       boolean hasFault = cluster.timer(victim).state() != NodeProcess.State.STOPPED;
       boolean isDown = !hasFault && cluster.process(victim).running().isEmpty();
@@ -209,13 +234,14 @@ public final class FaultCommand implements Callable<Integer> {
                 new CliError(
                     ExitCode.NOT_FOUND,
                     "NO_LEADER",
-                    "no node leads just now",
-                    "name a node, or end all faults: trimaran fault heal")));
+                    "the cluster currently has no leader",
+                    "specify a node by name, or end all faults with: trimaran fault heal")));
   }
 
   private static void within(String option, long value, int most) {
     if (value < 1 || value > most) {
-      throw usage(option + " is " + value + ", but it is 1 to " + most, "trimaran fault --help");
+      throw usage(
+          option + " is " + value + ", but must be from 1 to " + most, "trimaran fault --help");
     }
   }
 
