@@ -36,7 +36,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
 
-/** The whole command: its words, and what becomes of errors. */
+/** Builds the tree of subcommands, runs a command line, and maps errors to exit codes. */
 final class Cli {
 
   private final Console console;
@@ -68,7 +68,7 @@ final class Cli {
             Verb.leaf("version", () -> new VersionCommand(console)));
   }
 
-  /** Runs the command; returns its exit code. */
+  /** Runs a command line and returns its exit code. */
   int run(String... words) {
     Output output = new Output(console, format(words));
     String[] args;
@@ -102,8 +102,8 @@ final class Cli {
   }
 
   /**
-   * Checks the subcommands at the start of the line. {@code help kv put} and {@code kv help put}
-   * become {@code kv put --help}, and an empty line asks for help too.
+   * Validates the subcommands at the start of the command line. Rewrites {@code help kv put} and
+   * {@code kv help put} to {@code kv put --help}, and an empty command line to {@code --help}.
    */
   private String[] resolved(String... words) {
     List<String> path = new ArrayList<>();
@@ -158,18 +158,19 @@ final class Cli {
     return command;
   }
 
-  /** The command with all its words. */
+  /** Returns the command with all of its subcommands. */
   CommandLine whole() {
     return configure(command(RootCommand::new, verbs, Set.of()));
   }
 
   /**
-   * The command with those of its words that stand on the command line; with all of them when none
-   * does, so that help and suggestions know them all.
+   * Builds a command with only the subcommands that appear on the command line. If none appears,
+   * all are added, so that help and suggestions are complete.
    */
   private static CommandLine command(Supplier<Object> object, List<Verb> verbs, Set<String> words) {
     CommandLine command = new CommandLine(object.get());
-    command.setExpandAtFiles(false); // What begins with @ is a key or a value like any other.
+    // An argument that starts with @ is an ordinary key or value, not a file.
+    command.setExpandAtFiles(false);
     if (words.contains("-V") || words.contains("--version")) {
       command.getCommandSpec().version("trimaran " + Main.version());
     }
@@ -201,7 +202,7 @@ final class Cli {
     return new CliError(ExitCode.USAGE, "USAGE", message, hint);
   }
 
-  /** Java names files in the letters of the locale. */
+  /** Returns the error for a file name that the locale's character set cannot represent. */
   private static CliError unnameable(String message) {
     return new CliError(
         ExitCode.USAGE, "BAD_FILE_NAME", message, "set LC_ALL=C.UTF-8 in the environment");
@@ -222,7 +223,7 @@ final class Cli {
         "set TRIMARAN_DEBUG=1 in the environment to print a stack trace");
   }
 
-  /** The format of errors, known before the command line is understood. */
+  /** Determines the output format for errors, which is needed before the command line is parsed. */
   private static OutputFormat format(String... args) {
     List<String> words = Arrays.asList(args);
     for (OutputFormat format : OutputFormat.values()) {

@@ -17,9 +17,10 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * Makes the jar that the launcher runs verbs from. Its manifest names the other jars, because a
- * long class path costs time at each start. Picocli's classes are in it in a newer format: the JVM
- * puts none from before Java 6 into an archive, and picocli's are for Java 5.
+ * Builds the jar from which the launcher runs the CLI. Its manifest lists the other jars, because a
+ * long class path slows down every start. The jar contains picocli's classes converted to a newer
+ * class file version: picocli is compiled for Java 5, and the JVM does not add classes older than
+ * Java 6 to a class data sharing archive.
  */
 final class CommandJar {
 
@@ -29,7 +30,8 @@ final class CommandJar {
   private CommandJar() {}
 
   /**
-   * Takes the jar of picocli, the paths of the other jars as seen from the new one, and its path.
+   * Builds the jar. The arguments are the path of picocli's jar, the paths of the other jars
+   * relative to the new jar, and the path of the new jar.
    */
   public static void main(String[] args) throws IOException {
     Manifest manifest = new Manifest();
@@ -48,7 +50,7 @@ final class CommandJar {
     }
   }
 
-  /** The same class with the stack maps that newer formats have. */
+  /** Returns the class in the current class file version, with the required stack maps. */
   static byte[] renewed(byte[] old) {
     ClassModel model = FILES.parse(old);
     return FILES.build(

@@ -15,31 +15,31 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 
-/** The {@code trimaran} command. */
+/** Entry point of the {@code trimaran} command. */
 public final class Main {
 
   private Main() {}
 
   public static void main(String[] args) {
     int exit = run(args);
-    // System.exit would load a logger, which takes longer than a request. Only the databases of
-    // projections have work to do at the end, and the tools with which a process is looked at.
+    // System.exit loads a logger, which takes longer than a request. Shutdown hooks are needed only
+    // by the databases of projections and by debugging tools.
     if (System.getenv("TRIMARAN_DEBUG") != null || List.of(args).contains("proj")) {
       System.exit(exit);
     }
     Runtime.getRuntime().halt(exit);
   }
 
-  /** Runs one command on the streams of this process; returns its exit code. */
+  /** Runs one command line on the standard streams of this process and returns its exit code. */
   static int run(String... args) {
-    // Picocli would look for Groovy in every jar.
+    // Otherwise picocli searches every jar for Groovy.
     System.setProperty("picocli.disable.closures", "true");
     PrintStream out = stream(FileDescriptor.out);
     PrintStream err = stream(FileDescriptor.err);
     boolean terminal = System.console() != null && System.console().isTerminal();
-    Locale.setDefault(Locale.ROOT); // Programs read what this prints, and files are named by it.
+    Locale.setDefault(Locale.ROOT); // Output and file names must not depend on the user's locale.
     if (System.getenv("TRIMARAN_DEBUG") == null) {
-      // Libraries report a failed connection at length.
+      // Suppress the verbose logging of failed connections by libraries.
       System.setProperty("java.util.logging.config.class", Silence.class.getName());
     }
     int exit = run(args, new Console(System.in, out, err, terminal));
@@ -52,7 +52,10 @@ public final class Main {
     return exit;
   }
 
-  /** A reader that closes its pipe, as {@code head} does, has lost nothing that it wanted. */
+  /**
+   * Returns whether standard output is a file. A write error on a pipe is harmless, because it only
+   * means that a reader such as {@code head} has read all it needs.
+   */
   private static boolean isOutputAFile() {
     try {
       return new FileOutputStream(FileDescriptor.out).getChannel().position() >= 0;
@@ -73,16 +76,18 @@ public final class Main {
     return new Cli(console).run(typed);
   }
 
-  /** A configuration of {@code java.util.logging} without a handler. */
+  /** A {@code java.util.logging} configuration that installs no handler. */
   public static final class Silence {}
 
-  /** UTF-8 whatever the locale says: keys and values are bytes, and no replacement is right. */
+  /**
+   * Opens a UTF-8 stream regardless of the locale, so that keys and values are printed unchanged.
+   */
   private static PrintStream stream(FileDescriptor descriptor) {
     return new PrintStream(
         new BufferedOutputStream(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
   }
 
-  /** The version of this build. */
+  /** Returns the version of this build. */
   static String version() {
     Properties properties = new Properties();
     try (InputStream in = Main.class.getResourceAsStream("version.properties")) {

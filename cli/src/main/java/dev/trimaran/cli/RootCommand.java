@@ -2,7 +2,7 @@ package dev.trimaran.cli;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran} without a verb. */
+/** The top-level {@code trimaran} command. */
 @Command(
     name = "trimaran",
     description =

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the subcommand that was meant when a word is misspelt or comes from another tool. */
+/** Suggests a subcommand when a word is misspelled or belongs to another tool. */
 final class Subcommands {
 
-  /** The subcommands that the launcher runs as other programs. */
+  /** The subcommands that the launcher runs as separate programs. */
   static final List<String> OF_LAUNCHER =
       List.of("server", "etcd", "trace", "learn", "bench", "chaos", "package");
 
-  /** Each line has a subcommand, then the words that other tools and the manual use for it. */
+  /** Each line lists a subcommand, followed by its synonyms in other tools and in the manual. */
   private static final String SYNONYMS =
       """
       up start launch boot run create init cluster deploy restart
@@ -76,17 +76,17 @@ final class Subcommands {
       forget erase shred
       """;
 
-  /** Subcommands of etcdctl that this command does not have. */
+  /** Subcommands of etcdctl that the CLI does not have. */
   private static final Set<String> OF_ETCDCTL =
       Set.of("alarm", "defrag", "elect", "lock", "move-leader");
 
   private Subcommands() {}
 
   /**
-   * The error for a word that is not a subcommand.
+   * Returns the error for a word that is not a subcommand.
    *
-   * @param path the subcommands before the word
-   * @param verbs the subcommands that may stand in its place
+   * @param path the subcommands that precede the word
+   * @param verbs the subcommands that are valid at this position
    */
   static CliError unknown(List<String> path, String word, List<Verb> verbs) {
     String command = String.join(" ", Stream.concat(Stream.of("trimaran"), path.stream()).toList());
@@ -117,7 +117,7 @@ final class Subcommands {
         advice + command + " --help");
   }
 
-  /** The subcommands one level further down whose names match. */
+  /** Returns the subcommands on the next level whose names match. */
   private static List<String> nested(List<Verb> verbs, Predicate<String> matches) {
     return verbs.stream()
         .flatMap(verb ->
@@ -137,7 +137,8 @@ final class Subcommands {
   }
 
   /**
-   * An abbreviation, or a word with one letter added, dropped, changed or swapped with the next.
+   * Returns whether the word abbreviates or extends the name, or differs from it by one added,
+   * dropped, changed or transposed letter.
    */
   private static boolean isMisspelling(String word, String name) {
     int same = Arrays.mismatch(word.toCharArray(), name.toCharArray());

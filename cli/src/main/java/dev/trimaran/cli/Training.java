@@ -4,8 +4,8 @@ import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 
 /**
- * Runs the commands on standard input, a line each, in one process. After a build the launcher does
- * so once and archives what they have loaded, so that later processes start faster.
+ * Runs the command lines on standard input, one per line, in a single process. The launcher does
+ * this once after each build and archives the loaded classes, so that later processes start faster.
  */
 final class Training {
 

@@ -2,7 +2,7 @@ package dev.trimaran.cli.cache;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran cache}; the verbs are commands of their own. */
+/** {@code trimaran cache}, the parent of the cache subcommands. */
 @Command(
     name = "cache",
     description = {

@@ -26,10 +26,10 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Which cache a command speaks to: {@code --endpoint}, else the environment's {@code
- * TRIMARAN_CACHE_ENDPOINT}, else the cluster in {@code --dir}, else port 6379 of this machine. The
- * password is that of the environment's {@code TRIMARAN_CACHE_PASSWORD}. Of several nodes the first
- * that takes the connection is asked; a request is never sent twice.
+ * Options for connecting to the cache. The address is taken from {@code --endpoint}, the variable
+ * {@code TRIMARAN_CACHE_ENDPOINT} or the cluster in {@code --dir}, and defaults to 127.0.0.1:6379.
+ * The password is read from {@code TRIMARAN_CACHE_PASSWORD}. With several nodes, the request goes
+ * to the first node that accepts a connection. A request is never sent twice.
  */
 public final class CacheOptions {
 
@@ -88,7 +88,7 @@ public final class CacheOptions {
 
   private List<String> fallbacks = List.of();
 
-  /** The directory whose cluster is spoken to; empty where an endpoint is named. */
+  /** Returns the directory of the local cluster, or empty if an endpoint was specified. */
   public Optional<Path> localDirectory() {
     return named().isPresent()
         ? Optional.empty()
@@ -101,7 +101,7 @@ public final class CacheOptions {
         : Optional.ofNullable(System.getenv(ENDPOINT)).filter(text -> !text.isBlank());
   }
 
-  /** Further nodes of the same cluster, for when none of the others takes a connection. */
+  /** Sets other nodes of the same cluster to try if no configured node accepts a connection. */
   public void fallBackTo(List<String> others) {
     fallbacks = others;
   }
@@ -122,7 +122,7 @@ public final class CacheOptions {
     return Endpoints.of(local.isEmpty() ? List.of(HERE) : local);
   }
 
-  /** Connects, has {@code work} done, and turns what fails into the error to report. */
+  /** Connects, runs {@code work}, and converts any failure to a {@link CliError}. */
   public <T extends @Nullable Object> T ask(Function<Connection, T> work) {
     Endpoints named = endpoints();
     List<String> all =
@@ -215,7 +215,10 @@ public final class CacheOptions {
         : new CliError(ExitCode.FAILED, "REFUSED", text, "");
   }
 
-  /** The request was sent, so the cache may have executed it. */
+  /**
+   * Returns the error for a connection lost after the request was sent, when the cache may have
+   * executed it.
+   */
   private static CliError lost(String address, JedisConnectionException failure) {
     return new CliError(
         ExitCode.INDEFINITE,

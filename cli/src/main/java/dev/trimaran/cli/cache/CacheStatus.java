@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a cache says of itself, in numbers.
+ * The statistics that a cache node reports.
  *
- * @param keys in all databases; in a cluster, on all nodes
- * @param usedBytes by entries and indexes
- * @param maxBytes the limit, 0 for none
- * @param clients connected, the one that asks included
- * @param opsPerSecond in the last whole second
- * @param hits lookups that found their key, since the start
- * @param misses lookups that did not
- * @param expiryLagMs how long after their deadlines 99 of 100 keys expired at most
- * @param isLogged whether each change is logged
- * @param inRing empty for a cache that is alone
+ * @param keys the number of keys in all databases; in a cluster, on all nodes
+ * @param usedBytes the memory used by entries and indexes
+ * @param maxBytes the memory limit, or 0 if there is none
+ * @param clients the number of connected clients, including this one
+ * @param opsPerSecond the number of commands in the last full second
+ * @param hits the number of lookups since startup that found their key
+ * @param misses the number of lookups since startup that did not find their key
+ * @param expiryLagMs the 99th percentile of the delay between a key's expiry time and its removal
+ * @param isLogged whether the append-only log is enabled
+ * @param inRing the node's cluster state, or empty for a standalone cache
  */
 public record CacheStatus(
     String endpoint,
@@ -34,12 +34,12 @@ public record CacheStatus(
     Optional<InRing> inRing) {
 
   /**
-   * A node's part in its cluster.
+   * The state of a node in its cache cluster.
    *
-   * @param heldKeys as primary or copy
-   * @param primaryOf so many virtual nodes
-   * @param holds so many virtual nodes, as primary or copy
-   * @param tableVersion of the ownership table by which it judges {@code health}
+   * @param heldKeys the number of keys that the node stores as primary or replica
+   * @param primaryOf the number of virtual nodes for which the node is the primary
+   * @param holds the number of virtual nodes that the node stores as primary or replica
+   * @param tableVersion the version of the ownership table on which {@code health} is based
    */
   public record InRing(
       String name,
@@ -50,9 +50,9 @@ public record CacheStatus(
       RingHealth health) {}
 
   /**
-   * Asks the cache at {@code host:port}.
+   * Fetches the statistics of the cache at {@code host:port}.
    *
-   * @throws dev.trimaran.cli.model.CliError when it cannot be asked
+   * @throws dev.trimaran.cli.model.CliError if the request fails
    */
   public static CacheStatus ask(String endpoint, Duration timeout) {
     CacheOptions options = new CacheOptions();
@@ -103,13 +103,13 @@ public record CacheStatus(
     return Long.parseLong(info.getOrDefault(field, "0"));
   }
 
-  /** The share of lookups that found their key, or a dash before the first. */
+  /** Returns the hit ratio as a percentage, or a dash if there have been no lookups. */
   public String hitShare() {
     long lookups = hits + misses;
     return lookups == 0 ? "-" : Math.round(100.0 * hits / lookups) + " %";
   }
 
-  /** What programs read. */
+  /** Returns the fields for JSON and YAML output. */
   public Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("endpoint", endpoint);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import redis.clients.jedis.Protocol;
 
-/** The verbs that are one request. */
+/** The cache subcommands that send a single request. */
 abstract sealed class CacheVerb implements Runnable {
 
   private final Console console;
@@ -42,7 +42,7 @@ abstract sealed class CacheVerb implements Runnable {
     return output.on(console);
   }
 
-  /** For people one line, for programs an object with one field. */
+  /** Prints the value as plain text, or as an object with one field in JSON and YAML. */
   void answer(String field, Object value) {
     answers().answer(Map.of(field, value), out -> RedisReply.print(out, value));
   }

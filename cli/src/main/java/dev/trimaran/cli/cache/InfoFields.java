@@ -3,7 +3,7 @@ package dev.trimaran.cli.cache;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The fields of what {@code INFO} answers. */
+/** Parses the fields of an {@code INFO} reply. */
 final class InfoFields {
 
   private InfoFields() {}

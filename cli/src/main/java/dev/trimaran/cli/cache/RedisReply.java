@@ -10,8 +10,8 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /**
- * One request and its reply, as plain data: text, number, null, or a list of such. Bytes that are
- * not UTF-8 are shown with replacement characters.
+ * Sends a Redis command and converts the reply to plain data: a string, a number, null, or a list
+ * of these. Bytes that are not valid UTF-8 become replacement characters.
  */
 public final class RedisReply {
 
@@ -40,7 +40,7 @@ public final class RedisReply {
     };
   }
 
-  /** One line an element; null is {@code (nil)}. */
+  /** Prints one element per line, and {@code (nil)} for null. */
   static void print(PrintStream out, @Nullable Object reply) {
     if (reply instanceof List<?> list) {
       list.forEach(element -> print(out, element));

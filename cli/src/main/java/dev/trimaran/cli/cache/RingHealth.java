@@ -4,16 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a ring is, as one of its nodes sees it.
+ * The health of a cache cluster, as seen by one of its nodes.
  *
- * @param unavailable virtual nodes without a primary
- * @param degraded virtual nodes with fewer copies than they should have
- * @param moving virtual nodes that are not where the plan wants them
+ * @param unavailable the number of virtual nodes without a primary
+ * @param degraded the number of virtual nodes with fewer replicas than configured
+ * @param moving the number of virtual nodes that are not yet on their planned nodes
  */
 public record RingHealth(
     long nodes, long alive, long vnodes, long unavailable, long degraded, long moving) {
 
-  /** What people read. */
+  /** Returns a one-line summary for text output. */
   public String line() {
     return "ring: %s of %s nodes alive; %s: %s unavailable, %s under-replicated, %s moving"
         .formatted(
@@ -25,7 +25,7 @@ public record RingHealth(
             moving);
   }
 
-  /** What programs read. */
+  /** Returns the fields for JSON and YAML output. */
   public Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("nodes", nodes);

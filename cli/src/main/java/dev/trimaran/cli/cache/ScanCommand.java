@@ -48,7 +48,7 @@ final class ScanCommand implements Runnable {
   @Override
   public void run() {
     List<String> keys = List.copyOf(connection.ask(this::scan));
-    // Modules of Redis add types, so an unknown type is an error only if no key has it.
+    // Redis modules can add types, so an unknown type is an error only if no key has it.
     if (keys.isEmpty() && type != null && !type.matches("(?i)string|hash|list|set|zset|stream")) {
       throw new CliError(
           ExitCode.USAGE,

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The verbs that tell which keys stand out; only Trimaran's cache knows them. */
+/** The subcommands that list the hottest and the largest keys. They work only with Trimaran. */
 abstract sealed class TopKeysVerb implements Runnable {
 
   private final Console console;
@@ -32,7 +32,7 @@ abstract sealed class TopKeysVerb implements Runnable {
     this.console = console;
   }
 
-  /** Asks, and shows the named fields of each answer as a column. */
+  /** Sends the command and prints a table with one column for each of the given fields. */
   void show(String command, List<String> arguments, List<String> fields) {
     if (count < 1) {
       throw new CliError(
@@ -57,7 +57,7 @@ abstract sealed class TopKeysVerb implements Runnable {
     output.on(console).answer(Map.of("keys", rows), table::print);
   }
 
-  /** Names and values in turn. */
+  /** Converts a list of alternating names and values to a map. */
   private static Map<String, Object> row(List<?> flat) {
     Map<String, Object> row = new LinkedHashMap<>();
     for (int i = 0; i + 1 < flat.size(); i += 2) {

@@ -1,4 +1,7 @@
-/** The verbs of the cache, over the Redis protocol: they speak to Trimaran and to Redis. */
+/**
+ * The {@code trimaran cache} subcommands. They use the Redis protocol and work with both Trimaran
+ * and Redis.
+ */
 @NullMarked
 package dev.trimaran.cli.cache;
 

@@ -34,22 +34,25 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   D/cluster.properties   the layout
- *   D/cache-secret         what the caches prove to each other; only its owner reads it
- *   D/unfinished-restore   the backup, until all nodes are restored
- *   D/chaos                faults are allowed; the flags of the servers, one a line
- *   D/n1/timer             as process, of what ends a kill or a pause
- *   D/n1/process           pid and start time of the process, while it should run
- *   D/n1/server.log        what it wrote
- *   D/n1/data/             its data directory
- *   D/n4/leaving           an added node was removed: once its process has ended, it is gone
+ *   D/cache-secret         secret that authenticates cache nodes; readable only by its owner
+ *   D/unfinished-restore   path of the backup; exists until all nodes are restored
+ *   D/chaos                exists if faults are allowed; holds the server flags, one per line
+ *   D/n1/timer             pid and start time of the timer that ends a kill or pause fault
+ *   D/n1/process           pid and start time of the node; exists while the node should run
+ *   D/n1/server.log        the node's output
+ *   D/n1/data/             the node's data directory
+ *   D/n4/leaving           marks an added node for removal as soon as its process has exited
  * </pre>
  */
 final class ClusterDirectory {
 
-  /** Of cluster.properties; a file without one is older, and says the same. */
+  /** Format version of cluster.properties. Older files without a version have the same format. */
   private static final int FORMAT_VERSION = 1;
 
-  /** With a ring: an older release would start the cache of node 1 alone. */
+  /**
+   * Format version for a layout with a ring. Older releases must reject it, because they would
+   * start the cache of node 1 standalone.
+   */
   private static final int RING_VERSION = 2;
 
   private static final int SECRET_BYTES = 32;
@@ -75,12 +78,12 @@ final class ClusterDirectory {
     return path;
   }
 
-  /** The option that names it, as a shell reads it. */
+  /** Returns the {@code --dir} option for this directory, quoted for a shell. */
   String option() {
     return "--dir " + shellWord(path.toString());
   }
 
-  /** A word as it is typed into a shell. */
+  /** Quotes the text for a shell if necessary. */
   static String shellWord(String text) {
     boolean plain = text.matches("[\\p{L}\\p{N}/._+,:@%-]+");
     return plain ? text : "'" + text.replace("'", "'\\''") + "'";
@@ -98,7 +101,7 @@ final class ClusterDirectory {
     return home(member).resolve("server.log");
   }
 
-  /** What a node has logged; a letter that is no UTF-8 hides nothing else. */
+  /** Returns the lines of a node's log. Invalid UTF-8 is replaced rather than rejected. */
   List<String> logged(Member member) throws IOException {
     return Files.exists(log(member))
         ? new String(Files.readAllBytes(log(member)), UTF_8).lines().toList()
@@ -117,7 +120,10 @@ final class ClusterDirectory {
     return new NodeProcess(home(member).resolve("timer"));
   }
 
-  /** The flags with which a node starts again after a fault; empty where none is allowed. */
+  /**
+   * Returns the server flags for restarting a node after a fault, or empty if faults are not
+   * allowed.
+   */
   Optional<List<String>> chaosFlags() throws IOException {
     Path file = path.resolve("chaos");
     return Files.exists(file) ? Optional.of(Files.readAllLines(file)) : Optional.empty();
@@ -131,7 +137,7 @@ final class ClusterDirectory {
     }
   }
 
-  /** The layout of the cluster that lives here; empty when none does. */
+  /** Returns the layout of the cluster, or empty if the directory contains no cluster. */
   Optional<Layout> layout() {
     if (!Files.isRegularFile(layoutFile())) {
       return Optional.empty();
@@ -168,7 +174,10 @@ final class ClusterDirectory {
     return new Layout.Ring(number(properties, VNODES), number(properties, CLUSTER_PORT), added);
   }
 
-  /** One that {@code down} has stopped while its data moved is not: it may have the only copy. */
+  /**
+   * Returns whether a removed node has exited. A node that {@code down} stopped while its data was
+   * moving does not count, because it may hold the only replica.
+   */
   private boolean isGone(Member member) {
     return isLeaving(member) && process(member).state() == NodeProcess.State.DEAD;
   }
@@ -190,7 +199,7 @@ final class ClusterDirectory {
     return path.resolve("cache-secret");
   }
 
-  /** The file of the cluster secret; it is made where there is none. */
+  /** Returns the file with the cluster secret, creating it if necessary. */
   Path secret() throws IOException {
     if (!Files.exists(secretFile())) {
       byte[] secret = new byte[SECRET_BYTES];
@@ -207,7 +216,7 @@ final class ClusterDirectory {
     return secretFile();
   }
 
-  /** Keeps other commands from starting nodes here, until the result is closed. */
+  /** Prevents other commands from starting nodes in this directory until the channel is closed. */
   FileChannel lock() throws IOException {
     Files.createDirectories(path);
     FileChannel lock =
@@ -224,8 +233,8 @@ final class ClusterDirectory {
   }
 
   /**
-   * Waits until no other command injects or ends a fault. The end of a kill starts a node, which
-   * must not happen while the cluster is being stopped.
+   * Waits until no other command is injecting or ending a fault. Ending a kill fault restarts a
+   * node, which must not happen while the cluster is being stopped.
    */
   FileChannel lockFaults() throws IOException {
     FileChannel lock =
@@ -263,7 +272,10 @@ final class ClusterDirectory {
     return properties;
   }
 
-  /** How the event stores are spoken to: in clear, unless their nodes were started otherwise. */
+  /**
+   * Returns the transport of the event store, which is plaintext unless the nodes were started with
+   * TLS.
+   */
   Transport eventsTransport() {
     String file =
         Files.isRegularFile(layoutFile()) ? properties().getProperty(EVENTS_AUTHORITY, "") : "";
@@ -291,7 +303,7 @@ final class ClusterDirectory {
     return path.resolve("unfinished-restore");
   }
 
-  /** Remembers that the nodes are to be those of a backup, until {@link #endRestore}. */
+  /** Marks the directory as being restored from a backup, until {@link #endRestore} is called. */
   void beginRestore(Path backup) throws IOException {
     Files.createDirectories(path);
     Files.writeString(unfinishedRestore(), backup + "\n");
@@ -305,7 +317,9 @@ final class ClusterDirectory {
     return Files.exists(unfinishedRestore());
   }
 
-  /** Fails where a backup was to be restored and was not: an empty cluster would hide that. */
+  /**
+   * Fails if a restore has not finished, because starting an empty cluster would hide that failure.
+   */
   void requireRestored() {
     if (isRestoreUnfinished()) {
       throw new CliError(
@@ -318,7 +332,7 @@ final class ClusterDirectory {
     }
   }
 
-  /** Removes what an unfinished restore has left; the logs stay. */
+  /** Deletes the data left by an unfinished restore, but keeps the logs. */
   void clearUnfinishedRestore() throws IOException {
     Checks.that(isRestoreUnfinished(), "only the data of an unfinished restore may be deleted");
     for (int i = 1; i <= Layout.MOST_NODES; i++) {
@@ -326,12 +340,12 @@ final class ClusterDirectory {
     }
   }
 
-  /** Removes the files of a node that has never served; its log stays. */
+  /** Deletes the data of a node that has never served requests, but keeps its log. */
   void clear(Member member) throws IOException {
     clear(data(member));
   }
 
-  /** Deletes a tree, and starts again if a process that is ending adds or removes a file in it. */
+  /** Deletes a directory tree, and retries if an exiting process adds or removes a file in it. */
   static void clear(Path data) throws IOException {
     for (int attempt = 1; Files.exists(data); attempt++) {
       try (Stream<Path> files = Files.walk(data)) {
@@ -346,13 +360,15 @@ final class ClusterDirectory {
     }
   }
 
-  /** Forgets the layout, so that the next cluster here may have another. */
+  /**
+   * Deletes the layout and the secret, so that the directory can be used for a different cluster.
+   */
   void forgetLayout() throws IOException {
     Files.deleteIfExists(layoutFile());
     Files.deleteIfExists(secretFile());
   }
 
-  /** The layout, or the error that says how to get one. */
+  /** Returns the layout, or throws an error that explains how to create a cluster. */
   Layout existing() {
     return layout()
         .orElseThrow(() ->
@@ -391,7 +407,7 @@ final class ClusterDirectory {
         draft, layoutFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** The member called {@code name}, or the error that lists the names. */
+  /** Returns the member with the given name, or throws an error that lists the valid names. */
   Member member(String name) {
     Layout layout = existing();
     return layout.members().stream()

@@ -12,12 +12,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Restores the nodes of a new cluster, each by a process of its own and all at once. The first that
- * fails ends it: without that node there is no cluster, so the others are stopped.
+ * Restores the nodes of a new cluster concurrently, with one process per node. If one process
+ * fails, the others are stopped, because the cluster needs all of its nodes.
  */
 final class ClusterRestore {
 
-  /** Starts the process that restores a node, and then ends. */
+  /** Starts a process that restores one node and then exits. */
   interface Starter {
     Process start(Member member) throws IOException;
   }
@@ -31,9 +31,9 @@ final class ClusterRestore {
   }
 
   /**
-   * Returns when all are restored.
+   * Restores the nodes and returns when all have finished.
    *
-   * @throws CliError when one is not; then no process is left
+   * @throws CliError if a node cannot be restored; all processes have exited by then
    */
   void run(List<Member> members) throws IOException, InterruptedException {
     Map<Member, Process> processes = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ final class ClusterRestore {
         }
       }
     } finally {
-      // What they have written is of no use: they need not end gracefully.
+      // After a failure their data is useless, so they do not need a graceful shutdown.
       processes.values().forEach(Process::destroyForcibly);
       processes.values().forEach(process -> process.onExit().join());
     }

@@ -3,7 +3,7 @@ package dev.trimaran.cli.cluster;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** Which local cluster a command means. */
+/** The {@code --dir} option, which selects a local cluster. */
 final class DirectoryOption {
 
   @Option(

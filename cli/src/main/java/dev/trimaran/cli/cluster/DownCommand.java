@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
 
-  /** How often the processes are looked at while they stop. */
+  /** Interval between checks of whether the processes have exited. */
   private static final long POLL_MILLIS = 20;
 
   /** How long a killed process may take to exit, however short {@code --timeout} is. */
@@ -102,7 +102,9 @@ public final class DownCommand implements Callable<Integer> {
     return ExitCode.OK.number();
   }
 
-  /** Waits until all have stopped, up to the time limit; returns those that have not. */
+  /**
+   * Waits until all nodes have stopped or the timeout expires, and returns the nodes still running.
+   */
   private Map<Member, ProcessHandle> await(
       ClusterDirectory cluster, Map<Member, ProcessHandle> running, Duration limit)
       throws InterruptedException {

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 public final class FaultCommand implements Callable<Integer> {
 
-  /** The words, as they are typed. */
+  /** The faults, spelled as on the command line. */
   enum Fault {
     kill,
     pause,
@@ -64,7 +64,7 @@ public final class FaultCommand implements Callable<Integer> {
     heal
   }
 
-  /** How long the nodes of a busy machine get to say which of them leads. */
+  /** Timeout for the second attempt to find the leader, long enough for a busy machine. */
   private static final Duration SLOW_STATUS = Duration.ofSeconds(5);
 
   private final Console console;

@@ -12,11 +12,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Ports for a new local cluster: the usual port of each service if it is free on all nodes, or else
- * the next free one in steps of 100.
+ * The TCP ports for a new local cluster. Each service gets its default port if that port is free
+ * for all nodes, and otherwise the next free port in steps of 100.
  *
- * @param options for {@code trimaran up}
- * @param taken the usual ports that are in use
+ * @param options the port options for {@code trimaran up}
+ * @param taken the default ports that are already in use
  */
 public record FreePorts(List<String> options, List<Integer> taken) {
 
@@ -45,7 +45,10 @@ public record FreePorts(List<String> options, List<Integer> taken) {
 
   private record Search(int nodes, IntPredicate isFree, Set<Integer> chosen, List<Integer> taken) {
 
-    /** The first candidate whose ports, given for node 1, are free on all nodes. */
+    /**
+     * Returns the first candidate for which the ports of node 1, and the corresponding ports of all
+     * other nodes, are free.
+     */
     int first(int usual, IntFunction<List<Integer>> portsOfFirstNode) {
       for (int candidate = usual; candidate <= Layout.LAST_PORT; candidate += STEP) {
         List<Integer> ports =
