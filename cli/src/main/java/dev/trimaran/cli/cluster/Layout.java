@@ -64,7 +64,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
 
   Layout {
     if (nodes < 1 || nodes > MOST_NODES) {
-      throw usage("--nodes is " + nodes + ", but a local cluster has 1 to 9", "--nodes 3");
+      throw usage("--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
     }
     int all = ring.added().isEmpty() ? nodes : ring.added().getLast();
     if (eventsPort != 0) {
@@ -91,9 +91,9 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
           flag
               + " "
               + first
-              + " needs the ports up to "
+              + " needs ports up to "
               + ((long) first + further)
-              + ", outside 1 to 65535",
+              + ", but ports must be from 1 to 65535",
           "choose a " + flag + " between 1 and " + (LAST_PORT - further));
     }
   }

@@ -45,8 +45,8 @@ public final class LocalRing {
             new CliError(
                 ExitCode.FAILED,
                 "TOO_MANY_NODES",
-                "a local cluster has " + Layout.MOST_WITH_ADDED + " nodes at most",
-                "start further ones yourself: trimaran server --cache-seeds ..."))
+                "a local cluster can have at most " + Layout.MOST_WITH_ADDED + " nodes",
+                "start more nodes manually: trimaran server --cache-seeds ..."))
         .name();
   }
 
@@ -84,7 +84,7 @@ public final class LocalRing {
    * @return a check that fails with the node's last words once it has ended
    */
   public Runnable start(String name, List<String> serverFlags) throws IOException {
-    Spawner.requireFlags(serverFlags, "flags for the server follow --");
+    Spawner.requireFlags(serverFlags, "put server flags after --");
     try (FileChannel _ = cluster.lock()) {
       Layout before = cluster.existing();
       int number = Integer.parseInt(name.substring(1));

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran logs}. */
 @Command(
     name = "logs",
-    description = "Prints what a node of a local cluster has logged.",
+    description = "Prints the log of a node in a local cluster.",
+    footer = {"", "Example:", "  trimaran logs n1 --lines 20 --follow"},
     mixinStandardHelpOptions = true)
 public final class LogsCommand implements Callable<Integer> {
 
@@ -35,7 +36,7 @@ public final class LogsCommand implements Callable<Integer> {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on printing as the node logs more, until Ctrl-C.")
+      description = "Keep printing new log lines until you press Ctrl-C.")
   boolean follow;
 
   @Option(
@@ -43,10 +44,12 @@ public final class LogsCommand implements Callable<Integer> {
       converter = Converters.Count.class,
       paramLabel = "N",
       defaultValue = "100",
-      description = "Start N lines before the end; 0 for all (default: 100).")
+      description =
+          "Number of lines to print from the end of the log, or 0 for the whole log (default:"
+              + " 100).")
   long lines = 100;
 
-  @Parameters(paramLabel = "NODE", description = "n1, n2, ...")
+  @Parameters(paramLabel = "NODE", description = "Name of the node, such as n1.")
   String node = "";
 
   public LogsCommand(Console console) {
@@ -59,7 +62,10 @@ public final class LogsCommand implements Callable<Integer> {
     Path log = cluster.log(cluster.member(node));
     if (!Files.exists(log)) {
       throw new CliError(
-          ExitCode.NOT_FOUND, "NO_LOG", node + " has not logged yet: no " + log, "trimaran up");
+          ExitCode.NOT_FOUND,
+          "NO_LOG",
+          node + " has no log yet: " + log + " does not exist",
+          "trimaran up");
     }
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       printTail(file);

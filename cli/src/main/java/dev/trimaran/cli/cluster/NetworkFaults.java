@@ -67,8 +67,9 @@ record NetworkFaults(ClusterDirectory cluster) {
         throw new CliError(
             ExitCode.DENIED,
             "NO_CHAOS",
-            sender.name() + " refuses faults (" + call.getResponseCode() + ")",
-            "start it by trimaran up --chaos; set TRIMARAN_DASHBOARD_PASSWORD if it has one");
+            sender.name() + " rejected the fault (HTTP " + call.getResponseCode() + ")",
+            "start the cluster with trimaran up --chaos; if the dashboard has a password, set"
+                + " TRIMARAN_DASHBOARD_PASSWORD");
       }
       return true;
     } catch (IOException _) {

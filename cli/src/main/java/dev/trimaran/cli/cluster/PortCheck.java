@@ -29,7 +29,7 @@ final class PortCheck {
   }
 
   private static List<Port> ports(Member member) {
-    String ring = ", choose --cache-cluster-port";
+    String ring = ", choose another --cache-cluster-port";
     return Stream.of(
             new Port(member, member.clientPort(), member.isAdded() ? "metrics" : "etcd API", ""),
             new Port(member, member.peerPort(), "peers", ""),
@@ -37,14 +37,14 @@ final class PortCheck {
                 member,
                 member.cachePort(),
                 "cache",
-                ", choose --cache-port, leave it out by --no-cache"),
-            new Port(member, member.clusterPort(), "cluster clients of the cache", ring),
-            new Port(member, member.busPort(), "bus of the cache", ring),
+                ", choose another --cache-port, disable the cache with --no-cache"),
+            new Port(member, member.clusterPort(), "Redis Cluster clients", ring),
+            new Port(member, member.busPort(), "cache bus", ring),
             new Port(
                 member,
                 member.eventsPort(),
                 "event store",
-                ", choose --events-port, leave it out by --no-events"))
+                ", choose another --events-port, disable the event store with --no-events"))
         .filter(port -> port.number() != 0)
         .toList();
   }
@@ -60,7 +60,8 @@ final class PortCheck {
               ExitCode.USAGE,
               "USAGE",
               port + " is also " + other + ": node i adds 10(i-1) to each port",
-              "choose a --cache-port, --cache-cluster-port and --events-port that are further apart");
+              "choose a --cache-port, --cache-cluster-port and --events-port that are further"
+                  + " apart");
         }
       }
     }
@@ -93,7 +94,7 @@ final class PortCheck {
           ExitCode.FAILED,
           "PORT_TAKEN",
           port + " cannot be opened: " + e.getMessage(),
-          "stop what listens there"
+          "stop the program that uses the port"
               + port.remedy()
               + ", or move all ports of a new cluster: --port-base "
               + base);

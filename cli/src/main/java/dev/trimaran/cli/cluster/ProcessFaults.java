@@ -30,7 +30,8 @@ final class ProcessFaults {
                     ExitCode.DENIED,
                     "NO_CHAOS",
                     "the cluster in " + cluster.path() + " was started without --chaos",
-                    "if its data does not matter: trimaran down, then trimaran up --chaos"));
+                    "if you can afford to lose its data, run trimaran down and then trimaran up"
+                        + " --chaos"));
   }
 
   void kill(Member member, long seconds) throws IOException, InterruptedException {
@@ -106,8 +107,8 @@ final class ProcessFaults {
     return new CliError(
         ExitCode.NOT_FOUND,
         "NOT_RUNNING",
-        member.name() + " does not run, or does not answer",
-        "trimaran fault heal, or trimaran up");
+        member.name() + " is not running or does not respond",
+        "run trimaran fault heal or trimaran up");
   }
 
   private static void signal(ProcessHandle process, String name)

@@ -18,7 +18,11 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran ps}. */
 @Command(
     name = "ps",
-    description = "Lists the nodes of a local cluster: running, stopped, or dead.",
+    description = {
+      "Lists the nodes of a local cluster and their addresses.",
+      "The state of a node is running, stopped, or dead (it exited without trimaran down)."
+    },
+    footer = {"", "Example:", "  trimaran ps"},
     mixinStandardHelpOptions = true)
 public final class PsCommand implements Runnable {
 

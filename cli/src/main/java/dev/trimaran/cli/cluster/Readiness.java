@@ -33,7 +33,8 @@ final class Readiness {
 
   private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
   private static final String READY = "/health/ready";
-  private static final String ENCRYPTED = "; if it speaks TLS, name whom to trust by --tls-ca";
+  private static final String ENCRYPTED =
+      "; if it uses TLS, specify the certificate to trust with --tls-ca";
   private static final Duration ATTEMPT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 20;
 
@@ -112,7 +113,8 @@ final class Readiness {
           if (page.statusCode() < 300) {
             return;
           }
-          why = (pages.address(path) + " answers " + page.statusCode() + " " + page.body()).strip();
+          why =
+              (pages.address(path) + " returned " + page.statusCode() + " " + page.body()).strip();
         } catch (IOException e) {
           why =
               pages.address(path)
@@ -159,10 +161,10 @@ final class Readiness {
       throw new CliError(
           ExitCode.FAILED,
           "NOT_SERVING",
-          member.name() + " does not serve yet: " + why,
-          "the nodes go on running: see trimaran ps, trimaran logs "
+          member.name() + " is not ready yet: " + why,
+          "the nodes are still running; check trimaran ps and trimaran logs "
               + member.name()
-              + ", or wait longer with --timeout");
+              + ", or increase --timeout");
     }
     Thread.sleep(PAUSE_MILLIS);
   }
@@ -175,11 +177,11 @@ final class Readiness {
         NODE_EXITED,
         String.format(
             Locale.ROOT,
-            "%s stopped with code %d:\n%s",
+            "%s exited with code %d:\n%s",
             member.name(),
             process.exitValue(),
             lastWords(cluster, member)),
-        "its whole log: " + cluster.log(member));
+        "see the full log in " + cluster.log(member));
   }
 
   private static String lastWords(ClusterDirectory cluster, Member member) throws IOException {

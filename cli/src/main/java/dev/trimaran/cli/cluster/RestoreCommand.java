@@ -21,10 +21,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Creates a local cluster from a backup, or from a closed embedded event store.",
-      "Start the cluster with trimaran up.",
-      "A server elsewhere does the same with: trimaran server --restore-events BACKUP ..."
+      "Creates a local cluster from a backup.",
+      "The source can also be the directory of a closed embedded event store. Afterwards, start the"
+          + " cluster with trimaran up. To restore a server that is not part of a local cluster,"
+          + " use trimaran server --restore-events BACKUP."
     },
+    footer = {"", "Example:", "  trimaran stream restore ./backup --dir ./restored"},
     mixinStandardHelpOptions = true)
 public final class RestoreCommand implements Callable<Integer> {
 
@@ -35,21 +37,23 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "BACKUP",
-      description = "Directory of trimaran stream backup, or of an embedded event store.")
+      description =
+          "Directory written by trimaran stream backup, or the directory of an embedded event"
+              + " store.")
   Path backup = Path.of("");
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Number of nodes, 1 to 9 (default: 3).")
+      description = "Number of nodes, from 1 to 9 (default: 3).")
   int nodes = 3;
 
   @Option(
       names = "--port-base",
       paramLabel = "P",
       defaultValue = "2379",
-      description = "Client port of node 1, as of trimaran up (default: 2379).")
+      description = "Client port of node 1, as for trimaran up (default: 2379).")
   int portBase = Layout.DEFAULT_PORT_BASE;
 
   public RestoreCommand(Console console) {
@@ -98,7 +102,7 @@ public final class RestoreCommand implements Callable<Integer> {
         throw new CliError(
             ExitCode.NOT_FOUND,
             "NOT_EMPTY",
-            path + " is not empty; a backup is restored into a new cluster",
+            path + " is not empty; a backup can only be restored into a new cluster",
             "choose another --dir");
       }
     }

@@ -15,32 +15,31 @@ final class RingOptions {
   @Option(
       names = "--cache-vnodes",
       paramLabel = "N",
-      description = {
-        "1: one node serves all keys of the cache, another has a copy; 256: keys are spread over",
-        "all nodes (default: 1; a single node is alone)."
-      })
+      description =
+          "Number of virtual nodes (shards) of the cache: 1 or 256. With 1, one node serves all"
+              + " keys and another node holds a replica. With 256, the keys are sharded across all"
+              + " nodes (default: 1; a single node runs a standalone cache).")
   @Nullable Integer vnodes;
 
   @Option(
       names = "--cache-cluster-port",
       paramLabel = "P",
-      description = {
-        "Port for clients of Redis Cluster on node 1; the bus between nodes is P+1",
-        "(default: --port-base + 4622, 7001)."
-      })
+      description =
+          "Port of node 1 for Redis Cluster clients. The bus between cache nodes uses port P+1"
+              + " (default: --port-base + 4622, normally 7001).")
   @Nullable Integer clusterPort;
 
   /** Fails on what makes no sense in any directory. */
   void check(List<String> serverFlags) {
     if (vnodes != null && vnodes != WHOLE && vnodes != SPREAD) {
       throw usage(
-          "--cache-vnodes is " + vnodes + ", but a cache has 1 virtual node or 256",
-          "--cache-vnodes 256 spreads the keys");
+          "--cache-vnodes is " + vnodes + ", but must be 1 or 256",
+          "use --cache-vnodes 256 to shard the keys across all nodes");
     }
     if (Spawner.value(serverFlags, "--cache-vnodes").isPresent()) {
       throw usage(
-          "--cache-vnodes stands after --, where the directory would not remember it",
-          "give it before: trimaran up --cache-vnodes 256");
+          "--cache-vnodes cannot follow --, because it must be saved in the cluster directory",
+          "put it before --: trimaran up --cache-vnodes 256");
     }
   }
 
@@ -56,15 +55,20 @@ final class RingOptions {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_LAYOUT",
-          "this cluster was made with --cache-vnodes " + ring.vnodes() + ", and that cannot change",
-          "leave the flag out to start it, or make another cluster with --dir and --port-base");
+          "this cluster was created with --cache-vnodes "
+              + ring.vnodes()
+              + ", which cannot be changed",
+          "omit the flag to start this cluster, or create another cluster with --dir and"
+              + " --port-base");
     }
     boolean isAsked = vnodes != null || clusterPort != null;
     if (layout.cachePort() == 0 || (!layout.hasRing() && layout.nodes() == 1 && vnodes == null)) {
       if (isAsked) {
         throw layout.cachePort() == 0
-            ? usage("this cluster serves no cache", "leave out --no-cache, in a new --dir")
-            : usage("a single node has no cluster port", "add --cache-vnodes 1, or more --nodes");
+            ? usage(
+                "this cluster has no cache", "create a cluster without --no-cache in a new --dir")
+            : usage(
+                "a single node has no cluster port", "add --cache-vnodes 1, or increase --nodes");
       }
       return layout;
     }
@@ -79,8 +83,8 @@ final class RingOptions {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_LAYOUT",
-          "nodes of this cluster run, and their caches cannot change while they do",
-          "stop them with trimaran down, then run this again");
+          "the cache layout cannot be changed while nodes are running",
+          "stop the nodes with trimaran down, then run this command again");
     }
     return isDown ? next : layout;
   }

@@ -141,7 +141,7 @@ final class Spawner {
   /** What follows no -- is a slip, such as {@code up 3}. */
   static void requireFlags(List<String> flags, String hint) {
     if (!flags.isEmpty() && !flags.getFirst().startsWith("-")) {
-      throw new CliError(ExitCode.USAGE, "USAGE", "'" + flags.getFirst() + "' is no flag", hint);
+      throw new CliError(ExitCode.USAGE, "USAGE", "'" + flags.getFirst() + "' is not a flag", hint);
     }
   }
 
@@ -164,7 +164,7 @@ final class Spawner {
       throw new CliError(
           ExitCode.FAILED,
           "NO_LAUNCHER",
-          "nodes are started by the trimaran script, and this is not running from it",
+          "cannot start nodes, because this command was not run through the trimaran script",
           "run: ./trimaran up");
     }
     return launcher;

@@ -30,8 +30,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "up",
     description = {
-      "Starts a local cluster of real processes, and returns when every node serves.",
-      "In a directory that already holds a cluster it starts the nodes that are not running."
+      "Starts a local cluster and waits until all nodes are ready.",
+      "Each node runs as a background process. If the directory already contains a cluster, only"
+          + " the nodes that are not running are started."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran up",
+      "  trimaran up --nodes 5 --cache-vnodes 256 --dir ./five --port-base 12379",
+      "  trimaran up -- --election-timeout-ms 500"
     },
     mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
@@ -45,49 +53,41 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Number of nodes, 1 to 9 (default: 3).")
+      description = "Number of nodes, from 1 to 9 (default: 3).")
   @Nullable Integer nodes;
 
   @Option(
       names = "--port-base",
       paramLabel = "P",
-      description = {
-        "Client port of node 1; its peer port is P+1, and node i adds 10(i-1) to both",
-        "(default: 2379)."
-      })
+      description =
+          "Client port of node 1 (default: 2379). Its peer port is P+1. Each further node adds 10"
+              + " to every port of the previous node.")
   @Nullable Integer portBase;
 
   @Option(
       names = "--cache-port",
       paramLabel = "P",
-      description = {
-        "Port of the cache on node 1; node i adds 10(i-1)",
-        "(default: --port-base + 4000, 6379)."
-      })
+      description = "Cache port of node 1 (default: --port-base + 4000, normally 6379).")
   @Nullable Integer cachePort;
 
-  @Option(names = "--no-cache", description = "Serve no cache.")
+  @Option(names = "--no-cache", description = "Do not run the cache.")
   boolean noCache;
 
   @Option(
       names = "--events-port",
       paramLabel = "P",
-      description = {
-        "Port of the event store on node 1; node i adds 10(i-1)",
-        "(default: --port-base - 266, 2113)."
-      })
+      description = "Event store port of node 1 (default: --port-base - 266, normally 2113).")
   @Nullable Integer eventsPort;
 
-  @Option(names = "--no-events", description = "Serve no event store.")
+  @Option(names = "--no-events", description = "Do not run the event store.")
   boolean noEvents;
 
   @Option(
       names = "--tls-ca",
       paramLabel = "FILE",
-      description = {
-        "Whom to trust where the event stores speak TLS, PEM",
-        "(default: the certificate that --events-tls-cert gives to the nodes)."
-      })
+      description =
+          "PEM file with the certificates to trust if the event store uses TLS (default: the"
+              + " certificate passed to the nodes with --events-tls-cert).")
   @Nullable Path authority;
 
   @Option(
@@ -98,12 +98,16 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--insecure",
-      description = "Allow an address that other machines can reach, unencrypted, without login.")
+      description =
+          "Allow a --host address that other machines can reach, although connections are neither"
+              + " encrypted nor authenticated.")
   boolean insecure;
 
   @Option(
       names = "--chaos",
-      description = "Allow trimaran fault, and faults from the dashboard, until the next down.")
+      description =
+          "Allow fault injection with trimaran fault and from the dashboard, until the next"
+              + " trimaran down.")
   boolean chaos;
 
   @Option(
@@ -111,14 +115,15 @@ public final class UpCommand implements Callable<Integer> {
       converter = Converters.Wait.class,
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "How long to wait until every node serves (default: 60).")
+      description = "Time to wait until all nodes are ready, in seconds (default: 60).")
   Duration timeout = Duration.ofSeconds(60);
 
   @Parameters(
       paramLabel = "SERVER_FLAG",
       arity = "0..*",
       description =
-          "After --, flags handed to each node that is started; see trimaran server --help.")
+          "Flags to pass to each node that is started. Put them after --. See trimaran server"
+              + " --help.")
   List<String> serverFlags = List.of();
 
   public UpCommand(Console console) {
@@ -128,14 +133,15 @@ public final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Spawner.requireFlags(
-        serverFlags, "trimaran up --nodes 3 starts three nodes; flags for the servers follow --");
+        serverFlags,
+        "use trimaran up --nodes 3 to start three nodes, and put server flags after --");
     ring.check(serverFlags);
     if ((noCache && cachePort != null) || (noEvents && eventsPort != null)) {
       throw new CliError(
           ExitCode.USAGE,
           "USAGE",
-          "a port is given for a service that --no-cache or --no-events turns off",
-          "leave out one of the two options");
+          "a port is specified for a service that --no-cache or --no-events disables",
+          "remove one of the two options");
     }
     Output answers = output.on(console);
     ClusterDirectory cluster = directory.open();
@@ -173,8 +179,8 @@ public final class UpCommand implements Callable<Integer> {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_LAYOUT",
-          "nodes of this cluster run without --chaos",
-          "stop them with trimaran down, then run this again");
+          "nodes of this cluster are already running without --chaos",
+          "stop the nodes with trimaran down, then run this command again");
     }
     cluster.write(layout, events);
     if (isDown) {
@@ -271,8 +277,8 @@ public final class UpCommand implements Callable<Integer> {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_LAYOUT",
-          directory.path + " already holds a cluster with " + String.join(" ", different),
-          "leave these flags out to start that cluster, or choose another --dir");
+          directory.path + " already contains a cluster with " + String.join(" ", different),
+          "omit these flags to start that cluster, or choose another --dir");
     }
     return layout;
   }
@@ -283,14 +289,16 @@ public final class UpCommand implements Callable<Integer> {
         throw new CliError(
             ExitCode.USAGE,
             "NOT_LOOPBACK",
-            "--host " + layout.host() + " would let other machines in, unencrypted, without login",
-            "leave --host out, or add --insecure if the network is yours alone");
+            "--host "
+                + layout.host()
+                + " would allow other machines to connect without encryption or authentication",
+            "omit --host, or add --insecure if the network is private and trusted");
       }
     } catch (IOException e) {
       throw new CliError(
           ExitCode.USAGE,
           "BAD_HOST",
-          "--host " + layout.host() + " is no address of this machine: " + e.getMessage(),
+          "--host " + layout.host() + " is not an address of this machine: " + e.getMessage(),
           "--host 127.0.0.1");
     }
   }

@@ -77,14 +77,14 @@ record UpSummary(
         "  Dashboard %s%n",
         hasDashboard
             ? LocalCluster.dashboard(cluster.path())
-            : "none: " + layout.dashboard(members.getFirst()) + " was taken");
+            : "none: " + layout.dashboard(members.getFirst()) + " is in use");
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();
     if (layout.hasRing()) {
       boolean isWhole = layout.ring().vnodes() == 1;
       out.printf(
           "  Redis     %s   (%s)%n",
-          join(members, Member::cache), isWhole ? "one cache" : "one cache, spread");
+          join(members, Member::cache), isWhole ? "unsharded cluster" : "sharded cluster");
       if (!isWhole) {
         out.printf("            %s   (for cluster clients)%n", join(members, Member::cluster));
       }

@@ -13,10 +13,13 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran completion}. */
 @Command(
     name = "completion",
-    description = {
-      "Prints a script that completes this command in a shell.",
-      "bash: source <(trimaran completion bash)   zsh: the same   fish: trimaran completion fish"
-          + " | source"
+    description = "Prints a shell completion script for bash, zsh or fish.",
+    footer = {
+      "",
+      "Examples:",
+      "  source <(trimaran completion bash)",
+      "  source <(trimaran completion zsh)",
+      "  trimaran completion fish | source"
     },
     mixinStandardHelpOptions = true)
 public final class CompletionCommand implements Runnable {
@@ -33,7 +36,9 @@ public final class CompletionCommand implements Runnable {
 
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
+  @Parameters(
+      paramLabel = "SHELL",
+      description = "Shell to generate the script for: bash, zsh or fish.")
   Shell shell = Shell.bash;
 
   public CompletionCommand(Console console, Supplier<CommandLine> wholeCommand) {

@@ -28,16 +28,15 @@ public final class ConnectionOptions {
   @Option(
       names = {"--endpoints", "--endpoint"},
       paramLabel = "HOST:PORT",
-      description = {
-        "Where the cluster serves, separated by commas (default: $TRIMARAN_ENDPOINTS, else the",
-        "cluster in --dir, else 127.0.0.1:2379)."
-      })
+      description =
+          "Addresses of the key-value store, separated by commas (default: $TRIMARAN_ENDPOINTS if"
+              + " set, otherwise the cluster in --dir, otherwise 127.0.0.1:2379).")
   @Nullable List<String> endpoints;
 
   @Option(
       names = "--dir",
       paramLabel = "D",
-      description = "Directory of a local cluster to speak to (default: ./.trimaran).")
+      description = "Directory of the local cluster to connect to (default: ./.trimaran).")
   @Nullable Path directory;
 
   @Option(
@@ -45,7 +44,7 @@ public final class ConnectionOptions {
       converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "5",
-      description = "How long a request may take (default: 5).")
+      description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
   /** The endpoints, as above. */

@@ -14,8 +14,8 @@ public final class EventLogin {
       names = "--user",
       paramLabel = "NAME",
       description =
-          "User of the event store, whose password is in $TRIMARAN_EVENTS_PASSWORD (default:"
-              + " nobody).")
+          "Event store user to authenticate as (default: no authentication). The password is read"
+              + " from $TRIMARAN_EVENTS_PASSWORD.")
   @Nullable String user;
 
   /** {@code user:password}, or empty for nobody. */

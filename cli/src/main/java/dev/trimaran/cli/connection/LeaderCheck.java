@@ -33,7 +33,7 @@ final class LeaderCheck {
     return Optional.of(
         String.format(
             Locale.ROOT,
-            "%d of %d nodes can be reached, and no leader is known there",
+            "%d of %d nodes can be reached, and none of them knows a leader",
             answers.size(),
             statuses.size()));
   }

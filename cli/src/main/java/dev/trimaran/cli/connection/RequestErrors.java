@@ -22,13 +22,13 @@ final class RequestErrors {
               ExitCode.UNREACHABLE,
               "UNREACHABLE",
               "cannot reach " + String.join(", ", endpoints) + ": " + failure.text(),
-              "see what runs with trimaran ps, start a cluster with trimaran up, or name another"
-                  + " with --endpoints");
+              "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
+                  + " another cluster with --endpoints");
       case UNAVAILABLE -> undecided(failure.text());
       case REFUSED -> refused(failure);
       case DENIED ->
           new CliError(
-              ExitCode.DENIED, "DENIED", failure.text(), "check who you are and your rights");
+              ExitCode.DENIED, "DENIED", failure.text(), "check your credentials and permissions");
       case NO_ANSWER -> unanswered(failure, endpoints);
     };
   }
@@ -39,8 +39,8 @@ final class RequestErrors {
             ? new CliError(
                 ExitCode.INDEFINITE,
                 "TIMEOUT",
-                "no answer from " + String.join(", ", endpoints) + ": " + failure.text(),
-                "look at trimaran status, then try again, perhaps with a longer --timeout")
+                "no response from " + String.join(", ", endpoints) + ": " + failure.text(),
+                "check trimaran status, then try again, possibly with a longer --timeout")
             : indefinite(failure.text());
     // A port for peers hangs up on a client just as a node does that crashes.
     boolean isHangUp =
@@ -63,16 +63,16 @@ final class RequestErrors {
     return new CliError(
         ExitCode.FAILED,
         "UNAVAILABLE",
-        "the cluster cannot decide now: " + why,
-        "nothing was done; look at trimaran status, then try again");
+        "the cluster is currently unavailable: " + why,
+        "nothing was changed; check trimaran status, then try again");
   }
 
   private static CliError indefinite(String why) {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",
-        "no outcome is known, the write may or may not have happened: " + why,
-        "read before you repeat it");
+        "the outcome is unknown, so the write may or may not have happened: " + why,
+        "check whether the write was applied before you retry it");
   }
 
   private static CliError refused(KvException failure) {

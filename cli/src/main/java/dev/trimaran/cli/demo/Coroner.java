@@ -63,7 +63,7 @@ final class Coroner {
         return dead
             + " killed, no leader after "
             + PATIENCE.toSeconds()
-            + " s: an election takes two of three nodes that can reach each other";
+            + " s: an election requires two of the three nodes to reach each other";
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -80,7 +80,7 @@ final class Coroner {
         return loads.stream().mapToInt(RecordedLoad::lost).sum() + " acknowledged writes lost";
       } catch (RuntimeException e) {
         if (System.nanoTime() - deadline > 0) {
-          return "and the writes cannot be read back now: " + e.getMessage();
+          return "but the writes cannot be read back right now: " + e.getMessage();
         }
         Thread.sleep(POLL_MILLIS);
       }
