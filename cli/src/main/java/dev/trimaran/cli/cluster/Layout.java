@@ -9,21 +9,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The shape of a local cluster: how many nodes, on which address, from which port on. Node {@code
- * i} adds {@code 10 (i - 1)} to each port of node 1.
+ * The layout of a local cluster: its nodes, their address and their TCP ports. Node {@code i} adds
+ * {@code 10 (i - 1)} to each port of node 1.
  *
- * @param nodes that it has begun with, 1 to {@link #MOST_NODES}
+ * @param nodes the initial number of nodes, from 1 to {@link #MOST_NODES}
  * @param host the address that all nodes listen on
- * @param portBase client port of node 1; its peers' port is the next one
- * @param cachePort of the cache; 0 for none
- * @param eventsPort of the event store; 0 for none
- * @param ring {@link Ring#NONE} where only node 1 serves the cache
+ * @param portBase the client port of node 1; its peer port is one higher
+ * @param cachePort the cache port of node 1, or 0 if there is no cache
+ * @param eventsPort the event store port of node 1, or 0 if there is no event store
+ * @param ring the cache cluster, or {@link Ring#NONE} if only node 1 serves the cache
  */
 record Layout(int nodes, String host, int portBase, int cachePort, int eventsPort, Ring ring) {
 
   static final int MOST_NODES = 9;
 
-  /** With those that {@code ring add} starts. */
+  /** Maximum number of nodes, including nodes started by {@code ring add}. */
   static final int MOST_WITH_ADDED = 16;
 
   static final int STRIDE = 10;
@@ -33,25 +33,26 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   /** The highest port of node 1 that leaves room for all other nodes. */
   private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MOST_WITH_ADDED;
 
-  /** From the client port of node 1 to the cache's: 6379 by default. */
+  /** Offset of the cache port from the client port, which gives 6379 by default. */
   private static final int CACHE_DISTANCE = 4000;
 
-  /** From the client port of node 1 to the cache's cluster port: 7001 by default. */
+  /** Offset of the cache's cluster port from the client port, which gives 7001 by default. */
   private static final int CLUSTER_DISTANCE = 4622;
 
-  /** From the client port of a node to its dashboard: 7070 by default. */
+  /** Offset of the dashboard port from the client port, which gives 7070 by default. */
   private static final int DASHBOARD_DISTANCE = 4691;
 
-  /** From the port of the event store on node 1 to its client port: 2113 by default. */
+  /** Distance of the event store port below the client port, which gives 2113 by default. */
   private static final int EVENTS_DISTANCE = 266;
 
   /**
-   * The caches of all nodes as one cluster.
+   * The cluster formed by the caches of all nodes.
    *
-   * @param vnodes 1 or 256
-   * @param clusterPort of node 1, for clients of Redis Cluster. Its bus is the next port, not
-   *     10,000 above: that is the cluster port of a second cluster at the port base 12379
-   * @param added the numbers of further nodes, which run only the cache
+   * @param vnodes the number of virtual nodes, 1 or 256
+   * @param clusterPort the port of node 1 for Redis Cluster clients. The bus port is one higher,
+   *     not 10,000 higher as in Redis, because that would be the cluster port of a second cluster
+   *     with port base 12379
+   * @param added the numbers of the nodes added later, which run only the cache
    */
   record Ring(int vnodes, int clusterPort, List<Integer> added) {
 
@@ -80,7 +81,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     }
   }
 
-  /** Without a ring. */
+  /** Creates a layout without a cache cluster. */
   Layout(int nodes, String host, int portBase, int cachePort, int eventsPort) {
     this(nodes, host, portBase, cachePort, eventsPort, Ring.NONE);
   }
@@ -98,22 +99,25 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     }
   }
 
-  /** The port of the cache where none is chosen. */
+  /** Returns the default cache port of node 1. */
   static int cachePort(int portBase) {
     return above(portBase, CACHE_DISTANCE, 2);
   }
 
-  /** The cluster port of node 1 where none is chosen. */
+  /** Returns the default cluster port of node 1. */
   static int clusterPort(int portBase) {
     return above(portBase, CLUSTER_DISTANCE, 5);
   }
 
-  /** So far above a port, or near it where the ports end before. */
+  /**
+   * Returns {@code port + far}, or {@code port + near} if the former is too close to the highest
+   * port.
+   */
   private static int above(int port, int far, int near) {
     return port + (port + far <= LAST_FIRST_PORT ? far : near);
   }
 
-  /** The port of the event store on node 1 where none is chosen. */
+  /** Returns the default event store port of node 1. */
   static int eventsPort(int portBase) {
     return portBase > EVENTS_DISTANCE ? portBase - EVENTS_DISTANCE : portBase + EVENTS_DISTANCE;
   }
@@ -122,7 +126,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return new CliError(ExitCode.USAGE, "USAGE", message, hint);
   }
 
-  /** The port of the dashboard on node 1. */
+  /** Returns the dashboard port of node 1. */
   static int dashboardPort(int portBase) {
     return above(portBase, DASHBOARD_DISTANCE, 8);
   }
@@ -131,7 +135,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return dashboardPort(portBase) + member.clientPort() - portBase;
   }
 
-  /** On loopback, wherever the other ports are: it has no password. */
+  /** Returns the dashboard address, which is always on loopback because it has no password. */
   String dashboard(Member member) {
     return "127.0.0.1:" + dashboardPort(member);
   }
@@ -148,17 +152,17 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return with(new Ring(ring.vnodes(), ring.clusterPort(), added));
   }
 
-  /** The nodes that it has begun with: the members of its Raft groups. */
+  /** Returns the initial nodes, which are the members of the Raft groups. */
   List<Member> founders() {
     return IntStream.rangeClosed(1, nodes).mapToObj(this::member).toList();
   }
 
-  /** All nodes. */
+  /** Returns the initial and the added nodes. */
   List<Member> members() {
     return Stream.concat(founders().stream(), ring.added().stream().map(this::member)).toList();
   }
 
-  /** The place of a node, whether or not there is one. */
+  /** Returns the name and ports for a node number, whether or not that node exists. */
   Member member(int number) {
     int offset = STRIDE * (number - 1);
     boolean isFounder = number <= nodes;
@@ -174,10 +178,11 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   }
 
   /**
-   * One node's place. A port that it does not have is 0, and its address is empty.
+   * The name and ports of one node. An unused port is 0, and the corresponding address is empty.
    *
-   * @param name n1, n2, ...
-   * @param clientPort of the key-value store; an added node has only probes and metrics there
+   * @param name the node name, such as n1
+   * @param clientPort the port of the key-value store; an added node serves only health probes and
+   *     metrics on it
    */
   record Member(
       String name,
@@ -189,7 +194,10 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
       int clusterPort,
       int busPort) {
 
-    /** Whether it runs only the cache, and no Raft. */
+    /**
+     * Returns whether the node was added later, in which case it runs only the cache and no Raft
+     * group.
+     */
     boolean isAdded() {
       return peerPort == 0;
     }
@@ -198,22 +206,22 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
       return at(clientPort);
     }
 
-    /** Where Redis clients connect to. */
+    /** Returns the address for Redis clients. */
     String cache() {
       return at(cachePort);
     }
 
-    /** Where clients of Redis Cluster connect to. */
+    /** Returns the address for Redis Cluster clients. */
     String cluster() {
       return at(clusterPort);
     }
 
-    /** Where the caches of other nodes connect to. */
+    /** Returns the address for the caches of other nodes. */
     String bus() {
       return at(busPort);
     }
 
-    /** Where clients of the event store connect to. */
+    /** Returns the address for event store clients. */
     String events() {
       return at(eventsPort);
     }
@@ -222,7 +230,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
       return at(peerPort);
     }
 
-    /** Its addresses by what programs call them. */
+    /** Returns the node's addresses, keyed by their JSON field names. */
     Map<String, String> addresses() {
       Map<String, String> all = new LinkedHashMap<>();
       all.put(isAdded() ? "metrics" : "client", client());

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Whether a process runs, and since when. A process that has ended stays in the process table until
- * its parent asks for its exit code; in a container whose first process never asks, a node killed
- * after {@code up} has returned stays there for ever. To the JDK such a zombie is alive, and its
- * exit never comes; here it is what it is: ended.
+ * Determines whether a process is running and when it started. A process that has exited remains in
+ * the process table as a zombie until its parent collects the exit code. In a container whose init
+ * process never does so, a node killed after {@code up} has returned remains a zombie indefinitely.
+ * The JDK reports a zombie as alive; this class reports it as exited.
  */
 final class Liveness {
 
-  /** Where the start stands among the fields. */
+  /** Index of the start time in the list returned by {@link #fields}. */
   private static final int START = 19;
 
   private final Path processes;
@@ -24,7 +24,8 @@ final class Liveness {
   }
 
   /**
-   * With another root of the process table, for tests; where it is absent the JDK's word counts.
+   * Reads the process table from another directory, for tests. If the directory does not exist, the
+   * JDK's result is used.
    */
   Liveness(Path processes) {
     this.processes = processes;
@@ -37,13 +38,13 @@ final class Liveness {
       if (handle.isAlive()) {
         throw e;
       }
-      return false; // It ended while its line was read.
+      return false; // The process exited while its stat file was being read.
     }
   }
 
   /**
-   * When a process began, by a clock that nobody sets: ticks of the kernel, and the run of the
-   * machine that they count in. Empty where there is no process table.
+   * Returns the start time of a process as kernel ticks and the boot ID, which are not affected by
+   * changes to the wall clock. Returns an empty string if there is no process table.
    */
   String start(long pid) throws IOException {
     List<String> fields = fields(pid);
@@ -59,8 +60,8 @@ final class Liveness {
   }
 
   /**
-   * What the kernel's line on a process says after the command's name in parentheses (proc(5),
-   * {@code /proc/pid/stat}); the first is its state.
+   * Returns the fields of {@code /proc/pid/stat} that follow the parenthesized command name (see
+   * proc(5)). The first field is the process state.
    */
   private List<String> fields(long pid) throws IOException {
     try {

@@ -17,16 +17,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Where the nodes of the cluster in a directory serve clients. */
+/** Looks up the addresses and state of the local cluster in a directory. */
 public final class LocalCluster {
 
-  /** Where {@code up} puts a cluster when it is not told. */
+  /** The cluster directory that is used when {@code --dir} is not given. */
   public static final Path DEFAULT_DIRECTORY = Path.of("./.trimaran");
 
   private LocalCluster() {}
 
   /**
-   * {@code host:port} of each key-value store; empty when no cluster lives in {@code directory}.
+   * Returns the {@code host:port} of the key-value store on each node, or an empty list if the
+   * directory contains no cluster.
    */
   public static List<String> endpoints(Path directory) {
     return new ClusterDirectory(directory)
@@ -35,7 +36,10 @@ public final class LocalCluster {
         .orElse(List.of());
   }
 
-  /** {@code host:port} of each cache; empty when no cluster with one lives in {@code directory}. */
+  /**
+   * Returns the {@code host:port} of the cache on each node, or an empty list if there is no
+   * cluster with a cache.
+   */
   public static List<String> cacheEndpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout().stream()
@@ -45,7 +49,10 @@ public final class LocalCluster {
             .toList();
   }
 
-  /** {@code host:port} of the event store on each node; empty where no cluster serves one. */
+  /**
+   * Returns the {@code host:port} of the event store on each node, or an empty list if there is no
+   * cluster with an event store.
+   */
   public static List<String> eventsEndpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
@@ -54,13 +61,13 @@ public final class LocalCluster {
         .orElse(List.of());
   }
 
-  /** The URL of node 1's dashboard. */
+  /** Returns the URL of node 1's dashboard. */
   public static String dashboard(Path directory) {
     Layout layout = new ClusterDirectory(directory).existing();
     return "http://" + layout.dashboard(layout.member(1));
   }
 
-  /** Tells, each time it is asked, the names of the nodes whose processes run. */
+  /** Returns a supplier of the names of the nodes that are running at the time of each call. */
   public static Supplier<Set<String>> running(Path directory) {
     ClusterDirectory cluster = new ClusterDirectory(directory);
     List<Member> members = cluster.existing().members();
@@ -71,7 +78,10 @@ public final class LocalCluster {
             .collect(Collectors.toSet());
   }
 
-  /** The node that says that it leads the key-value store; of several, that of the latest term. */
+  /**
+   * Returns the node that reports itself as leader of the key-value store. If several do, returns
+   * the node with the highest term.
+   */
   public static Optional<String> leader(Path directory) {
     return leader(directory, Duration.ofMillis(500));
   }
@@ -89,12 +99,12 @@ public final class LocalCluster {
     return Optional.ofNullable(leaders.lastEntry()).map(Map.Entry::getValue);
   }
 
-  /** Kills all processes of a cluster, and deletes its directory with all in it. */
+  /** Kills all processes of a cluster and deletes its directory. */
   public static void destroy(Path directory) throws IOException {
     ClusterDirectory cluster = new ClusterDirectory(directory);
     try (FileChannel _ = cluster.lockFaults()) {
       List<Member> members = cluster.layout().map(Layout::members).orElse(List.of());
-      cluster.forgetLayout(); // A fault that waits for the lock then finds no cluster.
+      cluster.forgetLayout(); // A fault command waiting for the lock then finds no cluster.
       for (Member member : members) {
         ProcessFaults.stopTimer(cluster.timer(member));
         cluster.process(member).running().ifPresent(ProcessHandle::destroyForcibly);
@@ -106,12 +116,12 @@ public final class LocalCluster {
     ClusterDirectory.clear(directory);
   }
 
-  /** How the event stores of the cluster are spoken to. */
+  /** Returns the transport for connecting to the cluster's event store. */
   public static Transport eventsTransport(Path directory) {
     return new ClusterDirectory(directory).eventsTransport();
   }
 
-  /** As {@link #endpoints}, or the error that says how to get a cluster. */
+  /** Like {@link #endpoints}, but throws an error if the directory contains no cluster. */
   public static List<String> existingEndpoints(Path directory) {
     return new ClusterDirectory(directory)
         .existing().founders().stream().map(Member::client).toList();

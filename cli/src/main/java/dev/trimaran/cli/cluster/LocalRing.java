@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The nodes that {@code trimaran ring} adds to a local cluster, and takes out of it. */
+/** Manages the nodes that {@code trimaran ring} adds to and removes from a local cluster. */
 public final class LocalRing {
 
   private final ClusterDirectory cluster;
@@ -23,18 +23,18 @@ public final class LocalRing {
     this.cluster = cluster;
   }
 
-  /** Empty where the directory has no cluster whose caches are a ring. */
+  /** Returns the ring in a directory, or empty if the directory contains no cache cluster. */
   public static Optional<LocalRing> in(Path directory) {
     ClusterDirectory cluster = new ClusterDirectory(directory);
     return cluster.layout().filter(Layout::hasRing).map(_ -> new LocalRing(cluster));
   }
 
-  /** The places of nodes that may be added. */
+  /** Returns the node numbers that are available for added nodes. */
   private static IntStream further(Layout layout) {
     return IntStream.rangeClosed(layout.nodes() + 1, Layout.MOST_WITH_ADDED);
   }
 
-  /** The first name that neither the directory nor the ring has. */
+  /** Returns the first node name that is used neither in the directory nor in the ring. */
   public String freeName(Set<String> inRing) {
     Layout layout = cluster.existing();
     return further(layout)
@@ -50,7 +50,7 @@ public final class LocalRing {
         .name();
   }
 
-  /** A node that was added here at any time. */
+  /** Returns the node with this name if it was ever added to this directory. */
   private Optional<Member> added(String name) {
     Layout layout = cluster.existing();
     return further(layout)
@@ -59,17 +59,17 @@ public final class LocalRing {
         .findFirst();
   }
 
-  /** Whether a node was added here, and runs. */
+  /** Returns whether the node was added to this directory and is running. */
   public boolean runs(String name) {
     return added(name).flatMap(member -> cluster.process(member).running()).isPresent();
   }
 
-  /** Whether a node was added here, and does not run. */
+  /** Returns whether the node was added to this directory and is not running. */
   public boolean mayStart(String name) {
     return added(name).isPresent() && !runs(name);
   }
 
-  /** Notes whether an added node is to end, so that {@code up} does not bring it back. */
+  /** Records whether an added node is leaving the ring, so that {@code up} does not restart it. */
   public void leaves(String name, boolean leaves) throws IOException {
     Optional<Member> member = added(name);
     if (member.isPresent()) {
@@ -78,10 +78,10 @@ public final class LocalRing {
   }
 
   /**
-   * Starts a node that runs only the cache; {@code up} starts it from now on.
+   * Starts a cache-only node and adds it to the layout, so that {@code up} also starts it.
    *
-   * @param name of {@link #freeName}, or one that {@link #mayStart}
-   * @return a check that fails with the node's last words once it has ended
+   * @param name a name returned by {@link #freeName}, or a name for which {@link #mayStart} is true
+   * @return a check that throws an error with the end of the node's log if the node has exited
    */
   public Runnable start(String name, List<String> serverFlags) throws IOException {
     Spawner.requireFlags(serverFlags, "put server flags after --");
@@ -101,7 +101,7 @@ public final class LocalRing {
     }
   }
 
-  /** A new node that ends at once is no part of the cluster. */
+  /** Fails if the node has exited. A new node that exits immediately is dropped from the layout. */
   private void requireAlive(Member member, Process process, boolean isNew) {
     try {
       if (!process.isAlive()) {

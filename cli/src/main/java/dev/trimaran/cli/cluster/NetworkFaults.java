@@ -15,12 +15,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Tells the nodes of a local cluster what to do with the frames that they send to each other. */
+/**
+ * Instructs the nodes of a local cluster to drop or delay the frames that they send to each other.
+ */
 record NetworkFaults(ClusterDirectory cluster) {
 
   private static final int PATIENCE_MS = 2_000;
 
-  /** The fault of one direction; each node ends it by itself. */
+  /** The fault in one direction of a link. The sending node ends it after {@code seconds}. */
   record Link(int lossPercent, long delayMs, long seconds) {}
 
   void from(Member victim, List<Member> others, Link link) {
@@ -29,7 +31,10 @@ record NetworkFaults(ClusterDirectory cluster) {
     }
   }
 
-  /** Another node that does not run sends nothing anyway. */
+  /**
+   * Injects the fault in both directions. Peers that are not running are skipped, because they send
+   * nothing.
+   */
   void between(Member victim, List<Member> others, Link link) {
     from(victim, others, link);
     others.forEach(other -> tell(other, List.of(victim), link));
@@ -41,7 +46,10 @@ record NetworkFaults(ClusterDirectory cluster) {
     others.forEach(other -> tell(other, List.of(victim), none));
   }
 
-  /** Raft knows a peer by its name, the cache by its bus. False where no answer comes. */
+  /**
+   * Configures the sender's links, and returns false if the sender does not respond. Raft
+   * identifies a peer by its name, and the cache identifies it by its bus address.
+   */
   private boolean tell(Member sender, List<Member> receivers, Link link) {
     List<String> peers = new ArrayList<>();
     for (Member peer : receivers) {

@@ -11,21 +11,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of one node's process: a file with its pid and start time. The start time tells the
- * process from a later one that was given the same pid.
+ * Tracks a node's process through a file that holds its pid and start time. The start time
+ * distinguishes the process from a later process that reuses the pid.
  */
 final class NodeProcess {
 
-  /** How much two readings of one process's start may differ: the wall clock may be corrected. */
+  /**
+   * Allowed difference between two readings of a start time, because the wall clock may be
+   * adjusted.
+   */
   private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
-  /** How a node is. */
+  /** The state of a node's process. */
   enum State {
-    /** Its process runs. */
+    /** The process is running. */
     RUNNING,
-    /** It was stopped, or never started. */
+    /** The node was stopped or has never been started. */
     STOPPED,
-    /** It should run, but its process is gone. */
+    /** The node should be running, but its process has exited. */
     DEAD
   }
 
@@ -45,9 +48,7 @@ final class NodeProcess {
     record(handle, handle.info().startInstant().orElseGet(Instant::now));
   }
 
-  /**
-   * @param start by the wall clock as it was then
-   */
+  /** Records the process with the given wall-clock start time. */
   void record(ProcessHandle handle, Instant start) throws IOException {
     Files.writeString(file, handle.pid() + "\n" + start + "\n" + liveness.start(handle.pid()));
   }
@@ -63,7 +64,7 @@ final class NodeProcess {
     return running().isPresent() ? State.RUNNING : State.DEAD;
   }
 
-  /** The process, if it runs. */
+  /** Returns the process if it is running. */
   Optional<ProcessHandle> running() {
     List<String> lines;
     try {
@@ -81,7 +82,7 @@ final class NodeProcess {
         .filter(handle -> isSameStart(handle, lines));
   }
 
-  /** Whether the process has not ended yet. */
+  /** Returns whether the process has not exited yet. */
   boolean isRunning(ProcessHandle handle) {
     try {
       return liveness.isRunning(handle);
@@ -91,7 +92,8 @@ final class NodeProcess {
   }
 
   /**
-   * The JDK reckons a start from the wall clock of today: where the kernel says it, that counts.
+   * Compares start times. The kernel's value is preferred, because the JDK derives its value from
+   * the current wall clock.
    */
   private boolean isSameStart(ProcessHandle handle, List<String> recorded) {
     if (recorded.size() > 2) {

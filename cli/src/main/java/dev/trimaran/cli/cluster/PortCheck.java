@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Looks before nodes are started whether their ports are free. */
+/** Checks that the TCP ports of nodes are free before the nodes are started. */
 final class PortCheck {
 
   private PortCheck() {}
 
   /**
-   * @param remedy what moves this port alone; empty for nothing
+   * A TCP port of a node.
+   *
+   * @param remedy advice on how to move only this port, or empty if that is not possible
    */
   private record Port(Member member, int number, String use, String remedy) {
 
@@ -49,7 +51,10 @@ final class PortCheck {
         .toList();
   }
 
-  /** Fails with the first port of {@code members} that is taken, and the flag that moves it. */
+  /**
+   * Fails if a port of {@code members} is in use. The error names the port and the flag that
+   * changes it.
+   */
   static void requireFree(Layout layout, List<Member> members) {
     Map<Integer, Port> all = new HashMap<>();
     for (Member member : layout.members()) {
@@ -75,7 +80,7 @@ final class PortCheck {
     }
   }
 
-  /** Whether a port of 127.0.0.1 can be opened. */
+  /** Returns whether the port can be bound on 127.0.0.1. */
   static boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress("127.0.0.1", port));

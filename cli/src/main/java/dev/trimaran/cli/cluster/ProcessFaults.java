@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Kills and pauses the processes of a local cluster. A timer ends each fault: a shell of its own
- * that sleeps, and then runs {@code trimaran fault resume}.
+ * Kills and pauses the processes of a local cluster. Each fault is ended by a timer: a separate
+ * shell process that sleeps and then runs {@code trimaran fault resume}.
  */
 final class ProcessFaults {
 
@@ -56,14 +56,17 @@ final class ProcessFaults {
     new Spawner(cluster, cluster.existing(), serverFlags).start(member);
   }
 
-  /** A node that has died by itself stays dead. */
+  /** Ends a kill or pause fault. A node that crashed without an injected fault is not restarted. */
   void resume(Member member) throws IOException, InterruptedException {
     if (end(cluster, member) && cluster.process(member).state() == NodeProcess.State.DEAD) {
       restart(member);
     }
   }
 
-  /** Stops the timer of a node, and lets it go on if it is paused; false where it has no fault. */
+  /**
+   * Stops the node's timer and resumes the node if it is paused. Returns false if the node has no
+   * fault.
+   */
   static boolean end(ClusterDirectory cluster, Member member)
       throws IOException, InterruptedException {
     if (!stopTimer(cluster.timer(member))) {

@@ -23,12 +23,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Waits until every node serves: each answers a linearizable read, of each store it has, and holds
- * its share of the cache. A node that leaves the ring is not waited for, and may end.
+ * Waits until every node is ready, which means that it answers a linearizable read on each of its
+ * stores and holds its share of the cache. Nodes that are leaving the ring are not awaited and may
+ * exit.
  */
 final class Readiness {
 
-  /** The code of the error when a node ends instead. */
+  /** The error code for a node that exits before it is ready. */
   static final String NODE_EXITED = "NODE_EXITED";
 
   private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
@@ -38,7 +39,7 @@ final class Readiness {
   private static final Duration ATTEMPT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 20;
 
-  /** Who leads, by the report of the node itself. */
+  /** The leader, as reported by the leader itself. */
   record Leader(String name, long term) {}
 
   private final ClusterDirectory cluster;
@@ -47,8 +48,10 @@ final class Readiness {
   private final Transport events;
 
   /**
-   * @param started processes whose end ends the waiting
-   * @param events how to ask the event stores
+   * Creates a readiness check.
+   *
+   * @param started the newly started processes; waiting fails if one of them exits
+   * @param events the transport for connecting to the event store
    */
   Readiness(
       ClusterDirectory cluster, Layout layout, Map<Member, Process> started, Transport events) {
@@ -58,7 +61,10 @@ final class Readiness {
     this.events = events;
   }
 
-  /** Waits up to {@code limit}; an error names the node that does not serve, and its last words. */
+  /**
+   * Waits up to {@code limit} and returns the leader. On failure, the error names the node that is
+   * not ready and the reason.
+   */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
     List<Probe> probes = layout.founders().stream().map(Probe::of).toList();
@@ -72,7 +78,7 @@ final class Readiness {
     }
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
-        // Probes need neither the cache's password nor its certificates.
+        // Health probes need neither the cache's password nor its certificates.
         var pages = new EventHttpClient(member.client(), new Transport.Clear(), "", ATTEMPT);
         await(member, pages, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
       }
@@ -80,7 +86,7 @@ final class Readiness {
     return awaitLeader(probes, deadline);
   }
 
-  /** A member, asked alone. */
+  /** A member, with a client that connects only to that member. */
   private record Probe(Member member, EtcdClient client) {
 
     static Probe of(Member member) {
@@ -102,7 +108,7 @@ final class Readiness {
     }
   }
 
-  /** Asks for a page until it succeeds, and closes the client. */
+  /** Requests the path until the request succeeds, and then closes the client. */
   private void await(Member member, EventHttpClient pages, String path, long deadline)
       throws InterruptedException, IOException {
     try (pages) {
@@ -127,12 +133,15 @@ final class Readiness {
     }
   }
 
-  /** Perhaps: nodes can be told to speak TLS by a file or a variable too. */
+  /**
+   * Returns whether the node may be using TLS, which can also be enabled by a configuration file or
+   * an environment variable.
+   */
   private boolean isEncrypted(IOException failure) {
     return events instanceof Transport.Clear && TransportErrors.isHangUp(failure);
   }
 
-  /** The member that says of itself that it leads; there may be none for a moment. */
+  /** Waits until a member reports itself as the leader. */
   private Leader awaitLeader(List<Probe> probes, long deadline)
       throws InterruptedException, IOException {
     while (true) {
@@ -169,7 +178,7 @@ final class Readiness {
     Thread.sleep(PAUSE_MILLIS);
   }
 
-  /** The error for a node that has ended, with its last words. */
+  /** Returns the error for a node that has exited, including the end of its log. */
   static CliError exited(ClusterDirectory cluster, Member member, Process process)
       throws IOException {
     return new CliError(

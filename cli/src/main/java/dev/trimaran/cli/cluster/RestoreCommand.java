@@ -79,7 +79,7 @@ public final class RestoreCommand implements Callable<Integer> {
     ClusterRestore restore = new ClusterRestore(cluster, spawner::task);
     if (Files.isDirectory(source.resolve("events"))) {
       for (Layout.Member member : layout.members()) {
-        restore.run(List.of(member)); // an embedded store is locked by who reads it
+        restore.run(List.of(member)); // One at a time: each reader locks the embedded store.
       }
     } else {
       restore.run(layout.members());

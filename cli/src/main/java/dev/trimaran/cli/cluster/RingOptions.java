@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whether {@code up} makes the caches of its nodes one cluster, and of which kind. */
+/** The options of {@code up} that configure the cache cluster. */
 final class RingOptions {
 
   private static final int WHOLE = 1;
@@ -29,7 +29,7 @@ final class RingOptions {
               + " (default: --port-base + 4622, normally 7001).")
   @Nullable Integer clusterPort;
 
-  /** Fails on what makes no sense in any directory. */
+  /** Rejects options that are invalid regardless of the existing cluster. */
   void check(List<String> serverFlags) {
     if (vnodes != null && vnodes != WHOLE && vnodes != SPREAD) {
       throw usage(
@@ -44,10 +44,10 @@ final class RingOptions {
   }
 
   /**
-   * The layout with the ring that it is to have. A cache on node 1 alone becomes a cluster once all
-   * nodes start together.
+   * Returns the layout with the requested ring. A standalone cache on node 1 is converted to a
+   * cluster the next time that all nodes start together.
    *
-   * @param isDown whether no node runs
+   * @param isDown whether all nodes are stopped
    */
   Layout applyTo(Layout layout, boolean isDown) {
     Layout.Ring ring = layout.ring();

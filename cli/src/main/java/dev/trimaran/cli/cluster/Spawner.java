@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Starts nodes as processes that outlive this one. */
+/** Starts nodes as background processes that keep running after the CLI exits. */
 final class Spawner {
 
   static final String HERE = "127.0.0.1:";
@@ -24,7 +24,10 @@ final class Spawner {
   private final List<String> serverFlags;
 
   /**
-   * @param serverFlags flags for {@code trimaran server}, after those that the layout gives
+   * Creates a spawner.
+   *
+   * @param serverFlags extra flags for {@code trimaran server}, appended to the flags derived from
+   *     the layout
    */
   Spawner(ClusterDirectory cluster, Layout layout, List<String> serverFlags) {
     this.cluster = cluster;
@@ -40,12 +43,14 @@ final class Spawner {
     return process;
   }
 
-  /** What starts a program so that Ctrl-C or closing the terminal does not reach it. */
+  /**
+   * Returns the command prefix that shields a process from Ctrl-C and from the terminal closing.
+   */
   static List<String> ownSession() {
     return isOnPath("setsid") ? List.of("setsid") : List.of();
   }
 
-  /** Runs the server for a task that ends, which the flags of this spawner ask for. */
+  /** Runs the server for a one-off task, such as a restore, that the server flags select. */
   Process task(Member member) throws IOException {
     Files.createDirectories(cluster.home(member));
     return run(member, new ArrayList<>());
@@ -60,11 +65,11 @@ final class Spawner {
     return detached(command, cluster.log(member));
   }
 
-  /** Starts a program of the launcher, which reads nothing and writes to a log. */
+  /** Starts a launcher command with no input and with its output appended to a log. */
   static Process detached(List<String> command, Path log) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
-    builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // The directory has its own.
+    builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // Use the directory's secret.
     builder.redirectErrorStream(true);
     builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -103,7 +108,7 @@ final class Spawner {
       flags.addAll(List.of("--cache-bus-listen", member.bus()));
       flags.addAll(List.of("--cache-cluster-secret-file", absolute(cluster.secret())));
       if (isEverywhere) {
-        // The nodes listen on every address, and name each other by one that is certainly there.
+        // The nodes listen on all addresses, so they advertise loopback, which always exists.
         flags.addAll(List.of("--cache-bus-advertise", HERE + member.busPort()));
       }
     }
@@ -114,7 +119,10 @@ final class Spawner {
     return flags;
   }
 
-  /** A node serves without its dashboard where that port is taken, unless faults need it. */
+  /**
+   * Returns the dashboard flags. If the dashboard port is in use, the node runs without a
+   * dashboard, unless fault injection requires one.
+   */
   private List<String> dashboardFlags(Member member) throws IOException {
     boolean isChaos = cluster.chaosFlags().isPresent();
     List<String> flags = new ArrayList<>();
@@ -138,14 +146,14 @@ final class Spawner {
     return path.toAbsolutePath().normalize().toString();
   }
 
-  /** What follows no -- is a slip, such as {@code up 3}. */
+  /** Rejects a stray argument that is not a server flag, as in {@code up 3}. */
   static void requireFlags(List<String> flags, String hint) {
     if (!flags.isEmpty() && !flags.getFirst().startsWith("-")) {
       throw new CliError(ExitCode.USAGE, "USAGE", "'" + flags.getFirst() + "' is not a flag", hint);
     }
   }
 
-  /** What a flag is given among those for {@code trimaran server}; the last one counts. */
+  /** Returns the value of a server flag. If the flag is repeated, the last value is returned. */
   static Optional<String> value(List<String> flags, String name) {
     for (int i = flags.size() - 1; i >= 0; i--) {
       if (flags.get(i).startsWith(name + "=")) {

@@ -213,7 +213,10 @@ public final class UpCommand implements Callable<Integer> {
     return cluster.process(member).state() == NodeProcess.State.RUNNING;
   }
 
-  /** A cluster that has never served decides nothing about the next one here; its logs stay. */
+  /**
+   * Rolls back a new cluster that failed to start, so that its layout does not constrain the next
+   * attempt. The logs are kept.
+   */
   private static void undo(
       ClusterDirectory cluster, Map<Member, Process> started, List<Member> fresh)
       throws IOException {
@@ -228,7 +231,10 @@ public final class UpCommand implements Callable<Integer> {
     cluster.forgetLayout();
   }
 
-  /** How the event stores are spoken to: as nodes are told now, or were that run already. */
+  /**
+   * Returns the event store transport, based on the current flags or on the nodes that are already
+   * running.
+   */
   private Transport events(ClusterDirectory cluster, boolean all) {
     if (authority != null) {
       return new Transport.Private(authority);
@@ -238,7 +244,10 @@ public final class UpCommand implements Callable<Integer> {
         .orElseGet(() -> all ? new Transport.Clear() : cluster.eventsTransport());
   }
 
-  /** The layout to start: the one that is there, if the flags do not ask for another. */
+  /**
+   * Returns the existing layout, or a new layout if there is none. Fails if the flags contradict
+   * the existing layout.
+   */
   private Layout layout(Optional<Layout> existing) {
     if (existing.isEmpty()) {
       int base = portBase == null ? Layout.DEFAULT_PORT_BASE : portBase;

@@ -14,9 +14,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What {@code up} says in the end.
+ * The summary that {@code up} prints when the cluster is ready.
  *
- * @param started names of the nodes that this {@code up} started
+ * @param started the names of the nodes that this invocation started
  */
 record UpSummary(
     ClusterDirectory cluster,

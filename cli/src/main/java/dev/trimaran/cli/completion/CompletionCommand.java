@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 public final class CompletionCommand implements Runnable {
 
-  /** Shells that completion is written for. */
+  /** The supported shells. */
   enum Shell {
     bash,
     zsh,

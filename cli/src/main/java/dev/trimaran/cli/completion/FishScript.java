@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Completion for fish, from the same description of the command that the help is made of. */
+/** Generates the fish completion script from the same command model as the help text. */
 final class FishScript {
 
   private final StringBuilder script = new StringBuilder();

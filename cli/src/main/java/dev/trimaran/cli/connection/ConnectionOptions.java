@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Which cluster a command speaks to: {@code --endpoints}, else the environment's {@code
- * TRIMARAN_ENDPOINTS}, else the cluster in {@code --dir}, else port 2379 of this machine.
+ * Options for connecting to the key-value store. The addresses are taken from {@code --endpoints},
+ * the variable {@code TRIMARAN_ENDPOINTS} or the cluster in {@code --dir}, and default to
+ * 127.0.0.1:2379.
  */
 public final class ConnectionOptions {
 
@@ -47,7 +48,7 @@ public final class ConnectionOptions {
       description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
-  /** The endpoints, as above. */
+  /** Returns the {@code host:port} addresses to connect to. */
   public List<String> endpoints() {
     if (endpoints != null) {
       return Endpoints.parse(Service.KV, String.join(",", endpoints)).addresses();
@@ -63,14 +64,14 @@ public final class ConnectionOptions {
     return local.isEmpty() ? List.of("127.0.0.1:2379") : local;
   }
 
-  /** Whether the endpoints are all nodes of a local cluster. */
+  /** Returns whether the endpoints are the nodes of a local cluster. */
   public boolean isLocal() {
     return !isElsewhere()
         && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
             .isEmpty();
   }
 
-  /** The caches of the cluster, where the endpoints are those of a local one. */
+  /** Returns the cache addresses of the local cluster, or an empty list for other endpoints. */
   public List<String> caches() {
     return isElsewhere()
         ? List.of()
@@ -78,7 +79,9 @@ public final class ConnectionOptions {
             directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  /** The event stores of the cluster, where the endpoints are those of a local one. */
+  /**
+   * Returns the event store addresses of the local cluster, or an empty list for other endpoints.
+   */
   public List<String> events() {
     return isElsewhere()
         ? List.of()
@@ -86,24 +89,24 @@ public final class ConnectionOptions {
             directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  /** How those are spoken to. */
+  /** Returns the transport for the addresses returned by {@link #events}. */
   public Transport eventsTransport() {
     return LocalCluster.eventsTransport(
         directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
   }
 
-  /** Whether the user has chosen the endpoints, rather than a directory or the default. */
+  /** Returns whether the user specified endpoints, rather than a directory or the default. */
   public boolean isElsewhere() {
     String variable = System.getenv(VARIABLE);
     return endpoints != null || directory == null && variable != null && !variable.isBlank();
   }
 
-  /** How long a request may take. */
+  /** Returns the request timeout. */
   public Duration timeout() {
     return timeout;
   }
 
-  /** Makes one call and waits for its response; a failure becomes the error to report. */
+  /** Sends one request and returns the response. A failure is thrown as a {@link CliError}. */
   public EtcdMessage ask(EtcdCall call, EtcdMessage request) {
     try {
       return client().call(call, request);
@@ -117,17 +120,17 @@ public final class ConnectionOptions {
     }
   }
 
-  /** For more than one call; its failures are for {@link #error}. */
+  /** Returns a client for several requests. Convert its failures with {@link #error}. */
   public EtcdClient client() {
     return new EtcdClient(config());
   }
 
-  /** Where the cluster is, and how long it may take to answer. */
+  /** Returns the client configuration with the endpoints and the timeout. */
   public KvClientConfig config() {
     return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
   }
 
-  /** What to report of a failed request. */
+  /** Converts a failed request to the error to report. */
   public CliError error(KvException failure) {
     return RequestErrors.of(failure, endpoints());
   }

@@ -5,7 +5,7 @@ import dev.trimaran.cli.model.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Who the command is to an event store. */
+/** The {@code --user} option, which authenticates the CLI to the event store. */
 public final class EventLogin {
 
   public static final String PASSWORD = "TRIMARAN_EVENTS_PASSWORD";
@@ -18,12 +18,15 @@ public final class EventLogin {
               + " from $TRIMARAN_EVENTS_PASSWORD.")
   @Nullable String user;
 
-  /** {@code user:password}, or empty for nobody. */
+  /** Returns {@code user:password}, or an empty string if no user was specified. */
   public String credentials() {
     return user == null ? "" : user + ":" + password();
   }
 
-  /** The same, with the user and password of a URL (each may be empty) as the fallback. */
+  /**
+   * Like {@link #credentials()}, but falls back to the user and password from a URL, each of which
+   * may be empty.
+   */
   public String credentials(String urlUser, String urlPassword) {
     if (user != null || urlUser.isEmpty()) {
       return credentials();

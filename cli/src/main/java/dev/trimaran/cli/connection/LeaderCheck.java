@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds out why a request had no outcome. */
+/** Checks whether a request timed out because the cluster has no leader. */
 final class LeaderCheck {
 
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private LeaderCheck() {}
 
-  /** What to report where nodes answer and none knows a leader; else empty. */
+  /** Returns an explanation if some nodes respond but none of them knows a leader. */
   static Optional<String> reason(List<String> endpoints) {
     KvClientConfig config = KvClientConfig.of(endpoints).withTimeout(PATIENCE);
     return reason(EndpointStatus.ofEach(config).values());

@@ -7,7 +7,7 @@ import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
 import java.util.List;
 
-/** What, why and what next, for each way in which a request fails. */
+/** Converts failed key-value requests to errors with a cause and a suggested next step. */
 final class RequestErrors {
 
   private RequestErrors() {}
@@ -42,7 +42,7 @@ final class RequestErrors {
                 "no response from " + String.join(", ", endpoints) + ": " + failure.text(),
                 "check trimaran status, then try again, possibly with a longer --timeout")
             : indefinite(failure.text());
-    // A port for peers hangs up on a client just as a node does that crashes.
+    // A peer port closes a client's connection in the same way as a crashing node does.
     boolean isHangUp =
         failure.text().contains("Network closed") || failure.text().contains("Connection reset");
     return isHangUp
@@ -54,7 +54,7 @@ final class RequestErrors {
         : error;
   }
 
-  /** There was no answer, because nodes know no leader. */
+  /** Returns the error for a request that timed out because no node knows a leader. */
   static CliError leaderless(KvException failure, String why) {
     return failure.definite() ? undecided(why) : indefinite(why);
   }

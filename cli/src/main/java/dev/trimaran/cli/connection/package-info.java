@@ -1,4 +1,4 @@
-/** How a command finds and reaches the cluster it speaks to, and what it says when it cannot. */
+/** Options for connecting to a cluster, and the errors reported when a request fails. */
 @NullMarked
 package dev.trimaran.cli.connection;
 

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Notices the death of a node, by whatever hand, and says in a sentence what came of it. */
+/**
+ * Detects that a node has exited, for any reason, and reports the new leader and the number of lost
+ * writes.
+ */
 final class Coroner {
 
   private static final long POLL_MILLIS = 15;
@@ -25,7 +28,7 @@ final class Coroner {
     this.out = out;
   }
 
-  /** Watches until the thread is interrupted. */
+  /** Monitors the nodes until the thread is interrupted. */
   void run() {
     Supplier<Set<String>> running = LocalCluster.running(cluster);
     Set<String> before = running.get();
@@ -53,7 +56,8 @@ final class Coroner {
   }
 
   /**
-   * Counts from the last moment at which the node was seen alive, so the time is never too short.
+   * Describes the result of a crash. The failover time is measured from the last moment at which
+   * the node was seen alive, so it is never underestimated.
    */
   private String verdict(String dead, String leader, long aliveNanos) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -1,4 +1,7 @@
-/** {@code trimaran demo}: a cluster that is thrown away, a load that keeps accounts, and keys. */
+/**
+ * {@code trimaran demo}: runs a temporary cluster under a load that tracks acknowledged writes, and
+ * injects faults when the user presses a key.
+ */
 @NullMarked
 package dev.trimaran.cli.demo;
 
