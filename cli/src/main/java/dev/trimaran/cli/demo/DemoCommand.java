@@ -42,9 +42,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "demo",
     description = {
-      "Three nodes of all three systems under a gentle load, the dashboard, and keys to break them.",
-      "All lives in a temporary directory, and is gone after q or Ctrl-C."
+      "Runs an interactive demo on a temporary three-node cluster.",
+      "The demo starts the key-value store, the cache, the event store and the dashboard, and"
+          + " generates a light load. Press k to kill the leader, p to pause it, c to cut it off"
+          + " from the other nodes, h to heal all faults, or o to open the dashboard. Press q or"
+          + " Ctrl-C to stop the demo and delete its data."
     },
+    footer = {"", "Example:", "  trimaran demo"},
     mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
 
@@ -75,7 +79,8 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--port-base",
       paramLabel = "P",
       description =
-          "Moves all ports, as for up (default: 2379). Ports in use are replaced by free ones.")
+          "Client port of node 1, from which the other ports are derived as in trimaran up"
+              + " (default: 2379). Ports that are in use are replaced by free ones.")
   int portBase = 2379;
 
   /**
@@ -156,7 +161,7 @@ public final class DemoCommand implements Callable<Integer> {
             ExitCode.FAILED,
             field(error, "code"),
             "the demo cannot start: " + field(error, "message"),
-            "trimaran up starts the same nodes and keeps their logs");
+            "run trimaran up, which starts the same nodes and keeps their logs");
       }
     }
   }

@@ -52,7 +52,7 @@ record DemoOrders(EventLog log) implements RecordedLoad.Target {
             List.of());
     AppendResult result = log.append(Append.to(order, ExpectedRevision.ANY, List.of(event)));
     if (!(result instanceof AppendResult.Written)) {
-      throw new IllegalStateException("refused: " + result);
+      throw new IllegalStateException("the append was rejected: " + result);
     }
   }
 

@@ -41,7 +41,7 @@ public final class EtcdMessage {
     if (value instanceof Map<?, ?> map) {
       return (Map<String, @Nullable Object>) map;
     }
-    throw new IOException("a message is an object, not " + value);
+    throw new IOException("expected a JSON object, but got " + value);
   }
 
   /** Sets bytes. */

@@ -48,7 +48,7 @@ final class GatewayRequest {
       http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
       http.setRequestMethod("POST");
     } catch (IOException e) {
-      throw new IllegalStateException("every JVM speaks HTTP", e);
+      throw new IllegalStateException("the JVM does not support HTTP", e);
     }
     http.setDoOutput(true);
     http.setInstanceFollowRedirects(false);

@@ -30,7 +30,7 @@ final class GrpcFallback {
       Message response = KvClient.join(start(client, call, request));
       return EtcdMessage.read(PRINTER.print(response).getBytes(UTF_8));
     } catch (IOException e) {
-      throw new IllegalStateException("each message has a form in JSON", e);
+      throw new IllegalStateException("cannot convert a message to or from JSON", e);
     }
   }
 

@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran kv compact}. */
 @Command(
     name = "compact",
-    description = "Forgets the history before a revision.",
+    description = "Discards the history of all keys before a revision.",
+    footer = {"", "Example:", "  trimaran kv compact 1000"},
     mixinStandardHelpOptions = true)
 public final class CompactCommand implements Runnable {
 
@@ -27,10 +28,12 @@ public final class CompactCommand implements Runnable {
   @Parameters(
       paramLabel = "REV",
       converter = Converters.Count.class,
-      description = "The oldest revision that stays readable.")
+      description = "Oldest revision that remains readable.")
   long revision;
 
-  @Option(names = "--physical", description = "Wait until the memory is given back.")
+  @Option(
+      names = "--physical",
+      description = "Wait until the discarded history has been removed from memory.")
   boolean physical;
 
   public CompactCommand(Console console) {

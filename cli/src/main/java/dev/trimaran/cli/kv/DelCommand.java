@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran kv del}. */
 @Command(
     name = "del",
-    description = "Deletes keys, and prints how many.",
+    description = "Deletes keys and prints how many were deleted.",
+    footer = {"", "Examples:", "  trimaran kv del hello", "  trimaran kv del config/ --prefix"},
     mixinStandardHelpOptions = true)
 public final class DelCommand implements Runnable {
 

@@ -11,7 +11,7 @@ final class DelOptions {
 
   @Mixin KeyRange range = new KeyRange();
 
-  @Option(names = "--prev-kv", description = "Answer with what was deleted.")
+  @Option(names = "--prev-kv", description = "Also print the deleted keys and their values.")
   boolean previous;
 
   EtcdMessage request() {

@@ -15,7 +15,16 @@ import picocli.CommandLine.Option;
 /** {@code trimaran kv get}. */
 @Command(
     name = "get",
-    description = "Reads keys: each key on a line, its value on the next.",
+    description = {
+      "Reads a key or a range of keys.",
+      "Prints each key on one line and its value on the next line."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran kv get hello",
+      "  trimaran kv get config/ --prefix --keys-only"
+    },
     mixinStandardHelpOptions = true)
 public final class GetCommand implements Runnable {
 
@@ -25,7 +34,7 @@ public final class GetCommand implements Runnable {
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--print-value-only", description = "Leave the keys out.")
+  @Option(names = "--print-value-only", description = "Print only the values.")
   boolean valuesOnly;
 
   public GetCommand(Console console) {

@@ -44,34 +44,39 @@ final class GetOptions {
       names = "--limit",
       converter = Converters.Count.class,
       paramLabel = "N",
-      description = "At most N keys; 0 for all.")
+      description = "Maximum number of keys to return, or 0 for no limit (default: 0).")
   long limit;
 
   @Option(
       names = "--rev",
       converter = Converters.Count.class,
       paramLabel = "REV",
-      description = "As of this revision.")
+      description = "Read the keys as they were at this revision (default: the current revision).")
   long revision;
 
   @Option(
       names = "--sort-by",
       paramLabel = "WHAT",
-      description = "create, key, modify, value or version.")
+      description = "Field to sort by: create, key, modify, value or version (default: key).")
   @Nullable SortBy sortBy;
 
-  @Option(names = "--order", paramLabel = "ORDER", description = "ascend or descend.")
+  @Option(
+      names = "--order",
+      paramLabel = "ORDER",
+      description = "Sort order: ascend or descend (default: ascend).")
   @Nullable Order order;
 
-  @Option(names = "--keys-only", description = "Leave the values out.")
+  @Option(names = "--keys-only", description = "Print only the keys.")
   boolean keysOnly;
 
-  @Option(names = "--count-only", description = "Count the keys.")
+  @Option(names = "--count-only", description = "Print only the number of matching keys.")
   boolean countOnly;
 
   @Option(
       names = "--serializable",
-      description = "Answer from one node's state, which may lag behind.")
+      description =
+          "Read from one node's local state, which may be stale, instead of performing a"
+              + " linearizable read.")
   boolean serializable;
 
   EtcdMessage request() {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran kv lease keep-alive}: renews after a third of the lease's time. */
 @Command(
     name = "keep-alive",
-    description = "Keeps a lease alive until Ctrl-C.",
+    description = "Renews a lease repeatedly until you press Ctrl-C.",
+    footer = {"", "Example:", "  trimaran kv lease keep-alive 694d77aa9e38260f"},
     mixinStandardHelpOptions = true)
 final class KeepAliveCommand implements Callable<Integer> {
 
@@ -30,10 +31,10 @@ final class KeepAliveCommand implements Callable<Integer> {
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "ID", description = "The lease (hexadecimal).")
+  @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
   String id = "";
 
-  @Option(names = "--once", description = "Renew once and end.")
+  @Option(names = "--once", description = "Renew the lease once and exit.")
   boolean once;
 
   KeepAliveCommand(Console console) {

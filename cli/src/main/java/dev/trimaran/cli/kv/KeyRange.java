@@ -15,20 +15,22 @@ final class KeyRange {
   /** As the end of a range: no end. */
   private static final byte[] NO_END = {0};
 
-  @Parameters(index = "0", paramLabel = "KEY", description = "The key, or the first of a range.")
+  @Parameters(index = "0", paramLabel = "KEY", description = "Key, or the first key of a range.")
   String key = "";
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "RANGE_END",
-      description = "The first key after the range.")
+      description = "End of the key range. This key itself is excluded.")
   @Nullable String rangeEnd;
 
-  @Option(names = "--prefix", description = "All keys that start with KEY.")
+  @Option(names = "--prefix", description = "Select all keys that start with KEY.")
   boolean prefix;
 
-  @Option(names = "--from-key", description = "All keys from KEY on.")
+  @Option(
+      names = "--from-key",
+      description = "Select all keys that are greater than or equal to KEY.")
   boolean fromKey;
 
   /** The range's first key; the smallest key of all when none was given. */
@@ -43,8 +45,8 @@ final class KeyRange {
       throw new CliError(
           ExitCode.USAGE,
           "USAGE",
-          "--prefix, --from-key and RANGE_END each say where the range ends",
-          "give one of them");
+          "--prefix, --from-key and RANGE_END cannot be combined",
+          "specify only one of them");
     }
     if (rangeEnd != null) {
       return rangeEnd.getBytes(UTF_8);

@@ -5,6 +5,10 @@ import picocli.CommandLine.Command;
 /** {@code trimaran kv}; the verbs are commands of their own. */
 @Command(
     name = "kv",
-    description = "Keys and values, over the etcd v3 protocol: of Trimaran and of etcd.",
+    description = {
+      "Reads, writes and watches keys in the key-value store.",
+      "These subcommands use the etcd v3 protocol, so they also work with etcd."
+    },
+    footer = {"", "Examples:", "  trimaran kv put hello world", "  trimaran kv get hello"},
     mixinStandardHelpOptions = true)
 public final class KvCommand {}

@@ -5,6 +5,12 @@ import picocli.CommandLine.Command;
 /** {@code trimaran kv lease}; the verbs are commands of their own. */
 @Command(
     name = "lease",
-    description = "Leases: keys that vanish when their owner does.",
+    description = "Manages leases, which delete their keys when they expire.",
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran kv lease grant 60",
+      "  trimaran kv put session alive --lease 694d77aa9e38260f"
+    },
     mixinStandardHelpOptions = true)
 public final class LeaseCommand {}

@@ -44,13 +44,18 @@ abstract sealed class LeaseVerb implements Runnable {
   }
 
   /** {@code trimaran kv lease grant}. */
-  @Command(name = "grant", description = "Grants a lease.", mixinStandardHelpOptions = true)
+  @Command(
+      name = "grant",
+      description = "Creates a lease and prints its ID.",
+      footer = {"", "Example:", "  trimaran kv lease grant 60"},
+      mixinStandardHelpOptions = true)
   static final class Grant extends LeaseVerb {
 
     @Parameters(
         paramLabel = "TTL",
         converter = Converters.WholeSeconds.class,
-        description = "Seconds it lives without being kept alive.")
+        description =
+            "Time to live, in seconds. The lease expires unless it is renewed within this time.")
     long ttl;
 
     Grant(Console console) {
@@ -76,11 +81,12 @@ abstract sealed class LeaseVerb implements Runnable {
   /** {@code trimaran kv lease revoke}. */
   @Command(
       name = "revoke",
-      description = "Ends a lease; its keys are deleted.",
+      description = "Revokes a lease and deletes the keys attached to it.",
+      footer = {"", "Example:", "  trimaran kv lease revoke 694d77aa9e38260f"},
       mixinStandardHelpOptions = true)
   static final class Revoke extends LeaseVerb {
 
-    @Parameters(paramLabel = "ID", description = "The lease (hexadecimal).")
+    @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
     String id = "";
 
     Revoke(Console console) {
@@ -98,14 +104,15 @@ abstract sealed class LeaseVerb implements Runnable {
   /** {@code trimaran kv lease timetolive}. */
   @Command(
       name = "timetolive",
-      description = "Says how long a lease has left.",
+      description = "Prints the remaining time to live of a lease.",
+      footer = {"", "Example:", "  trimaran kv lease timetolive 694d77aa9e38260f --keys"},
       mixinStandardHelpOptions = true)
   static final class TimeToLive extends LeaseVerb {
 
-    @Parameters(paramLabel = "ID", description = "The lease (hexadecimal).")
+    @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
     String id = "";
 
-    @Option(names = "--keys", description = "List the keys that hang on it.")
+    @Option(names = "--keys", description = "Also list the keys attached to the lease.")
     boolean keys;
 
     TimeToLive(Console console) {
@@ -154,7 +161,11 @@ abstract sealed class LeaseVerb implements Runnable {
   }
 
   /** {@code trimaran kv lease list}. */
-  @Command(name = "list", description = "Lists the leases.", mixinStandardHelpOptions = true)
+  @Command(
+      name = "list",
+      description = "Lists the IDs of all leases.",
+      footer = {"", "Example:", "  trimaran kv lease list"},
+      mixinStandardHelpOptions = true)
   static final class ListAll extends LeaseVerb {
 
     ListAll(Console console) {

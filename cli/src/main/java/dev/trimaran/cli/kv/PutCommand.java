@@ -11,7 +11,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code trimaran kv put}. */
-@Command(name = "put", description = "Writes a key.", mixinStandardHelpOptions = true)
+@Command(
+    name = "put",
+    description = "Sets the value of a key.",
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran kv put hello world",
+      "  trimaran kv put config/app < app.json"
+    },
+    mixinStandardHelpOptions = true)
 public final class PutCommand implements Runnable {
 
   private final Console console;

@@ -14,30 +14,30 @@ import picocli.CommandLine.Parameters;
 @Command(name = "put")
 final class PutOptions {
 
-  @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
+  @Parameters(index = "0", paramLabel = "KEY", description = "Key to write.")
   String key = "";
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "VALUE",
-      description = "The value; read from standard input when it is not given.")
+      description = "Value to store (default: read from standard input).")
   @Nullable String value;
 
   @Option(
       names = "--lease",
       paramLabel = "ID",
       defaultValue = "0",
-      description = "Hang the key on this lease (hexadecimal).")
+      description = "Attach the key to the lease with this hexadecimal ID (default: no lease).")
   String lease = "0";
 
-  @Option(names = "--prev-kv", description = "Answer with what the key was before.")
+  @Option(names = "--prev-kv", description = "Also print the previous value of the key.")
   boolean previous;
 
-  @Option(names = "--ignore-value", description = "Keep the value the key has.")
+  @Option(names = "--ignore-value", description = "Keep the key's current value.")
   boolean ignoreValue;
 
-  @Option(names = "--ignore-lease", description = "Keep the lease the key has.")
+  @Option(names = "--ignore-lease", description = "Keep the key's current lease.")
   boolean ignoreLease;
 
   /**
@@ -51,7 +51,7 @@ final class PutOptions {
             ExitCode.USAGE,
             "USAGE",
             "--ignore-value keeps the current value, so VALUE would not be stored",
-            "leave out one of them");
+            "remove either --ignore-value or VALUE");
       }
 
       bytes = new byte[0];
@@ -83,7 +83,7 @@ final class PutOptions {
       throw new CliError(
           ExitCode.USAGE,
           "USAGE",
-          "'" + text + "' is no lease id: ids are hexadecimal",
+          "'" + text + "' is not a lease ID: lease IDs are hexadecimal",
           "trimaran kv lease list");
     }
   }

@@ -41,7 +41,9 @@ final class ShellWords {
     int end = 0;
     while (end < word.regionEnd()) {
       if (!word.find(end) || word.start() != end) {
-        throw bad("a quote is not closed, or a word goes on behind it: " + line.strip());
+        throw bad(
+            "a quote is not closed, or a closing quote is not followed by a space: "
+                + line.strip());
       }
       words.add(plain(word.group(1)));
       end = word.end();
@@ -70,7 +72,7 @@ final class ShellWords {
       if (!escape.find(next) || escape.start() != next) {
         throw bad(
             text.substring(next, Math.min(next + 2, text.length()))
-                + " is no escape; write \\\\ for a backslash, or use single quotes");
+                + " is not a valid escape; write \\\\ for a backslash, or use single quotes");
       }
       bytes.writeBytes(meant(escape));
       end = escape.end();
@@ -79,7 +81,10 @@ final class ShellWords {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
     } catch (CharacterCodingException _) {
-      throw bad("\"" + text + "\" is not UTF-8; kv put takes such bytes from standard input");
+      throw bad(
+          "\""
+              + text
+              + "\" is not UTF-8; to store binary data, pass it to kv put on standard input");
     }
   }
 
@@ -96,13 +101,13 @@ final class ShellWords {
     String digits = escape.group(4) == null ? escape.group(5) : escape.group(4);
     int letter = Integer.parseUnsignedInt(digits, 16);
     if (!Character.isValidCodePoint(letter) || (letter >= 0xD800 && letter < 0xE000)) {
-      throw bad(escape.group() + " is no character");
+      throw bad(escape.group() + " is not a valid Unicode character");
     }
     return Character.toString(letter).getBytes(UTF_8);
   }
 
   private static CliError bad(String message) {
     return new CliError(
-        ExitCode.USAGE, "USAGE", message, "put a word with blanks in quotes: \"a value\"");
+        ExitCode.USAGE, "USAGE", message, "quote words that contain spaces: \"a value\"");
   }
 }

@@ -19,9 +19,18 @@ import picocli.CommandLine.Option;
 @Command(
     name = "txn",
     description = {
-      "Compares, and does one thing or the other, all at once.",
-      "Without --if, --then and --else it reads standard input as etcdctl does: comparisons, an",
-      "empty line, operations if they hold, an empty line, operations if not, an empty line."
+      "Runs an atomic if-then-else transaction.",
+      "If all comparisons are true, the --then operations run. Otherwise, the --else operations"
+          + " run.",
+      "Without --if, --then and --else, the transaction is read from standard input in etcdctl's"
+          + " format: the comparisons, the success operations and the failure operations, with an"
+          + " empty line after each section."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran kv txn --if 'mod(\"lock\") = \"0\"' --then 'put lock me'",
+      "  trimaran kv txn --interactive"
     },
     mixinStandardHelpOptions = true)
 public final class TxnCommand implements Runnable {
@@ -34,24 +43,29 @@ public final class TxnCommand implements Runnable {
   @Option(
       names = "--if",
       paramLabel = "COMPARE",
-      description = "A comparison, such as 'mod(\"key\") = \"0\"'; may be repeated.")
+      description =
+          "Comparison to evaluate, such as 'mod(\"key\") = \"0\"'. This option can be repeated.")
   List<String> compares = new ArrayList<>();
 
   @Option(
       names = "--then",
       paramLabel = "OPERATION",
-      description = "An operation if all hold, such as 'put key value'; may be repeated.")
+      description =
+          "Operation to run if all comparisons are true, such as 'put key value'. This option can"
+              + " be repeated.")
   List<String> success = new ArrayList<>();
 
   @Option(
       names = "--else",
       paramLabel = "OPERATION",
-      description = "An operation if not, such as 'get key'; may be repeated.")
+      description =
+          "Operation to run if any comparison is false, such as 'get key'. This option can be"
+              + " repeated.")
   List<String> failure = new ArrayList<>();
 
   @Option(
       names = {"-i", "--interactive"},
-      description = "Say what is to be typed next.")
+      description = "Prompt for each section when reading from standard input.")
   boolean interactive;
 
   public TxnCommand(Console console) {
@@ -68,7 +82,7 @@ public final class TxnCommand implements Runnable {
           ExitCode.USAGE,
           "BAD_TXN",
           "the transaction is empty: standard input has no comparison and no operation",
-          "give --if, --then and --else, or check the input");
+          "specify --if, --then and --else, or check the input");
     }
     EtcdMessage request =
         new EtcdMessage()

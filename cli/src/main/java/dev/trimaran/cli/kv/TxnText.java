@@ -33,7 +33,8 @@ final class TxnText {
   static EtcdMessage compare(String line) {
     Matcher matcher = COMPARE.matcher(line);
     if (!matcher.matches()) {
-      throw bad("'" + line.strip() + "' is no comparison; a value with blanks stands in quotes");
+      throw bad(
+          "'" + line.strip() + "' is not a valid comparison; quote values that contain spaces");
     }
     EtcdMessage compare =
         new EtcdMessage()
@@ -47,7 +48,7 @@ final class TxnText {
       case "m", "mod" -> compare.with("target", "MOD").with("mod_revision", number(operand));
       case "val", "value" -> compare.with("target", "VALUE").with("value", operand.getBytes(UTF_8));
       case "lease" -> compare.with("target", "LEASE").with("lease", PutOptions.leaseId(operand));
-      default -> throw bad("'" + matcher.group("target") + "' is nothing that can be compared");
+      default -> throw bad("'" + matcher.group("target") + "' is not a field that can be compared");
     };
   }
 
@@ -57,7 +58,7 @@ final class TxnText {
       case "!=" -> "NOT_EQUAL";
       case "<" -> "LESS";
       case ">" -> "GREATER";
-      default -> throw bad("'" + sign + "' compares nothing");
+      default -> throw bad("'" + sign + "' is not a comparison operator");
     };
   }
 
@@ -79,7 +80,7 @@ final class TxnText {
       case "get" -> operation.with("request_range", parsed(new GetOptions(), rest, line).request());
       case "del" ->
           operation.with("request_delete_range", parsed(new DelOptions(), rest, line).request());
-      default -> throw bad("'" + words.getFirst() + "' is no operation of a transaction");
+      default -> throw bad("'" + words.getFirst() + "' is not a transaction operation");
     };
   }
 
@@ -96,13 +97,13 @@ final class TxnText {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException _) {
-      throw bad("'" + text + "' is no number");
+      throw bad("'" + text + "' is not a number");
     }
   }
 
   private static String operand(String word) {
     if (TYPOGRAPHIC.indexOf(word.charAt(0)) >= 0) {
-      throw bad("the quotes around " + word + " are typographic ones; write \"");
+      throw bad("the quotes around " + word + " are typographic quotes; use \" instead");
     }
     return ShellWords.plain(word);
   }

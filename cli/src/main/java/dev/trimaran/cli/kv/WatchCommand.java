@@ -27,7 +27,11 @@ import picocli.CommandLine.Option;
 /** {@code trimaran kv watch}. */
 @Command(
     name = "watch",
-    description = "Prints changes of keys as they happen, until Ctrl-C; one document each in JSON.",
+    description = {
+      "Prints changes to keys as they happen.",
+      "Runs until you press Ctrl-C. With -o json, each change is printed as a separate document."
+    },
+    footer = {"", "Example:", "  trimaran kv watch config/ --prefix"},
     mixinStandardHelpOptions = true)
 public final class WatchCommand implements Runnable {
 
@@ -43,17 +47,17 @@ public final class WatchCommand implements Runnable {
       names = "--rev",
       converter = Converters.Count.class,
       paramLabel = "REV",
-      description = "Start with this revision.")
+      description = "Revision from which to start watching (default: only new changes).")
   long revision;
 
-  @Option(names = "--prev-kv", description = "Show what each key was before.")
+  @Option(names = "--prev-kv", description = "Also print the previous value of each changed key.")
   boolean previous;
 
   @Option(
       names = "--max-events",
       converter = Converters.Count.class,
       paramLabel = "N",
-      description = "End after N events.")
+      description = "Exit after this many events (default: no limit).")
   long maxEvents = Long.MAX_VALUE;
 
   public WatchCommand(Console console) {
