@@ -14,7 +14,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The demo's keys in the cache. After an error it asks the next node. */
+/** The demo's load on the cache. After an error, it connects to the next node. */
 final class DemoCache implements RecordedLoad.Target {
 
   private static final int PATIENCE_MS = 2_000;
@@ -36,7 +36,8 @@ final class DemoCache implements RecordedLoad.Target {
 
   private synchronized Object ask(Protocol.Command command, String... words) {
     Connection open = client == null ? connect() : client;
-    client = null; // After an error, a late reply could be taken for the reply to the next request.
+    // Drop the connection on error, because a late reply could be mistaken for the next one.
+    client = null;
     try {
       open.sendCommand(command, words);
       Object reply = open.getOne();
@@ -48,7 +49,10 @@ final class DemoCache implements RecordedLoad.Target {
     }
   }
 
-  /** Some reads miss, and one key is hot and grows: the dashboard has something to show. */
+  /**
+   * Writes a key. Also causes some misses and grows one hot key, so that the dashboard has data to
+   * show.
+   */
   @Override
   public void write(int number) {
     int other = ThreadLocalRandom.current().nextInt(number + number / 8 + 1);

@@ -72,7 +72,10 @@ public final class DemoCommand implements Callable<Integer> {
   private @Nullable EventLog log;
   private @Nullable DemoReadModel readModel;
 
-  /** Set by q or a signal. A subcommand may swallow an interrupt, but not this. */
+  /**
+   * Set when the user presses q or a signal arrives. Unlike an interrupt, it cannot be swallowed by
+   * a subcommand.
+   */
   private volatile boolean isEnding;
 
   @Option(
@@ -84,9 +87,9 @@ public final class DemoCommand implements Callable<Integer> {
   int portBase = 2379;
 
   /**
-   * Does nothing yet.
+   * Creates the command.
    *
-   * @param verbs runs the words of another verb, and returns its exit code
+   * @param verbs runs the command line of another subcommand and returns its exit code
    */
   public DemoCommand(Console console, ToIntBiFunction<Console, String[]> verbs) {
     this.console = console;
@@ -114,7 +117,7 @@ public final class DemoCommand implements Callable<Integer> {
       return ExitCode.INTERRUPTED.number();
     } finally {
       try {
-        // A thread of its own, so that Ctrl-C after q cannot interrupt the clean-up.
+        // Use a separate thread, so that Ctrl-C after q cannot interrupt the cleanup.
         CompletableFuture.runAsync(this::cleanUp, task -> Thread.ofPlatform().start(task)).join();
       } finally {
         cleanedUp.complete(null);
@@ -122,7 +125,9 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  /** Starts the nodes. However slow the machine is, it waits until they serve or one has exited. */
+  /**
+   * Starts the nodes and waits, even on a very slow machine, until all are ready or one has exited.
+   */
   private int start() throws IOException, InterruptedException {
     long began = System.nanoTime();
     new Output(console, OutputFormat.table).rewrite("starting " + NODES + " nodes ...");
@@ -224,7 +229,9 @@ public final class DemoCommand implements Callable<Integer> {
     return loads;
   }
 
-  /** Tries until the group exists; an attempt that has timed out may have created it. */
+  /**
+   * Retries until the consumer group exists. An attempt that timed out may already have created it.
+   */
   private void createGroup() {
     int exit = ExitCode.FAILED.number();
     while (!isEnding && exit != 0 && exit != ExitCode.NOT_FOUND.number()) {
@@ -234,7 +241,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  /** Work that fails because the cluster is being removed has nothing to report. */
+  /** Runs a task on a daemon thread, and ignores failures that occur during shutdown. */
   private void inBackground(Runnable work) {
     Runnable quietAtTheEnd =
         () -> {

@@ -17,10 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The demo's events: orders that are placed, paid and shipped, each step the cause of the next. */
+/**
+ * The demo's load on the event store: orders that are placed, paid and shipped. Each event names
+ * the previous step as its cause.
+ */
 record DemoOrders(EventLog log) implements RecordedLoad.Target {
 
-  /** A read model of them. */
+  /** The definition of a read model of the orders. */
   static final String PROJECTION =
       """
       -- projection orders
@@ -32,7 +35,7 @@ record DemoOrders(EventLog log) implements RecordedLoad.Target {
 
   private static final List<String> STEPS = List.of("OrderPlaced", "OrderPaid", "OrderShipped");
 
-  /** The first half of each id; the second is the number. */
+  /** The upper 64 bits of each event ID. The lower 64 bits are the number of the write. */
   private static final long MARK = 0xde30_0000_0000_4000L;
 
   @Override

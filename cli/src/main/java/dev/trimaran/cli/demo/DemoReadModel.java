@@ -35,7 +35,7 @@ final class DemoReadModel implements AutoCloseable {
         stop.acquireUninterruptibly();
         return;
       } catch (RuntimeException _) {
-        // The cluster is too slow or broken just now, or the demo has closed the log to end.
+        // The cluster is slow or unavailable, or the demo has closed the log to shut down.
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
       }
     }

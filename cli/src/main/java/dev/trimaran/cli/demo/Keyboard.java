@@ -11,7 +11,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Single keys of a terminal, without Enter; from a pipe, its letters. */
+/**
+ * Reads single key presses from a terminal without waiting for Enter, or characters from a pipe.
+ */
 final class Keyboard implements AutoCloseable {
 
   private final BlockingQueue<Character> keys = new LinkedBlockingQueue<>();
@@ -31,16 +33,16 @@ final class Keyboard implements AutoCloseable {
         keys.add(Character.toLowerCase((char) key));
       }
     } catch (IOException _) {
-      // Without keys the demo goes on until Ctrl-C.
+      // Without keyboard input, the demo runs until Ctrl-C.
     }
   }
 
-  /** A space when none comes within a second. */
+  /** Returns the next key, or a space if no key is pressed within one second. */
   char next() throws InterruptedException {
     return Objects.requireNonNullElse(keys.poll(1, TimeUnit.SECONDS), ' ');
   }
 
-  /** What it prints; nothing where there is no terminal. */
+  /** Runs {@code stty} and returns its output, or an empty string if there is no terminal. */
   private static String stty(String... words) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "stty \"$@\"", "sh"));
     command.addAll(List.of(words));

@@ -3,15 +3,17 @@ package dev.trimaran.cli.demo;
 import java.time.Duration;
 import java.util.BitSet;
 
-/** Writes numbered things to one system, and remembers which it has acknowledged. */
+/** Writes numbered records to one system and tracks which writes were acknowledged. */
 final class RecordedLoad {
 
-  /** One of the three systems, by its client. Both methods fail by any unchecked exception. */
+  /**
+   * A client of one of the three systems. Both methods report failure with an unchecked exception.
+   */
   interface Target {
 
     void write(int number);
 
-    /** Which of the numbers below {@code end} it has. */
+    /** Returns the numbers below {@code end} that the system has stored. */
     BitSet read(int end);
   }
 
@@ -42,7 +44,7 @@ final class RecordedLoad {
       target.write(number);
       note(number, true);
     } catch (RuntimeException _) {
-      note(number, false); // It may or may not last, and nobody was promised either.
+      note(number, false); // The outcome is unknown, so the write is not checked later.
     }
   }
 
@@ -59,7 +61,7 @@ final class RecordedLoad {
     return errors;
   }
 
-  /** Reads back all that was acknowledged so far, and counts what is missing. */
+  /** Reads back all writes acknowledged so far and returns how many are missing. */
   int lost() {
     BitSet promised;
     synchronized (this) {

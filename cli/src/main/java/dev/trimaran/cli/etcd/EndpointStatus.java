@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** What one endpoint reports of itself, or why it does not. */
+/** The status reported by one endpoint, or the reason why it did not respond. */
 public sealed interface EndpointStatus {
 
-  /** Its status. */
+  /** The endpoint's response to a status request. */
   record Answer(EtcdMessage status) implements EndpointStatus {
 
-    /** The member that it takes for the leader; 0 for none. */
+    /** Returns the ID of the leader known to this endpoint, or 0 if it knows none. */
     public long leader() {
       return status.number("leader");
     }
@@ -27,10 +27,10 @@ public sealed interface EndpointStatus {
     }
   }
 
-  /** Why there is none. */
+  /** A failed status request. */
   record NoAnswer(KvException reason) implements EndpointStatus {}
 
-  /** Asks every endpoint, all at the same time. */
+  /** Requests the status of all endpoints concurrently. */
   static Map<String, EndpointStatus> ofEach(KvClientConfig config) {
     Map<String, CompletableFuture<EndpointStatus>> asked = new LinkedHashMap<>();
     for (String endpoint : config.endpoints()) {

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.etcd;
 
-/** What is called, with its path at the JSON gateway below {@code /v3/}. */
+/** The etcd API methods, each with its path under {@code /v3/} on the JSON gateway. */
 public enum EtcdCall {
   RANGE("kv/range", true),
   PUT("kv/put", false),
@@ -27,7 +27,7 @@ public enum EtcdCall {
     return path;
   }
 
-  /** Whether it may be repeated when its outcome is not known. */
+  /** Returns whether the call can be retried safely when its outcome is unknown. */
   boolean isSafe() {
     return safe;
   }

@@ -8,9 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes calls, one after the other. It asks each endpoint once at its JSON gateway, in turn until
- * one answers; a call that changes something goes to the next only when it is certain that nothing
- * was done. Where there is no gateway, and where only patience helps, it leaves the call to gRPC.
+ * A sequential etcd client. It tries the JSON gateway of each endpoint once, in order, until one
+ * responds. A write moves on to the next endpoint only if it is certain that it was not applied.
+ * The client falls back to gRPC if an endpoint has no gateway, or if reachable endpoints are
+ * temporarily unavailable and the request must be retried until the timeout.
  */
 public final class EtcdClient {
 
@@ -22,9 +23,10 @@ public final class EtcdClient {
   }
 
   /**
-   * Makes a call. The next one goes first to the endpoint that answered.
+   * Sends a request and returns the response. The next call starts with the endpoint that
+   * responded.
    *
-   * @throws KvException when it has failed, or may have
+   * @throws KvException if the call failed or its outcome is unknown
    */
   public EtcdMessage call(EtcdCall call, EtcdMessage request) {
     List<String> endpoints = config.endpoints();
@@ -56,7 +58,7 @@ public final class EtcdClient {
     return GrpcFallback.call(config.withTimeout(rest), call, request);
   }
 
-  /** How long the next endpoint may take, in milliseconds. */
+  /** Returns the timeout for the next attempt, in milliseconds. */
   private int patience(EtcdCall call, long deadline) {
     long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
     boolean isOneOfMany = call.isSafe() && config.endpoints().size() > 1;

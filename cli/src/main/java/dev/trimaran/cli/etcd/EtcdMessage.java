@@ -12,14 +12,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request or response of etcd's API in protobuf's mapping to JSON: fields have the names of the
- * protocol, bytes are in base64, long numbers are strings, and a field that is missing is zero.
+ * An etcd request or response in protobuf's JSON mapping. Fields have their protocol names, bytes
+ * are encoded in Base64, 64-bit numbers are strings, and a missing field has its zero value.
  */
 public final class EtcdMessage {
 
   private final Map<String, @Nullable Object> fields;
 
-  /** An empty one. */
+  /** Creates an empty message. */
   public EtcdMessage() {
     this(new LinkedHashMap<>());
   }
@@ -44,7 +44,7 @@ public final class EtcdMessage {
     throw new IOException("expected a JSON object, but got " + value);
   }
 
-  /** Sets bytes. */
+  /** Sets a bytes field. */
   public EtcdMessage with(String field, byte[] value) {
     return put(field, Base64.getEncoder().encodeToString(value));
   }
@@ -57,7 +57,7 @@ public final class EtcdMessage {
     return put(field, value);
   }
 
-  /** Sets the name of a constant. */
+  /** Sets an enum field to the constant with the given name. */
   public EtcdMessage with(String field, String name) {
     return put(field, name);
   }
@@ -87,7 +87,7 @@ public final class EtcdMessage {
     return Base64.getDecoder().decode(text(field));
   }
 
-  /** A number of up to 64 bits, signed or not. */
+  /** Returns the value of a signed or unsigned integer field of up to 64 bits. */
   public long number(String field) {
     String text = text(field);
     if (text.isEmpty()) {
@@ -105,7 +105,7 @@ public final class EtcdMessage {
     return value == null ? "" : value.toString();
   }
 
-  /** The message in a field; an empty one when there is none. */
+  /** Returns the message in a field, or an empty message if the field is missing. */
   @SuppressWarnings("unchecked")
   public EtcdMessage message(String field) {
     Object value = fields.get(field);

@@ -13,10 +13,10 @@ import java.net.URI;
 import java.net.URL;
 import java.net.UnknownHostException;
 
-/** One attempt at a call: a POST to the JSON gateway of one endpoint. */
+/** One attempt at a call, sent as an HTTP POST to the JSON gateway of one endpoint. */
 final class GatewayRequest {
 
-  /** No gateway answers there, and it is certain that nothing was changed. */
+  /** Thrown if the endpoint has no JSON gateway. The request has certainly changed nothing. */
   static final class NoGateway extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -34,11 +34,11 @@ final class GatewayRequest {
   }
 
   /**
-   * Makes the call.
+   * Sends the request and returns the response.
    *
-   * @param endpoint {@code host:port}
-   * @param millis how long the connection may take, and how long the response
-   * @throws KvException when the call has failed, or may have
+   * @param endpoint the address as {@code host:port}
+   * @param millis the connect timeout and the read timeout
+   * @throws KvException if the call failed or its outcome is unknown
    */
   static EtcdMessage send(String endpoint, EtcdCall call, byte[] body, int millis)
       throws NoGateway {
@@ -54,12 +54,13 @@ final class GatewayRequest {
     http.setInstanceFollowRedirects(false);
     http.setConnectTimeout(millis);
     http.setReadTimeout(millis);
-    // The JDK sends a request again when its connection breaks, but not one whose body is a stream.
+    // The JDK resends a request after a broken connection unless the body is streamed.
     http.setFixedLengthStreamingMode(body.length);
     http.setRequestProperty("Content-Type", "application/json");
     http.setRequestProperty("Connection", "close");
     if (!call.isSafe()) {
-      // A port without a gateway hangs up before it gets the body, so it has changed nothing.
+      // A port without a gateway then closes the connection before it receives the body, so the
+      // write was certainly not applied.
       http.setRequestProperty("Expect", "100-continue");
     }
     return new GatewayRequest(call, http).send(body);
@@ -92,7 +93,7 @@ final class GatewayRequest {
     }
   }
 
-  /** Sends the headers. A call that changes something waits until the server asks for the body. */
+  /** Sends the headers. For a write, also waits for the server's 100 Continue response. */
   private OutputStream begin() throws NoGateway {
     try {
       return connection.getOutputStream();
@@ -103,7 +104,7 @@ final class GatewayRequest {
     }
   }
 
-  /** The connection broke after the body was sent, or while it was. */
+  /** Handles a connection that broke while or after the body was sent. */
   private KvException lost(IOException e) throws NoGateway {
     if (e instanceof SocketTimeoutException) {
       return silence(call.isSafe());
@@ -129,7 +130,7 @@ final class GatewayRequest {
       }
       throw KvException.of(Status.UNKNOWN.withDescription("HTTP status " + status), false);
     }
-    // Messages of a stream are wrapped.
+    // The gateway wraps each message of a streaming call in a result or error field.
     EtcdMessage error = message.isMessage("error") ? message.message("error") : message;
     if (status == OK && !message.has("error")) {
       return message.has("result") ? message.message("result") : message;
@@ -143,7 +144,7 @@ final class GatewayRequest {
   private KvException refusal(EtcdMessage error) throws NoGateway {
     int code = (int) error.number(error.has("grpc_code") ? "grpc_code" : "code");
     String text = error.text(error.has("message") ? "message" : "error");
-    if (text.equals("Not Found")) { // the gateway's own word for a path it has not
+    if (text.equals("Not Found")) { // The gateway's error for an unknown path.
       throw new NoGateway();
     }
     return KvException.of(Status.fromCodeValue(code).withDescription(text), call.isSafe());

@@ -17,7 +17,7 @@ import dev.trimaran.raft.client.etcd.TxnRequest;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes a call over gRPC. */
+/** Sends a request over gRPC when the JSON gateway cannot be used. */
 final class GrpcFallback {
 
   private static final JsonFormat.Printer PRINTER =

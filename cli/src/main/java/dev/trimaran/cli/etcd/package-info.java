@@ -1,14 +1,14 @@
 /**
- * etcd's calls, for verbs that make one or two and end.
+ * A lightweight etcd client for subcommands that send one or two requests and exit.
  *
  * <pre>
- *   a verb ── EtcdClient ─┬─ GatewayRequest ── POST /v3/kv/put {"key":"aw==",...}
- *                         └─ GrpcFallback ──── KvClient, where a port has no gateway
+ *   subcommand ── EtcdClient ─┬─ GatewayRequest ── POST /v3/kv/put {"key":"aw==",...}
+ *                             └─ GrpcFallback ──── KvClient, if the port has no gateway
  * </pre>
  *
- * <p>To load a gRPC client takes several times as long as the rest of a verb. The JSON gateway,
- * which Trimaran has as etcd does, needs only the JDK's own HTTP client. Messages keep the names
- * and the form that they have there ({@link dev.trimaran.cli.etcd.EtcdMessage}).
+ * <p>Loading a gRPC client takes several times as long as the rest of a subcommand. The JSON
+ * gateway, which both Trimaran and etcd provide, needs only the JDK's HTTP client. Messages keep
+ * the field names and encoding of the gateway (see {@link dev.trimaran.cli.etcd.EtcdMessage}).
  */
 @NullMarked
 package dev.trimaran.cli.etcd;

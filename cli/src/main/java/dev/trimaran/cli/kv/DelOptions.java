@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What is deleted, alone or in a transaction. */
+/** The arguments of a delete, as a subcommand or as an operation in a transaction. */
 @Command(name = "del")
 final class DelOptions {
 

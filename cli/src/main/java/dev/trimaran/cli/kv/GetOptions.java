@@ -7,11 +7,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What is read, alone or in a transaction. */
+/** The arguments of a read, as a subcommand or as an operation in a transaction. */
 @Command(name = "get")
 final class GetOptions {
 
-  /** What keys are sorted by. */
+  /** The field by which results are sorted. */
   enum SortBy {
     create("CREATE"),
     key("KEY"),
@@ -26,7 +26,7 @@ final class GetOptions {
     }
   }
 
-  /** Which way. */
+  /** The sort order. */
   enum Order {
     ascend("ASCEND"),
     descend("DESCEND");

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trimaran kv lease keep-alive}: renews after a third of the lease's time. */
+/** {@code trimaran kv lease keep-alive}, which renews the lease after each third of its TTL. */
 @Command(
     name = "keep-alive",
     description = "Renews a lease repeatedly until you press Ctrl-C.",

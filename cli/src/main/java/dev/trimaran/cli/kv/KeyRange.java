@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The keys that a command means: one, a range, those with a prefix, or those from a key on. */
+/**
+ * Selects a single key, a range of keys, all keys with a prefix, or all keys from a given key
+ * onward.
+ */
 final class KeyRange {
 
-  /** As the end of a range: no end. */
+  /** The range end that etcd interprets as unbounded. */
   private static final byte[] NO_END = {0};
 
   @Parameters(index = "0", paramLabel = "KEY", description = "Key, or the first key of a range.")
@@ -33,13 +36,16 @@ final class KeyRange {
       description = "Select all keys that are greater than or equal to KEY.")
   boolean fromKey;
 
-  /** The range's first key; the smallest key of all when none was given. */
+  /** Returns the first key of the range, or the smallest possible key if the range has no start. */
   byte[] start() {
     boolean all = key.isEmpty() && (prefix || fromKey);
     return all ? NO_END : key.getBytes(UTF_8);
   }
 
-  /** The range's end as the protocol writes it: empty for one key, a zero byte for no end. */
+  /**
+   * Returns the protocol's {@code range_end}: empty for a single key, and a zero byte for an
+   * unbounded range.
+   */
   byte[] end() {
     if ((prefix ? 1 : 0) + (fromKey ? 1 : 0) + (rangeEnd != null ? 1 : 0) > 1) {
       throw new CliError(
@@ -61,7 +67,7 @@ final class KeyRange {
     return rangeEnd == null && !prefix && !fromKey;
   }
 
-  /** The smallest key that is larger than every key with the prefix. */
+  /** Returns the smallest key that is greater than every key with the prefix. */
   static byte[] afterPrefix(byte[] prefix) {
     byte[] end = prefix.clone();
     for (int i = end.length - 1; i >= 0; i--) {

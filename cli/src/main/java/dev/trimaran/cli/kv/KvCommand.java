@@ -2,7 +2,7 @@ package dev.trimaran.cli.kv;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran kv}; the verbs are commands of their own. */
+/** {@code trimaran kv}, the parent of the key-value subcommands. */
 @Command(
     name = "kv",
     description = {

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The responses of the key-value service, as trees for programs and as lines for people. */
+/** Formats the responses of the key-value service as structured data and as text. */
 final class KvResponses {
 
   private KvResponses() {}

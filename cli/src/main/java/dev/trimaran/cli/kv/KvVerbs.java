@@ -4,7 +4,7 @@ import dev.trimaran.cli.model.Verb;
 import dev.trimaran.cli.output.Console;
 import java.util.List;
 
-/** The words after {@code kv}. */
+/** The subcommands of {@code trimaran kv}. */
 public final class KvVerbs {
 
   private KvVerbs() {}

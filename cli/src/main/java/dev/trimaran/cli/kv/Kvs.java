@@ -11,12 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Key-values and headers, as trees for programs and as lines for people. */
+/** Formats key-value pairs and response headers as structured data and as text. */
 final class Kvs {
 
   private Kvs() {}
 
-  /** The header of a response. */
+  /** Returns the fields of a response header. */
   static Map<String, Object> header(EtcdMessage response) {
     EtcdMessage header = response.message("header");
     Map<String, Object> data = new LinkedHashMap<>();
@@ -27,7 +27,10 @@ final class Kvs {
     return data;
   }
 
-  /** {@code key}, {@code value} and the numbers; bytes that are no UTF-8 as {@code key_base64}. */
+  /**
+   * Returns the fields of a key-value pair. A key or value that is not valid UTF-8 is returned as
+   * {@code key_base64} or {@code value_base64}.
+   */
   static Map<String, Object> data(EtcdMessage kv) {
     Map<String, Object> data = new LinkedHashMap<>();
     put(data, "key", kv.bytes("key"));
@@ -53,7 +56,7 @@ final class Kvs {
     }
   }
 
-  /** The key on one line, its value on the next, byte for byte. */
+  /** Prints the raw bytes of the key on one line and of the value on the next. */
   static void print(PrintStream out, EtcdMessage kv) {
     line(out, kv.bytes("key"));
     line(out, kv.bytes("value"));

@@ -2,7 +2,7 @@ package dev.trimaran.cli.kv;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran kv lease}; the verbs are commands of their own. */
+/** {@code trimaran kv lease}, the parent of the lease subcommands. */
 @Command(
     name = "lease",
     description = "Manages leases, which delete their keys when they expire.",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs of {@code trimaran kv lease} that ask once. */
+/** The lease subcommands that send a single request. */
 abstract sealed class LeaseVerb implements Runnable {
 
   final Console console;
@@ -38,7 +38,7 @@ abstract sealed class LeaseVerb implements Runnable {
     return data;
   }
 
-  /** A lease id as etcdctl writes it. */
+  /** Formats a lease ID in hexadecimal, as etcdctl does. */
   static String name(long id) {
     return Long.toHexString(id);
   }

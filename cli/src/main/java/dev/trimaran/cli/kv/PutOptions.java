@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is written, alone or in a transaction. */
+/** The arguments of a put, as a subcommand or as an operation in a transaction. */
 @Command(name = "put")
 final class PutOptions {
 
@@ -41,7 +41,9 @@ final class PutOptions {
   boolean ignoreLease;
 
   /**
-   * @param standardInput the value when none was given
+   * Builds the put request.
+   *
+   * @param standardInput supplies the value if the command line has none
    */
   EtcdMessage request(ValueSource standardInput) {
     byte[] bytes;
@@ -69,13 +71,13 @@ final class PutOptions {
         .with("ignore_lease", ignoreLease);
   }
 
-  /** Where a value comes from when the command line has none. */
+  /** Supplies the value when the command line has none. */
   @FunctionalInterface
   interface ValueSource {
     byte[] read();
   }
 
-  /** A lease id as etcdctl writes it, in hexadecimal. */
+  /** Parses a hexadecimal lease ID, as printed by etcdctl. */
   static long leaseId(String text) {
     try {
       return Long.parseUnsignedLong(text, 16);

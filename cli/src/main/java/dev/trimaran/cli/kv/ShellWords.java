@@ -13,13 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Cuts a line into words as etcdctl does. A word that begins with a quote ends with it: 'as it is',
- * or "with the escapes of Go", such as \n and \x41. In every other word quotes and backslashes are
- * letters, so {"a":1} stays what it is.
+ * Splits a line into words as etcdctl does. A word that starts with a quote extends to the matching
+ * quote. Text in single quotes is literal, and text in double quotes can contain Go escapes such as
+ * \n and \x41. In all other words, quotes and backslashes are ordinary characters, so {"a":1} is
+ * left unchanged.
  */
 final class ShellWords {
 
-  /** A word in quotes. */
+  /** The regular expression for a quoted word. */
   static final String QUOTED = "\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*'|`[^`]*`";
 
   private static final Pattern WORD =
@@ -51,7 +52,7 @@ final class ShellWords {
     return words;
   }
 
-  /** A word without its quotes. */
+  /** Removes the quotes around a word and resolves its escapes. */
   static String plain(String word) {
     if (word.startsWith("\"")) {
       return unescaped(word.substring(1, word.length() - 1));

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 
 /**
- * A transaction as text, in etcdctl's words: comparisons such as {@code mod("key") > "0"}, and
- * operations such as {@code put key "a value"}, {@code get key --prefix}, {@code del key}.
+ * Parses a transaction in etcdctl's syntax: comparisons such as {@code mod("key") > "0"}, and
+ * operations such as {@code put key "a value"}, {@code get key --prefix} and {@code del key}.
  */
 final class TxnText {
 
@@ -24,7 +24,7 @@ final class TxnText {
               + ShellWords.QUOTED
               + "|[^\"'`\\s]\\S*)\\s*");
 
-  /** What word processors and some terminals make of a quote. */
+  /** Typographic quotes, which word processors and some terminals substitute for plain quotes. */
   private static final String TYPOGRAPHIC =
       "\u201C\u201D\u201E\u201F\u2018\u2019\u201A\u00AB\u00BB";
 

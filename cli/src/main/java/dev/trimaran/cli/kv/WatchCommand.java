@@ -64,7 +64,7 @@ public final class WatchCommand implements Runnable {
     this.console = console;
   }
 
-  /** What the network's thread hands to the printing one. */
+  /** An item passed from the network thread to the printing thread. */
   private sealed interface QueueItem {
     record Response(WatchResponse response) implements QueueItem {}
 
@@ -106,7 +106,9 @@ public final class WatchCommand implements Runnable {
     }
   }
 
-  /** A full queue holds the stream back, which holds the server back. */
+  /**
+   * Queues the responses. A full queue blocks the stream, which applies backpressure to the server.
+   */
   private record Enqueue(BlockingQueue<QueueItem> queue) implements WatchListener {
 
     @Override

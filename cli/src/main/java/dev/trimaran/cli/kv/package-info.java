@@ -1,4 +1,4 @@
-/** The key-value commands, over the etcd v3 protocol. */
+/** The {@code trimaran kv} subcommands, which use the etcd v3 protocol. */
 @NullMarked
 package dev.trimaran.cli.kv;
 

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.model;
 
-/** A command did not do what it was asked: what, why, and what to do next. */
+/** A failure of a subcommand, with a description and a suggested next step. */
 public final class CliError extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -10,9 +10,11 @@ public final class CliError extends RuntimeException {
   private final String hint;
 
   /**
-   * @param code a stable word for programs, in capitals, such as {@code PORT_TAKEN}
-   * @param message what went wrong and why
-   * @param hint what to do next; empty when there is nothing to say
+   * Creates an error.
+   *
+   * @param code a stable uppercase identifier for scripts, such as {@code PORT_TAKEN}
+   * @param message what failed and why
+   * @param hint what the user should do next, or an empty string
    */
   public CliError(ExitCode exit, String code, String message, String hint) {
     super(message);
@@ -33,12 +35,12 @@ public final class CliError extends RuntimeException {
     return hint;
   }
 
-  /** Whether it is certain that nothing was done. */
+  /** Returns whether it is certain that the operation had no effect. */
   public boolean definite() {
     return !code.equals("INDEFINITE");
   }
 
-  /** The message of an error. */
+  /** Returns the message, or the code if there is no message. */
   public String message() {
     String message = getMessage();
     return message == null ? code : message;

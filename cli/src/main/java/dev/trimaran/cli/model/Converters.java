@@ -38,7 +38,7 @@ public final class Converters {
     }
   }
 
-  /** How long to wait for processes; zero does not wait, and more than a year is a year. */
+  /** A time to wait for processes. Zero means no waiting, and values are capped at one year. */
   public static final class Wait implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {

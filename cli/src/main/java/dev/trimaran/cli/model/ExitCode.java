@@ -1,20 +1,20 @@
 package dev.trimaran.cli.model;
 
-/** The exit codes of the command, the same for every verb; see docs/reference/cli.md. */
+/** The exit codes, which are the same for all subcommands. See docs/reference/cli.md. */
 public enum ExitCode {
-  /** It was done. */
+  /** The operation succeeded. */
   OK(0),
-  /** It was refused or went wrong, and was not done. */
+  /** The operation was rejected or failed, and had no effect. */
   FAILED(1),
-  /** The command line makes no sense. */
+  /** The command line is invalid. */
   USAGE(2),
   /** No endpoint could be reached. */
   UNREACHABLE(3),
-  /** The thing asked for is not there, or is not in the state it must be in. */
+  /** The requested object does not exist or is in the wrong state. */
   NOT_FOUND(4),
-  /** No answer in time: it may or may not have been done. */
+  /** No response arrived in time, so the operation may or may not have taken effect. */
   INDEFINITE(5),
-  /** The caller is not known or not allowed. */
+  /** Authentication failed, or permission was denied. */
   DENIED(6),
   /** Stopped by Ctrl-C. */
   INTERRUPTED(130);

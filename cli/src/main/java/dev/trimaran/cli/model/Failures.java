@@ -10,12 +10,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Describes exceptions of files and connections in words, without the names of Java classes. */
+/** Describes file and connection exceptions for users, without Java class names. */
 public final class Failures {
 
   private Failures() {}
 
-  /** The reason for a failure, taken from its root cause. */
+  /** Returns the reason for a failure, taken from its root cause. */
   public static String reason(Throwable failure) {
     Throwable root = failure;
     boolean isConnecting = root instanceof ConnectException;
@@ -37,7 +37,8 @@ public final class Failures {
   }
 
   /**
-   * As {@link #reason} for an exception of the file system; other messages are already complete.
+   * Returns the {@link #reason} for a file system exception, and the unchanged message for other
+   * exceptions.
    */
   public static String ofFile(IOException failure) {
     return failure instanceof FileSystemException || failure.getMessage() == null

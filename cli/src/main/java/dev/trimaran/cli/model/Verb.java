@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * One word of the command's language, with the words that may follow it. The command object is made
- * when the word is used: looking at one costs more than running it.
+ * A subcommand and its own subcommands. The command object is created only when it is needed,
+ * because picocli's reflection on it takes longer than running it.
  */
 public record Verb(String name, Supplier<Object> command, List<Verb> verbs) {
 

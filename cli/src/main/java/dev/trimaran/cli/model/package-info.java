@@ -1,4 +1,4 @@
-/** The words that all commands share: exit codes, errors, where a cluster's files lie. */
+/** Types shared by all subcommands: exit codes, errors and option converters. */
 @NullMarked
 package dev.trimaran.cli.model;
 
