@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** The question before what cannot be undone. */
 public final class Confirmation {
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not prompt for confirmation.")
   boolean yes;
 
   /**
@@ -26,7 +26,7 @@ public final class Confirmation {
     if (yes) {
       return;
     }
-    console.err().printf("%s Go on? [y/N] ", loss);
+    console.err().printf("%s Continue? [y/N] ", loss);
     console.err().flush();
     String answer;
     try {
@@ -36,7 +36,10 @@ public final class Confirmation {
     }
     if (answer == null || !answer.strip().toLowerCase(Locale.ROOT).startsWith("y")) {
       throw new CliError(
-          ExitCode.FAILED, "NOT_CONFIRMED", "nothing was done", "answer y, or say --yes");
+          ExitCode.FAILED,
+          "NOT_CONFIRMED",
+          "the operation was not confirmed, so nothing was changed",
+          "answer y, or pass --yes");
     }
   }
 }

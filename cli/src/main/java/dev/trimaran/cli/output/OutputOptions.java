@@ -9,7 +9,7 @@ public final class OutputOptions {
       names = {"-o", "--output"},
       defaultValue = "table",
       paramLabel = "FORMAT",
-      description = "How answers and errors are written: table, json or yaml (default: table).")
+      description = "Output format for results and errors: table, json or yaml (default: table).")
   OutputFormat format = OutputFormat.table;
 
   /** Whether the output is text rather than JSON or YAML. */

@@ -33,10 +33,9 @@ final class DatabaseOptions {
       names = "--db",
       paramLabel = "URL",
       required = true,
-      description = {
-        "The database: jdbc:sqlite:FILE, jdbc:h2:FILE or",
-        "jdbc:postgresql://HOST/DATABASE?user=NAME&password=WORD."
-      })
+      description =
+          "JDBC URL of the database: jdbc:sqlite:FILE, jdbc:h2:FILE or"
+              + " jdbc:postgresql://HOST/DATABASE?user=NAME&password=PASSWORD.")
   String url = "";
 
   DataSource source() {
@@ -62,7 +61,7 @@ final class DatabaseOptions {
           ExitCode.NOT_FOUND,
           "NO_DATABASE",
           "there is no database " + file,
-          "trimaran proj run FILE --db URL makes one");
+          "create it with: trimaran proj run FILE --db URL");
     }
   }
 
@@ -83,7 +82,7 @@ final class DatabaseOptions {
           "QUARANTINED",
           String.format(
               Locale.ROOT,
-              "%s lacks events of %d streams in quarantine; the first: %s",
+              "%s is missing the events of %d streams in quarantine; first error: %s",
               name,
               waiting.size(),
               waiting.getFirst().error()),
@@ -128,8 +127,8 @@ final class DatabaseOptions {
               ExitCode.UNREACHABLE,
               "UNREACHABLE",
               message,
-              "start a cluster with trimaran up, or name another with --endpoints");
-      case DENIED -> new CliError(ExitCode.DENIED, "DENIED", message, "name a user by --user");
+              "start a cluster with trimaran up, or select another cluster with --endpoints");
+      case DENIED -> new CliError(ExitCode.DENIED, "DENIED", message, "specify a user with --user");
       case INDEFINITE, INVALID -> new CliError(ExitCode.FAILED, "FAILED", message, "");
     };
   }

@@ -15,7 +15,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran proj explain}. */
 @Command(
     name = "explain",
-    description = "Tells of one projection which tables it has, where it is, and what waits why.",
+    description = "Shows a projection's tables, position and quarantined streams.",
+    footer = {"", "Example:", "  trimaran proj explain balances --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class ExplainCommand implements Runnable {
 
@@ -59,21 +60,22 @@ final class ExplainCommand implements Runnable {
   private void print(PrintStream out, ProjectionState state) {
     out.printf(Locale.ROOT, "%s, version %d%n", state.name(), state.version());
     for (String table : state.tables()) {
-      out.printf(Locale.ROOT, "  %s reads %s_g%d%n", table, table, state.generation());
+      out.printf(Locale.ROOT, "  %s is a view of %s_g%d%n", table, table, state.generation());
     }
-    out.printf(Locale.ROOT, "  all events before position %d are dealt with%n", state.position());
-    out.printf(Locale.ROOT, "  %d effects are still to be delivered%n", state.effects());
+    out.printf(
+        Locale.ROOT, "  all events before position %d have been processed%n", state.position());
+    out.printf(Locale.ROOT, "  %d effects are waiting to be delivered%n", state.effects());
     if (state.quarantined().isEmpty()) {
       out.println("  no stream is in quarantine");
       return;
     }
-    out.println("  streams in quarantine; their events wait from a revision on:");
-    var table = new Table("    STREAM", "REVISION", "BECAUSE");
+    out.println("  streams in quarantine, each with its first unprocessed revision:");
+    var table = new Table("    STREAM", "REVISION", "ERROR");
     state
         .quarantined()
         .forEach(each -> table.row("    " + each.stream(), each.revision(), each.error()));
     table.print(out);
     out.println(
-        "  next: trimaran proj retry FILE STREAM, with --skip to leave out the first event");
+        "  next: trimaran proj retry FILE STREAM (add --skip to skip the event that failed)");
   }
 }

@@ -9,7 +9,7 @@ final class NamedProjection {
 
   @Mixin final DatabaseOptions database = new DatabaseOptions();
 
-  @Parameters(paramLabel = "NAME")
+  @Parameters(paramLabel = "NAME", description = "Name of the projection.")
   String name = "";
 
   /** Where it is; an error when the database does not know it. */

@@ -5,17 +5,23 @@ import picocli.CommandLine.Command;
 /** {@code trimaran proj} without a verb. */
 @Command(
     name = "proj",
-    description = "Read models in SQLite, H2 or PostgreSQL that follow the events.",
+    description = {
+      "Manages projections, which build SQL read models from events.",
+      "The read models can be stored in SQLite, H2 or PostgreSQL."
+    },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "A read model is described in SQL:",
+      "A projection is defined in a SQL file such as this balances.sql:",
       "  -- projection balances",
       "  CREATE TABLE {balances} (account VARCHAR PRIMARY KEY, amount BIGINT);",
       "  -- on Opened",
       "  INSERT INTO {balances} VALUES (:account, 0);",
       "  -- on Deposited",
-      "  UPDATE {balances} SET amount = amount + :amount WHERE account = :account;"
+      "  UPDATE {balances} SET amount = amount + :amount WHERE account = :account;",
+      "",
+      "Example:",
+      "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"
     })
 final class ProjectionCommand {}

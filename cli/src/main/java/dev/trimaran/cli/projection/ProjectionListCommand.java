@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran proj list}. */
 @Command(
     name = "list",
-    description = "Prints the projections of a database, and how far each is.",
+    description = "Lists the projections in a database and their positions.",
+    footer = {"", "Example:", "  trimaran proj list --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class ProjectionListCommand implements Runnable {
 

@@ -29,7 +29,11 @@ final class ProjectorOptions {
 
   @Mixin final DatabaseOptions database = new DatabaseOptions();
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "What the read model is, in SQL.")
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description =
+          "SQL file that defines the projection. See trimaran proj --help for the format.")
   Path file = Path.of("");
 
   Projection projection() {
@@ -41,13 +45,13 @@ final class ProjectorOptions {
           ExitCode.FAILED,
           "PROJECTION",
           file + ": " + e.getMessage(),
-          "trimaran proj --help shows what such a file says");
+          "see trimaran proj --help for the format of the file");
     } catch (IOException e) {
       throw new CliError(
           e instanceof FileNotFoundException ? ExitCode.NOT_FOUND : ExitCode.FAILED,
           "NO_FILE",
           String.valueOf(e.getMessage()),
-          "trimaran proj --help shows what such a file says");
+          "see trimaran proj --help for the format of the file");
     }
   }
 

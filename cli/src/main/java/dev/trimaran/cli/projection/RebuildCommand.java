@@ -14,10 +14,11 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "rebuild",
     description = {
-      "Fills the tables of a read model anew from all events, beside those in use, then swaps"
-          + " them.",
-      "Readers notice nothing; when it fails, all stays as it was."
+      "Rebuilds a read model from all events, without downtime.",
+      "New tables are filled while readers keep using the current tables, and are then swapped in."
+          + " If the rebuild fails, the current tables are unchanged."
     },
+    footer = {"", "Example:", "  trimaran proj rebuild balances.sql --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class RebuildCommand implements Runnable {
 
@@ -50,6 +51,6 @@ final class RebuildCommand implements Runnable {
     answers.answer(
         ExplainCommand.data(state),
         String.format(
-            Locale.ROOT, "%s is rebuilt up to position %d", state.name(), state.position()));
+            Locale.ROOT, "%s was rebuilt up to position %d", state.name(), state.position()));
   }
 }

@@ -13,9 +13,12 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "reset",
     description = {
-      "Removes a projection and its tables: it begins anew when it is run again, effects included.",
-      "To fill its tables anew while they are read, take rebuild."
+      "Deletes a projection and its tables.",
+      "If you run the projection again, it starts from the first event and repeats its side"
+          + " effects. To refill the tables while they are in use, run trimaran proj rebuild"
+          + " instead."
     },
+    footer = {"", "Example:", "  trimaran proj reset balances --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class ResetCommand implements Runnable {
 
@@ -36,7 +39,7 @@ final class ResetCommand implements Runnable {
     ProjectionState state = projection.state(); // absent ones are told before anything is asked
     confirmation.require(
         console,
-        "The tables %s of %s will be removed; run again, it has its effects once more."
+        "The tables %s of %s will be deleted. Running the projection again will repeat its side effects."
             .formatted(state.tables(), name));
     if (!DatabaseOptions.told(() -> Projector.reset(database.source(), name))) {
       throw database.absent(name);

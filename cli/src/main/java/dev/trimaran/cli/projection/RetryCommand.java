@@ -16,7 +16,12 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran proj retry}. */
 @Command(
     name = "retry",
-    description = "Deals again, in order, with the events of a stream that is in quarantine.",
+    description = "Reprocesses the events of a quarantined stream in order.",
+    footer = {
+      "",
+      "Example:",
+      "  trimaran proj retry balances.sql account-7 --db jdbc:sqlite:bank.db"
+    },
     mixinStandardHelpOptions = true)
 final class RetryCommand implements Runnable {
 
@@ -26,10 +31,10 @@ final class RetryCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(index = "1", paramLabel = "STREAM")
+  @Parameters(index = "1", paramLabel = "STREAM", description = "Name of the quarantined stream.")
   String stream = "";
 
-  @Option(names = "--skip", description = "Leaves out the event that failed.")
+  @Option(names = "--skip", description = "Skip the event that failed.")
   boolean skip;
 
   RetryCommand(Console console) {
@@ -45,7 +50,9 @@ final class RetryCommand implements Runnable {
           ExitCode.NOT_FOUND,
           "NOT_FOUND",
           "the stream " + stream + " is not in quarantine in " + projection.name(),
-          "trimaran proj explain " + projection.name() + " --db URL lists the streams that are");
+          "list the quarantined streams with: trimaran proj explain "
+              + projection.name()
+              + " --db URL");
     }
     DatabaseOptions.told(() -> {
       try (EventLog log = connection.log()) {

@@ -23,7 +23,11 @@ import picocli.CommandLine.Option;
 /** {@code trimaran proj run}. */
 @Command(
     name = "run",
-    description = "Keeps a read model in step with the events until Ctrl-C, or once up to the end.",
+    description = {
+      "Runs a projection to keep its read model up to date.",
+      "Runs until you press Ctrl-C, unless --once is given."
+    },
+    footer = {"", "Example:", "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class RunCommand implements Runnable {
 
@@ -36,7 +40,7 @@ final class RunCommand implements Runnable {
   @Mixin private final WorkersOption workers = new WorkersOption();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--once", description = "Up to the last event there is now, then end.")
+  @Option(names = "--once", description = "Process the events that exist now, and then exit.")
   boolean once;
 
   RunCommand(Console console) {
@@ -76,7 +80,7 @@ final class RunCommand implements Runnable {
       if (once && failure.filter(Projector::isPermanent).isPresent()) {
         bar.end();
         throw new ProjectionException(
-            name + " cannot go on: " + failure.get().getMessage(), failure.get());
+            name + " cannot continue: " + failure.get().getMessage(), failure.get());
       }
       told = tell(failure, told, answers);
     }
@@ -84,7 +88,7 @@ final class RunCommand implements Runnable {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());
-    answers.answer(data, name + " shows all events before position " + running.position());
+    answers.answer(data, name + " has processed all events before position " + running.position());
     while (!once) {
       var unused = running.await(Long.MAX_VALUE - 1, LOOK);
       told = tell(running.failure(), told, answers);

@@ -12,7 +12,9 @@ final class WorkersOption {
       converter = Range.class,
       paramLabel = "N",
       defaultValue = "1",
-      description = "That share the streams, 1 to 64 (default: 1).")
+      description =
+          "Number of parallel workers among which the streams are divided, from 1 to 64 (default:"
+              + " 1).")
   int count = 1;
 
   /** Rejects a count outside the range before a database is created. */

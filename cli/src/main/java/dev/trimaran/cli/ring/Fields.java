@@ -25,8 +25,8 @@ record Fields(Map<String, Object> data) {
         throw new CliError(
             ExitCode.FAILED,
             "REFUSED",
-            "this server has no ring: it is Redis, or an older Trimaran",
-            "name a node of a cluster by --endpoint or --dir");
+            "this server has no ring: it is Redis or an older release of Trimaran",
+            "select a node of a cache cluster with --endpoint or --dir");
       }
       throw e;
     }

@@ -110,7 +110,7 @@ final class Move {
           }
           RingHealth health = last.health();
           answers.rewrite(
-              health.moving() + " of " + health.vnodes() + " virtual nodes still move ...");
+              health.moving() + " of " + health.vnodes() + " virtual nodes are still moving ...");
           why = health.line();
         } catch (CliError e) {
           why = e.message();
@@ -138,13 +138,13 @@ final class Move {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",
-        "nothing has moved for "
-            + PATIENCE.toSeconds()
-            + " s, and "
+        "the move for "
             + name
-            + " is not done ("
+            + " has made no progress for "
+            + PATIENCE.toSeconds()
+            + " s ("
             + why
             + ")",
-        "the move goes on when it can: see trimaran ring show, and start the nodes that are dead");
+        "the move resumes automatically; check trimaran ring show, and restart any dead nodes");
   }
 }

@@ -27,7 +27,9 @@ abstract sealed class RingChange implements Callable<Integer> {
   @Mixin final CacheOptions connection = new CacheOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--no-wait", description = "Return at once; the data moves by itself.")
+  @Option(
+      names = "--no-wait",
+      description = "Return immediately and let the data move in the background.")
   boolean noWait;
 
   RingChange(Console console) {
@@ -47,9 +49,11 @@ abstract sealed class RingChange implements Callable<Integer> {
   @Command(
       name = "add",
       description = {
-        "Adds a cache-only node to a local cluster, and waits until it has its share of the data.",
-        "With a name: gives a node that was removed its share again."
+        "Adds a cache-only node to a local cluster.",
+        "Waits until the node has received its share of the data. If NODE is given, that previously"
+            + " removed node rejoins the ring instead."
       },
+      footer = {"", "Examples:", "  trimaran ring add", "  trimaran ring add n4 --no-wait"},
       mixinStandardHelpOptions = true)
   static final class Add extends RingChange {
 
@@ -57,7 +61,9 @@ abstract sealed class RingChange implements Callable<Integer> {
         paramLabel = "[NODE] [-- SERVER_FLAG]",
         arity = "0..*",
         hideParamSyntax = true,
-        description = "A node that was removed; after --, flags for the node that is started.")
+        description =
+            "Name of a previously removed node, if any. Arguments after -- are passed as server"
+                + " flags to the node that is started.")
     List<String> words = List.of();
 
     Add(Console console) {
@@ -75,7 +81,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         throw new CliError(
             ExitCode.USAGE,
             "USAGE",
-            "'" + flags.getFirst() + "' is for a node that this command starts, and it starts none",
+            "'" + flags.getFirst() + "' is a server flag, but this command does not start a node",
             "trimaran ring add " + name);
       }
       Optional<Fields> known = before.node(name);
@@ -104,8 +110,9 @@ abstract sealed class RingChange implements Callable<Integer> {
               new CliError(
                   ExitCode.USAGE,
                   "NOT_LOCAL",
-                  "without a name this starts a node, which it can only in a directory of trimaran up",
-                  "give --dir, or start the node on its machine: trimaran server --name NAME --cache-vnodes "
+                  "a new node can only be started in a local cluster created by trimaran up",
+                  "specify --dir, or start the node on its own machine: trimaran server --name NAME"
+                      + " --cache-vnodes "
                       + ring.vnodes().size()
                       + " --cache-seeds "
                       + ring.nodes().getFirst().text("bus")
@@ -119,7 +126,7 @@ abstract sealed class RingChange implements Callable<Integer> {
       long holds = node.number("in_sets_of");
       String what;
       if (noWait) {
-        what = "its share moves to it: trimaran ring show";
+        what = "its data is moving in the background; see trimaran ring show";
       } else if (ring.vnodes().size() > 1) {
         what =
             "it holds "
@@ -133,7 +140,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         what =
             holds > 0
                 ? "it holds all keys"
-                : "it serves clients, and gets a copy when another node fails";
+                : "it serves clients, and receives a replica if another node fails";
       }
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("added", name);
@@ -154,15 +161,22 @@ abstract sealed class RingChange implements Callable<Integer> {
   /** {@code trimaran ring remove}. */
   @Command(
       name = "remove",
-      description =
-          "Moves all data off a node, and waits for that. A node that is no voter then ends.",
+      description = {
+        "Removes a node from the ring after moving its data.",
+        "Waits until the data has moved to the other nodes. The node then exits, unless it is a"
+            + " voter (a member of the Raft group that stores the ring's ownership table)."
+      },
+      footer = {"", "Example:", "  trimaran ring remove n4"},
       mixinStandardHelpOptions = true)
   static final class Remove extends RingChange {
 
-    @Parameters(paramLabel = "NODE")
+    @Parameters(paramLabel = "NODE", description = "Name of the node to remove.")
     String name = "";
 
-    @Option(names = "--lost", description = "The node is gone for good: give up what only it has.")
+    @Option(
+        names = "--lost",
+        description =
+            "Declare the node permanently lost, and give up any data that has no other replica.")
     boolean lost;
 
     Remove(Console console) {
@@ -188,15 +202,23 @@ abstract sealed class RingChange implements Callable<Integer> {
       data.put("voter", isVoter);
       String done =
           noWait
-              ? name + " leaves the ring; see how far it is: trimaran ring show"
+              ? name + " is leaving the ring; follow the progress with trimaran ring show"
               : "removed "
                   + name
-                  + (lost ? "; what only it had is given up" : "; the other nodes have its data");
-      String duty = lost ? "start it again" : "its process must stay";
+                  + (lost
+                      ? "; data that had no other replica is lost"
+                      : "; the other nodes have its data");
+      String duty = lost ? "start it again" : "keep its process running";
       answers()
           .answer(
               data,
-              isVoter ? done + "\n" + name + " is a voter of the ring's table: " + duty : done);
+              isVoter
+                  ? done
+                      + "\n"
+                      + name
+                      + " is a voter in the Raft group of the ownership table: "
+                      + duty
+                  : done);
       return ExitCode.OK.number();
     }
   }

@@ -5,6 +5,11 @@ import picocli.CommandLine.Command;
 /** {@code trimaran ring}; the verbs are commands of their own. */
 @Command(
     name = "ring",
-    description = "The nodes of the cache's cluster: who holds which keys; adds and removes nodes.",
+    description = {
+      "Inspects the cache cluster, and adds or removes nodes.",
+      "The ring assigns each key to a virtual node (a shard that covers a range of hash slots), and"
+          + " each virtual node to a primary and its replicas."
+    },
+    footer = {"", "Examples:", "  trimaran ring show", "  trimaran ring lookup user:1"},
     mixinStandardHelpOptions = true)
 public final class RingCommand {}

@@ -80,7 +80,7 @@ final class RingPicture {
   }
 
   private Table ranges() {
-    Table table = new Table("SLOTS", "PRIMARY", "COPIES");
+    Table table = new Table("SLOTS", "PRIMARY", "REPLICAS");
     for (RingState.Range range : ring.ranges()) {
       table.row(
           range.firstSlot() + "-" + range.lastSlot(),
@@ -109,7 +109,7 @@ final class RingPicture {
         int before = i;
         Function<Fields, String> copy =
             vnode -> RingState.copies(vnode).stream().skip(before).findFirst().orElse("");
-        table.row("", "copy", line(line, signs, copy));
+        table.row("", "replica", line(line, signs, copy));
       }
     }
     table.print(out);

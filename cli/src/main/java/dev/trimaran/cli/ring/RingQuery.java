@@ -32,11 +32,14 @@ abstract sealed class RingQuery implements Runnable {
   /** {@code trimaran ring show}. */
   @Command(
       name = "show",
-      description = "The nodes, their shares of the data, and who holds which slots.",
+      description = "Shows the nodes and the hash slots that each node holds.",
+      footer = {"", "Example:", "  trimaran ring show --ranges"},
       mixinStandardHelpOptions = true)
   static final class Show extends RingQuery {
 
-    @Option(names = "--ranges", description = "List all ranges of slots, in place of the map.")
+    @Option(
+        names = "--ranges",
+        description = "List every slot range instead of drawing a compact map.")
     boolean ranges;
 
     Show(Console console) {
@@ -53,11 +56,12 @@ abstract sealed class RingQuery implements Runnable {
   /** {@code trimaran ring lookup}. */
   @Command(
       name = "lookup",
-      description = "Where a key lives, whether or not it exists.",
+      description = "Shows the hash slot, primary and replicas of a key.",
+      footer = {"", "Example:", "  trimaran ring lookup user:1"},
       mixinStandardHelpOptions = true)
   static final class Lookup extends RingQuery {
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "Key to locate. The key does not have to exist.")
     String key = "";
 
     Lookup(Console console) {
@@ -68,7 +72,7 @@ abstract sealed class RingQuery implements Runnable {
     public void run() {
       Fields place = Fields.ask(connection, List.of("LOOKUP", key));
       Table table =
-          new Table("SLOT", "VNODE", "PRIMARY", "COPIES", "EPOCH")
+          new Table("SLOT", "VNODE", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
                   place.number("slot"),
                   place.number("vnode"),
@@ -82,17 +86,24 @@ abstract sealed class RingQuery implements Runnable {
   /** {@code trimaran ring plan}. */
   @Command(
       name = "plan",
-      description = "What would move if nodes joined or left; it moves nothing.",
+      description = {
+        "Previews how data would move if nodes were added or removed.",
+        "The cluster is not changed."
+      },
+      footer = {"", "Example:", "  trimaran ring plan --add n4 --add n5"},
       mixinStandardHelpOptions = true)
   static final class Plan extends RingQuery {
 
-    @Option(names = "--add", paramLabel = "NAME", description = "A node that joins; repeatable.")
+    @Option(
+        names = "--add",
+        paramLabel = "NAME",
+        description = "Name of a node to add in the preview. This option can be repeated.")
     List<String> added = List.of();
 
     @Option(
         names = "--remove",
         paramLabel = "NAME",
-        description = "A node that leaves; repeatable.")
+        description = "Name of a node to remove in the preview. This option can be repeated.")
     List<String> removed = List.of();
 
     Plan(Console console) {
@@ -123,7 +134,7 @@ abstract sealed class RingQuery implements Runnable {
           plan.number("moved")
               + " of "
               + plan.number("copies")
-              + " copies of virtual nodes would move");
+              + " replicas of virtual nodes would move");
     }
   }
 }

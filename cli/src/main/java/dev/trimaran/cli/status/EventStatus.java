@@ -47,8 +47,8 @@ record EventStatus(
         throw new CliError(
             ExitCode.DENIED,
             "DENIED",
-            "the event store at " + endpoint + " tells its figures to users only",
-            "name a user by --user, its password in " + EventLogin.PASSWORD);
+            "the event store at " + endpoint + " requires authentication to read its metrics",
+            "specify a user with --user and set the password in " + EventLogin.PASSWORD);
       }
       if (!answer.body().contains(PREFIX)) {
         throw unreachable(
@@ -67,8 +67,8 @@ record EventStatus(
     return new CliError(
         ExitCode.UNREACHABLE,
         "UNREACHABLE",
-        "the event store at " + endpoint + " does not answer: " + why,
-        "see which nodes run: trimaran ps");
+        "the event store at " + endpoint + " does not respond: " + why,
+        "check the nodes with trimaran ps");
   }
 
   /** Reads metrics in Prometheus' text format; what is missing is 0. */

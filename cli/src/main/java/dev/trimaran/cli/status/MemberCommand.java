@@ -5,6 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code trimaran member}; the verbs are commands of their own. */
 @Command(
     name = "member",
-    description = "The members of a cluster.",
+    description = "Shows the members of the key-value cluster.",
+    footer = {"", "Example:", "  trimaran member list"},
     mixinStandardHelpOptions = true)
 public final class MemberCommand {}

@@ -16,7 +16,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran member list}. */
 @Command(
     name = "list",
-    description = "Lists the members of the cluster.",
+    description = "Lists the members of the cluster and their addresses.",
+    footer = {"", "Example:", "  trimaran member list -o json"},
     mixinStandardHelpOptions = true)
 public final class MemberListCommand implements Runnable {
 

@@ -92,7 +92,7 @@ record OtherMembers(int total, List<Member> members) {
   String line() {
     return "the cluster has "
         + total
-        + " members; not asked: "
+        + " members; not queried: "
         + members.stream().map(Member::toString).collect(Collectors.joining(", "));
   }
 }

@@ -25,8 +25,17 @@ import picocli.CommandLine.Option;
 /** {@code trimaran status}. */
 @Command(
     name = "status",
-    description =
-        "What each node says of itself: leader, term, log, size; of the cache, and of the events.",
+    description = {
+      "Shows the status of each node.",
+      "Prints the leader, term, log index and size of the key-value store. For a local cluster,"
+          + " also prints the status of the cache and the event store."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran status",
+      "  trimaran status --endpoints 127.0.0.1:2379 --watch"
+    },
     mixinStandardHelpOptions = true)
 public final class StatusCommand implements Callable<Integer> {
 
@@ -38,7 +47,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Mixin private final EventLogin login = new EventLogin();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--watch", description = "Again every second until Ctrl-C.")
+  @Option(names = "--watch", description = "Print the status every second until you press Ctrl-C.")
   boolean watch;
 
   public StatusCommand(Console console) {
