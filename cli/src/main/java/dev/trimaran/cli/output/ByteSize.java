@@ -2,12 +2,12 @@ package dev.trimaran.cli.output;
 
 import java.util.Locale;
 
-/** Sizes as people write them. */
+/** Formats byte counts for display. */
 public final class ByteSize {
 
   private ByteSize() {}
 
-  /** Bytes with the unit that leaves the fewest digits before the point. */
+  /** Formats a size with the largest decimal unit that fits, such as {@code 1.5 MB}. */
   public static String text(long bytes) {
     if (bytes < 1000) {
       return bytes + " B";

@@ -10,17 +10,17 @@ import java.io.InputStreamReader;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** The question before what cannot be undone. */
+/** Prompts for confirmation before an irreversible operation. */
 public final class Confirmation {
 
   @Option(names = "--yes", description = "Do not prompt for confirmation.")
   boolean yes;
 
   /**
-   * Returns when it may be done.
+   * Returns normally if the user confirms the operation or has passed {@code --yes}.
    *
-   * @param loss what will be lost, as a sentence
-   * @throws CliError when the answer is not yes, or there is nobody to give one
+   * @param loss a sentence that describes what will be lost
+   * @throws CliError if the user does not confirm, or standard input is closed
    */
   public void require(Console console, String loss) {
     if (yes) {

@@ -4,11 +4,11 @@ import java.io.InputStream;
 import java.io.PrintStream;
 
 /**
- * Where a command writes and reads.
+ * The standard streams of a subcommand.
  *
- * @param in what is typed or piped in
- * @param out data, and nothing else
- * @param err talk: progress, warnings, errors
- * @param terminal whether a person reads {@code err} as it is written
+ * @param in standard input
+ * @param out the stream for results only
+ * @param err the stream for progress messages, warnings and errors
+ * @param terminal whether the CLI runs in an interactive terminal
  */
 public record Console(InputStream in, PrintStream out, PrintStream err, boolean terminal) {}

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a tree of maps, lists, strings, numbers and booleans as one line of JSON. A library would
- * do as well, but loading one takes longer than the rest of a command.
+ * Writes a tree of maps, lists, strings, numbers and booleans as one line of JSON. No library is
+ * used, because loading one takes longer than the rest of a subcommand.
  */
 public final class Json {
 

@@ -12,8 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a document of JSON (RFC 8259) as the tree that {@link Json} writes: maps, lists, strings,
- * numbers, booleans and null. Loading a library takes a verb half its time.
+ * Parses a JSON document (RFC 8259) into the kind of tree that {@link Json} writes: maps, lists,
+ * strings, numbers, booleans and null. No library is used, because loading one would account for
+ * half of a subcommand's run time.
  */
 public final class JsonReader {
 
@@ -28,9 +29,9 @@ public final class JsonReader {
   }
 
   /**
-   * Reads the one document in some UTF-8 bytes.
+   * Parses UTF-8 bytes that contain exactly one JSON document.
    *
-   * @throws IOException when they are something else
+   * @throws IOException if the input is not valid JSON
    */
   public static @Nullable Object read(byte[] utf8) throws IOException {
     JsonReader reader = new JsonReader(utf8);
@@ -41,7 +42,10 @@ public final class JsonReader {
     return value;
   }
 
-  /** The next byte that is no white space, or -1 at the end; it stays to be read. */
+  /**
+   * Skips white space and returns the next byte without consuming it, or -1 at the end of the
+   * input.
+   */
   private int next() {
     while (at < bytes.length) {
       byte b = bytes[at];
@@ -102,7 +106,7 @@ public final class JsonReader {
     return array;
   }
 
-  /** Reads a comma, or the end of an object or array; says whether it was a comma. */
+  /** Consumes a comma or the closing bracket, and returns whether it was a comma. */
   private boolean isFollowed(char end) throws IOException {
     int b = next();
     if (b != ',' && b != end) {
@@ -135,7 +139,7 @@ public final class JsonReader {
     return text;
   }
 
-  /** A string with an escape at the place that was reached. */
+  /** Reads the rest of a string that has an escape at the current position. */
   private String escaped(int from) throws IOException {
     StringBuilder text = new StringBuilder();
     int plain = from;
@@ -191,7 +195,7 @@ public final class JsonReader {
     return value;
   }
 
-  /** A {@link Long} where it is one, else a {@link BigDecimal}. */
+  /** Reads a number as a {@link Long} if possible, and otherwise as a {@link BigDecimal}. */
   private Number number() throws IOException {
     int from = at;
     while (at < bytes.length && "+-.0123456789Ee".indexOf(bytes[at]) >= 0) {

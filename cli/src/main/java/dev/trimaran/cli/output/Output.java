@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Writes the answers of one command in one format. */
+/** Writes the output of a subcommand in the selected format. */
 public final class Output {
 
   private final Console console;
@@ -18,10 +18,10 @@ public final class Output {
   }
 
   /**
-   * Writes one answer.
+   * Writes one result.
    *
-   * @param data maps, lists, strings, numbers, booleans: what programs read
-   * @param text writes what people read
+   * @param data the result for JSON and YAML output, as maps, lists, strings, numbers and booleans
+   * @param text prints the result for text output
    */
   public void answer(Object data, Consumer<PrintStream> text) {
     switch (format) {
@@ -32,19 +32,19 @@ public final class Output {
     console.out().flush();
   }
 
-  /** As {@link #answer(Object, Consumer)} with one line for people. */
+  /** Writes one result whose text form is a single line. */
   public void answer(Object data, String line) {
     answer(data, out -> out.println(line));
   }
 
-  /** Says something about work under way, to a person who watches. */
+  /** Prints a progress message, but only for text output in a terminal. */
   public void progress(String line) {
     if (console.terminal() && format == OutputFormat.table) {
       console.err().println(line);
     }
   }
 
-  /** Writes one line over the last one that was written so, to a person who watches. */
+  /** Overwrites the current progress line, but only for text output in a terminal. */
   public void rewrite(String line) {
     if (console.terminal() && format == OutputFormat.table) {
       console.err().print("\r\u001b[K" + line);
@@ -52,12 +52,12 @@ public final class Output {
     }
   }
 
-  /** Says something that a person should know; never part of the answer. */
+  /** Prints a notice to standard error, in any output format. */
   public void note(String line) {
     console.err().println(line);
   }
 
-  /** Writes an error, to the stream for talk. */
+  /** Writes an error to standard error. */
   public void error(CliError error) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("code", error.code());

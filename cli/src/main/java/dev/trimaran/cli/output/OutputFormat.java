@@ -1,11 +1,11 @@
 package dev.trimaran.cli.output;
 
-/** The forms of an answer. */
+/** The output formats. */
 public enum OutputFormat {
-  /** For people. */
+  /** Human-readable text. */
   table,
-  /** One JSON document a line. */
+  /** One JSON document per line. */
   json,
-  /** One YAML document, each started by {@code ---}. */
+  /** YAML documents, each starting with {@code ---}. */
   yaml
 }

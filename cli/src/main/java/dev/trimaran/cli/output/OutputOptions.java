@@ -2,7 +2,7 @@ package dev.trimaran.cli.output;
 
 import picocli.CommandLine.Option;
 
-/** The option that every command has. */
+/** The {@code --output} option, which subcommands share. */
 public final class OutputOptions {
 
   @Option(
@@ -12,12 +12,12 @@ public final class OutputOptions {
       description = "Output format for results and errors: table, json or yaml (default: table).")
   OutputFormat format = OutputFormat.table;
 
-  /** Whether the output is text rather than JSON or YAML. */
+  /** Returns whether the output is text rather than JSON or YAML. */
   public boolean isForPeople() {
     return format == OutputFormat.table;
   }
 
-  /** The writer of answers in the format that was asked for. */
+  /** Returns a writer for the selected format. */
   public Output on(Console console) {
     return new Output(console, format);
   }

@@ -4,12 +4,12 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Columns, aligned, two spaces apart. */
+/** A text table with left-aligned columns separated by two spaces. */
 public final class Table {
 
   private final List<List<String>> rows = new ArrayList<>();
 
-  /** A table with these column titles. */
+  /** Creates a table with the given column headings. */
   public Table(String... titles) {
     rows.add(List.of(titles));
   }

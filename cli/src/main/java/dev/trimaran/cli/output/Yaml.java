@@ -9,7 +9,7 @@ public final class Yaml {
 
   private Yaml() {}
 
-  /** Ends with a line break. */
+  /** Returns the data as YAML, ending with a line break. */
   public static String write(@Nullable Object data) {
     StringBuilder into = new StringBuilder();
     if (isBlock(data)) {
@@ -48,7 +48,7 @@ public final class Yaml {
     }
   }
 
-  /** The first line of an item stands behind its dash. */
+  /** Appends a list item, starting on the same line as its dash. */
   private static void appendItem(StringBuilder into, @Nullable Object item, int depth) {
     if (isBlock(item)) {
       StringBuilder block = new StringBuilder();

@@ -1,4 +1,4 @@
-/** How answers and errors are written: for people, as JSON, or as YAML. */
+/** Writes results and errors as text, JSON or YAML. */
 @NullMarked
 package dev.trimaran.cli.output;
 

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import picocli.CommandLine.Option;
 
-/** Which database has the read models. */
+/** The {@code --db} option, which selects the database that holds the read models. */
 final class DatabaseOptions {
 
-  /** Databases in a file of this machine; not those in memory or on a server. */
+  /** Matches the JDBC URL of a file database, but not of an in-memory or server database. */
   private static final Pattern FILE =
       Pattern.compile(
           "jdbc:(?:sqlite:(?:file:)?(?<sqlite>[^:?][^?]*)(?:\\?.*)?"
@@ -47,7 +47,9 @@ final class DatabaseOptions {
     return told(() -> Projector.list(source()));
   }
 
-  /** A database that is only looked at is not made: its name may be mistyped. */
+  /**
+   * Fails if the database file does not exist, so that a mistyped name does not create a database.
+   */
   private void requireFile() {
     Matcher named = FILE.matcher(url);
     if (!named.matches()) {
@@ -65,7 +67,7 @@ final class DatabaseOptions {
     }
   }
 
-  /** One of them, by name. */
+  /** Returns the state of the projection with the given name. */
   ProjectionState state(String name) {
     return states().stream()
         .filter(state -> state.name().equals(name))
@@ -73,7 +75,7 @@ final class DatabaseOptions {
         .orElseThrow(() -> absent(name));
   }
 
-  /** To be asked before a read model is told to be up to date: streams may be missing in it. */
+  /** Fails if any stream is in quarantine, because the read model is then incomplete. */
   void requireWhole(String name) {
     List<Quarantined> waiting = state(name).quarantined();
     if (!waiting.isEmpty()) {
@@ -98,12 +100,12 @@ final class DatabaseOptions {
         "trimaran proj list --db " + withoutPassword(url));
   }
 
-  /** What is told ends up in logs. */
+  /** Masks passwords, because error messages often end up in logs. */
   static String withoutPassword(String text) {
     return PASSWORD.matcher(text).replaceAll("$1***");
   }
 
-  /** Does something, and makes what the toolkit says the error to report. */
+  /** Runs {@code work} and converts the toolkit's exceptions to a {@link CliError}. */
   static <T> T told(Callable<T> work) {
     try {
       return work.call();

@@ -4,7 +4,7 @@ import dev.trimaran.events.toolkit.projection.ProjectionState;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** A projection that its database knows by name. */
+/** The arguments that select an existing projection by database and name. */
 final class NamedProjection {
 
   @Mixin final DatabaseOptions database = new DatabaseOptions();
@@ -12,7 +12,9 @@ final class NamedProjection {
   @Parameters(paramLabel = "NAME", description = "Name of the projection.")
   String name = "";
 
-  /** Where it is; an error when the database does not know it. */
+  /**
+   * Returns the state of the projection, or throws an error if the database does not contain it.
+   */
   ProjectionState state() {
     return database.state(name);
   }

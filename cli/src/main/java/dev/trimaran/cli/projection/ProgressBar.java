@@ -5,7 +5,7 @@ import dev.trimaran.events.toolkit.projection.Progress;
 import java.time.Duration;
 import java.util.Locale;
 
-/** One line for a person who watches, written over again and again. */
+/** A progress bar that is redrawn in place on a terminal. */
 final class ProgressBar {
 
   private static final int WIDTH = 30;
@@ -17,7 +17,7 @@ final class ProgressBar {
     this.output = output;
   }
 
-  /** Of something that began where it was shown first. */
+  /** Shows the progress, with the throughput measured from the first position shown. */
   void show(long position, long head, Duration spent) {
     if (first < 0 && position >= 0) {
       first = position;

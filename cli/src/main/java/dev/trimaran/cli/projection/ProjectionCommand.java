@@ -2,7 +2,7 @@ package dev.trimaran.cli.projection;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran proj} without a verb. */
+/** {@code trimaran proj}, the parent of the projection subcommands. */
 @Command(
     name = "proj",
     description = {

@@ -17,10 +17,13 @@ import java.util.logging.Logger;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** A projection that is described in a file, and its database. */
+/** The arguments that select a projection's SQL file and its database. */
 final class ProjectorOptions {
 
-  /** The commands say themselves what does not go on. Held, or the level is lost. */
+  /**
+   * The toolkit's logger, which is turned off because the subcommands report failures themselves.
+   * This reference keeps the logger and its level from being garbage collected.
+   */
   private static final Logger TOOLKIT = Logger.getLogger("dev.trimaran.events.toolkit");
 
   static {

@@ -36,7 +36,7 @@ final class RebuildCommand implements Runnable {
   @Override
   public void run() {
     Projection projection = projector.projection();
-    projector.database.state(projection.name()); // else it would be brought to where nothing is
+    projector.database.state(projection.name()); // Fails if the projection does not exist.
     Output answers = output.on(console);
     var bar = new ProgressBar(answers);
     DatabaseOptions.told(() -> {

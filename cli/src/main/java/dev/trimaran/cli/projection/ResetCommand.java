@@ -36,7 +36,7 @@ final class ResetCommand implements Runnable {
   public void run() {
     DatabaseOptions database = projection.database;
     String name = projection.name;
-    ProjectionState state = projection.state(); // absent ones are told before anything is asked
+    ProjectionState state = projection.state(); // Report a missing projection before prompting.
     confirmation.require(
         console,
         "The tables %s of %s will be deleted. Running the projection again will repeat its side effects."

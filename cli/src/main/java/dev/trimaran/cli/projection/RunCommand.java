@@ -53,7 +53,7 @@ final class RunCommand implements Runnable {
     DatabaseOptions.told(() -> {
       try (EventLog log = connection.log();
           RunningProjection running = projector.projector(log).async(projection, workers.count)) {
-        var stop = new Thread(running::close); // gives the lease back on Ctrl-C
+        var stop = new Thread(running::close); // Releases the lease on Ctrl-C.
         Runtime.getRuntime().addShutdownHook(stop);
         follow(log, running, projection.name());
         Runtime.getRuntime().removeShutdownHook(stop);
@@ -64,9 +64,11 @@ final class RunCommand implements Runnable {
   }
 
   /**
-   * Shows how far it is, and then that it is there.
+   * Shows progress until the projection has caught up. Without {@code --once}, then keeps reporting
+   * failures.
    *
-   * @throws ProjectionException when it is to end and will not get there by itself
+   * @throws ProjectionException if {@code --once} is given and the projection has failed
+   *     permanently
    */
   void follow(EventLog log, RunningProjection running, String name) throws InterruptedException {
     Output answers = output.on(console);
@@ -95,7 +97,9 @@ final class RunCommand implements Runnable {
     }
   }
 
-  /** Says why it does not go on, once for each reason. */
+  /**
+   * Prints the current failure if it differs from the last one printed, and returns its message.
+   */
   private static String tell(Optional<Throwable> failure, String told, Output answers) {
     String now = failure.map(Throwable::getMessage).orElse("");
     if (!now.equals(told)) {

@@ -4,7 +4,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** How many workers fill the tables. */
+/** The {@code --workers} option of a projection. */
 final class WorkersOption {
 
   @Option(

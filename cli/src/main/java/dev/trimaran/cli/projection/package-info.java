@@ -1,6 +1,6 @@
 /**
- * {@code trimaran proj}: read models in a database, from a description in SQL. It is the toolkit
- * with a command line, for those who have no Java around.
+ * The {@code trimaran proj} subcommands, which maintain read models that are defined in SQL files.
+ * They make the toolkit's projections available without writing Java code.
  */
 @NullMarked
 package dev.trimaran.cli.projection;

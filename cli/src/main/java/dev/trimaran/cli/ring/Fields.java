@@ -10,13 +10,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply of {@code RING}, or a part of one.
+ * A reply to {@code RING}, or a nested part of a reply.
  *
- * @param data by names with underscores, as programs read them
+ * @param data the fields, with underscores in their names as in JSON output
  */
 record Fields(Map<String, Object> data) {
 
-  /** Sends {@code RING} with these words. */
+  /** Sends {@code RING} with the given arguments. */
   static Fields ask(CacheOptions connection, List<String> words) {
     try {
       return of(connection.ask(open -> RedisReply.of(open, "RING", words)));
@@ -32,7 +32,7 @@ record Fields(Map<String, Object> data) {
     }
   }
 
-  /** Of names and values in turn. */
+  /** Parses a list of alternating names and values. */
   static Fields of(@Nullable Object reply) {
     Map<String, Object> data = new LinkedHashMap<>();
     List<?> flat = reply instanceof List<?> list ? list : List.of();
@@ -42,7 +42,7 @@ record Fields(Map<String, Object> data) {
     return new Fields(data);
   }
 
-  /** A list in a list is names and values again. */
+  /** Converts a value. A list nested in a list again holds alternating names and values. */
   private static Object value(Object value) {
     return value instanceof List<?> list
         ? list.stream().map(each -> each instanceof List<?> ? of(each).data() : each).toList()
@@ -61,7 +61,7 @@ record Fields(Map<String, Object> data) {
     return list(name).stream().map(String::valueOf).toList();
   }
 
-  @SuppressWarnings("unchecked") // made by value()
+  @SuppressWarnings("unchecked") // value() creates these maps.
   List<Fields> parts(String name) {
     return list(name).stream().map(each -> new Fields((Map<String, Object>) each)).toList();
   }

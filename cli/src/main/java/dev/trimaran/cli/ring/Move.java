@@ -11,7 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Watches the ring while data moves to a node or off it. It waits for as long as anything moves.
+ * Polls the ring while data moves to or from a node. It keeps waiting as long as the move makes
+ * progress.
  */
 final class Move {
 
@@ -28,27 +29,27 @@ final class Move {
     this.answers = answers;
     this.name = name;
     this.last = before;
-    // The node that was asked may be the one that ends.
+    // The node that we are connected to may be the one that exits.
     connection.fallBackTo(before.nodes().stream().map(node -> node.text("plain")).toList());
   }
 
-  /** The ring as it was last seen. */
+  /** Returns the most recently fetched state of the ring. */
   RingState last() {
     return last;
   }
 
   /**
-   * Waits until a process that was just started is in the ring.
+   * Waits until a newly started process has joined the ring.
    *
-   * @param alive fails once that process has ended
-   * @param runBefore the run that the ring had under its name, or 0
+   * @param alive a check that throws if the process has exited
+   * @param runBefore the previous incarnation number of the node in the ring, or 0
    */
   void awaitJoin(Runnable alive, long runBefore) throws InterruptedException {
     await(
         alive, ring -> ring.node(name).filter(node -> node.number("run") > runBefore).isPresent());
   }
 
-  /** Waits until the node holds all that it should. */
+  /** Waits until the node holds all virtual nodes that are planned for it. */
   RingState awaitShare() throws InterruptedException {
     await(
         () -> {}, ring -> ring.node(name).filter(Move::hasItsShare).isPresent() && isSettled(ring));
@@ -61,9 +62,9 @@ final class Move {
   }
 
   /**
-   * Waits until the node holds nothing.
+   * Waits until the node holds no data.
    *
-   * @param ending whether its process is still to end
+   * @param ending returns true while the node's process is expected to exit but has not yet done so
    */
   void awaitEmpty(BooleanSupplier ending) throws InterruptedException {
     await(
@@ -74,14 +75,15 @@ final class Move {
                 && !ending.getAsBoolean());
   }
 
-  /** A voter stays in the ring. */
+  /** Returns whether the node is a voter without data. A removed voter remains in the ring. */
   private static boolean isOut(Fields node) {
     return node.number("voter") == 1 && node.number("in_sets_of") + node.number("planned") == 0;
   }
 
   /**
-   * Whether the ring has a plan for its present nodes, and follows it. What is planned for a node
-   * that is away stays elsewhere until that is back, and is not waited for.
+   * Returns whether the plan covers the current nodes and the data has moved accordingly. If a node
+   * with planned data is down, that data cannot move until the node returns, so pending moves are
+   * not awaited.
    */
   private boolean isSettled(RingState ring) {
     boolean anyAway =
@@ -127,7 +129,10 @@ final class Move {
     }
   }
 
-  /** The table changes with each virtual node that has moved, the keys held while one does. */
+  /**
+   * Returns values that change when a move makes progress: the table version changes after each
+   * virtual node has moved, and the key count changes during a move.
+   */
   private List<Long> progress() {
     return List.of(
         last.reply().number("version"),

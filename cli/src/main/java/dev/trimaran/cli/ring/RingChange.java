@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs that add and remove a node. */
+/** The subcommands that add a node to the ring or remove one. */
 abstract sealed class RingChange implements Callable<Integer> {
 
   private final Console console;
@@ -40,7 +40,7 @@ abstract sealed class RingChange implements Callable<Integer> {
     return output.on(console);
   }
 
-  /** The directory of the cluster, where that is how the command has found it. */
+  /** Returns the local ring if the cluster was selected by its directory. */
   Optional<LocalRing> local() {
     return connection.localDirectory().flatMap(LocalRing::in);
   }

@@ -2,7 +2,7 @@ package dev.trimaran.cli.ring;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran ring}; the verbs are commands of their own. */
+/** {@code trimaran ring}, the parent of the ring subcommands. */
 @Command(
     name = "ring",
     description = {

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The ring for people: its nodes, then its ranges as a list or, where they are many, as a map. */
+/**
+ * Prints the ring as text: a table of nodes, followed by the slot ranges as a list or, if there are
+ * many, as a map.
+ */
 final class RingPicture {
 
   private static final int MOST_LISTED = 16;
@@ -23,7 +26,9 @@ final class RingPicture {
   }
 
   /**
-   * @param listed whether the ranges are listed, however many they are
+   * Prints the ring.
+   *
+   * @param listed whether to list the ranges even if there are many
    */
   void print(PrintStream out, boolean listed) {
     nodes().print(out);
@@ -68,7 +73,7 @@ final class RingPicture {
     return table;
   }
 
-  /** A voter that has left stays in the ring, without data. */
+  /** Returns the state to display. A removed voter remains in the ring without data. */
   private static String state(Fields node) {
     String state = node.text("state");
     if (state.equals("active")) {
@@ -90,7 +95,9 @@ final class RingPicture {
     return table;
   }
 
-  /** One sign for each virtual node: a line of primaries, and below it one for each copy. */
+  /**
+   * Prints one symbol per virtual node, with a row for the primaries and a row for each replica.
+   */
   private void map(PrintStream out) {
     Map<String, String> signs = signs();
     List<Fields> vnodes = ring.vnodes();
@@ -122,7 +129,10 @@ final class RingPicture {
         .collect(Collectors.joining());
   }
 
-  /** The last letters of the names where these differ, else the alphabet. */
+  /**
+   * Assigns a symbol to each node: the last character of its name if these are unique, and
+   * otherwise a letter.
+   */
   private Map<String, String> signs() {
     List<String> names = ring.nodes().stream().map(node -> node.text("name")).toList();
     List<String> ends = names.stream().map(name -> name.substring(name.length() - 1)).toList();

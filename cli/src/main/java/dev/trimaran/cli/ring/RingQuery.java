@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs that change nothing. */
+/** The read-only ring subcommands. */
 abstract sealed class RingQuery implements Runnable {
 
   private final Console console;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The ring as one node sees it: the reply to {@code RING SHOW}. */
+/** The ring as seen by one node, parsed from the reply to {@code RING SHOW}. */
 record RingState(Fields reply) {
 
   static final int SLOTS = 16_384;
 
-  /** Slots that follow each other and have the same holders; both ends belong to it. */
+  /** An inclusive range of consecutive slots that have the same primary and replicas. */
   record Range(int firstSlot, int lastSlot, String primary, List<String> copies) {}
 
   static RingState ask(CacheOptions connection) {
@@ -36,7 +36,7 @@ record RingState(Fields reply) {
     return node.text("health").equals("alive");
   }
 
-  /** The members of a virtual node's set, but for its primary. */
+  /** Returns the in-sync replicas of a virtual node, excluding its primary. */
   static List<String> copies(Fields vnode) {
     return vnode.texts("in_sync").stream()
         .filter(name -> !name.equals(vnode.text("primary")))
@@ -71,7 +71,7 @@ record RingState(Fields reply) {
     return ranges;
   }
 
-  /** What programs read: the reply, and its ranges. */
+  /** Returns the reply and its slot ranges for JSON and YAML output. */
   Map<String, Object> data() {
     List<Map<String, Object>> ranges = new ArrayList<>();
     for (Range range : ranges()) {

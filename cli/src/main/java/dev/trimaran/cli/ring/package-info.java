@@ -1,4 +1,7 @@
-/** The verbs that show and change the ring of a cache's cluster, over the command {@code RING}. */
+/**
+ * The {@code trimaran ring} subcommands, which inspect and change a cache cluster through the
+ * {@code RING} command.
+ */
 @NullMarked
 package dev.trimaran.cli.ring;
 

@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What the caches of a local cluster have answered, or why they have not. */
+/** The status of each cache node of a local cluster, or the reason why it is unavailable. */
 record CacheStatusReport(List<Outcome> outcomes) {
 
-  /** Of one cache. */
+  /** The result of querying one cache node. */
   sealed interface Outcome {}
 
-  /** Its answer. */
+  /** A successful query. */
   record Answer(CacheStatus status) implements Outcome {}
 
-  /** Why there is none. */
+  /** A failed query. */
   record NoAnswer(String endpoint, CliError reason) implements Outcome {}
 
-  /** Asks all at once. */
+  /** Queries all endpoints concurrently. */
   static CacheStatusReport of(List<String> endpoints, Duration timeout) {
     List<CompletableFuture<Outcome>> asked =
         endpoints.stream()
@@ -54,7 +54,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
         .toList();
   }
 
-  /** As the node with the newest table sees it. */
+  /** Returns the ring's health as seen by the node with the newest ownership table. */
   private Optional<RingHealth> ring() {
     return answers().stream()
         .flatMap(status -> status.inRing().stream())
@@ -62,7 +62,10 @@ record CacheStatusReport(List<Outcome> outcomes) {
         .map(CacheStatus.InRing::health);
   }
 
-  /** Adds what programs read; {@code cache} is the first that has answered. */
+  /**
+   * Adds the fields for JSON and YAML output. The field {@code cache} describes the first node that
+   * responded.
+   */
   void describe(Map<String, Object> into) {
     if (!outcomes.isEmpty()) {
       into.put(
@@ -80,7 +83,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
     };
   }
 
-  /** The errors that say why there are no answers. */
+  /** Returns the errors of the failed queries. */
   List<CliError> errors() {
     return outcomes.stream()
         .filter(NoAnswer.class::isInstance)
@@ -88,7 +91,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
         .toList();
   }
 
-  /** What people read. */
+  /** Prints the report as text. */
   void print(PrintStream out) {
     if (outcomes.isEmpty()) {
       return;

@@ -14,12 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the event store of a node says of itself, in numbers: its metrics.
+ * The status of one node's event store, read from its metrics.
  *
- * @param events recorded
- * @param streams there are or were
- * @param committed last committed entry of the log
- * @param applied last entry this node has applied
+ * @param events the number of recorded events
+ * @param streams the number of streams, including deleted streams
+ * @param committed the index of the last committed log entry
+ * @param applied the index of the last entry that this node has applied
  */
 record EventStatus(
     String endpoint,
@@ -34,10 +34,10 @@ record EventStatus(
   private static final String PREFIX = "trimaran_events_";
 
   /**
-   * Asks the event store at {@code host:port}.
+   * Fetches the status of the event store at {@code host:port}.
    *
    * @param credentials {@code user:password}, or empty
-   * @throws CliError when it cannot be asked
+   * @throws CliError if the request fails
    */
   static EventStatus ask(
       String endpoint, Transport transport, String credentials, Duration timeout) {
@@ -71,7 +71,7 @@ record EventStatus(
         "check the nodes with trimaran ps");
   }
 
-  /** Reads metrics in Prometheus' text format; what is missing is 0. */
+  /** Parses metrics in the Prometheus text format. A missing metric is read as 0. */
   static EventStatus of(String endpoint, String text) {
     Map<String, Long> numbers = new HashMap<>();
     for (String line : text.lines().toList()) {
@@ -91,7 +91,7 @@ record EventStatus(
         numbers.getOrDefault("applied_index", 0L));
   }
 
-  /** What programs read. */
+  /** Returns the fields for JSON and YAML output. */
   Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("endpoint", endpoint);

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the event stores of a local cluster have answered.
+ * The status of each event store node of a local cluster.
  *
- * @param answers of the nodes that did
- * @param silent where there was none, and why
+ * @param answers the status of the nodes that responded
+ * @param silent the error for each endpoint that did not respond
  */
 record EventStatusReport(List<EventStatus> answers, Map<String, CliError> silent) {
 
-  /** Asks one after the other. */
+  /** Queries the endpoints sequentially. */
   static EventStatusReport of(
       List<String> endpoints, Transport transport, String credentials, Duration timeout) {
     List<EventStatus> answers = new ArrayList<>();
@@ -38,7 +38,7 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> silent
     return answers.isEmpty() && silent.isEmpty();
   }
 
-  /** What programs read. */
+  /** Returns the fields for JSON and YAML output. */
   List<Map<String, Object>> data() {
     List<Map<String, Object>> data = new ArrayList<>();
     answers.forEach(answer -> data.add(answer.data()));
@@ -47,7 +47,7 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> silent
     return data;
   }
 
-  /** What people read. */
+  /** Prints the report as text. */
   void print(PrintStream out) {
     Table table =
         new Table("EVENT STORE", "LEADER", "TERM", "EVENTS", "STREAMS", "COMMITTED", "APPLIED");

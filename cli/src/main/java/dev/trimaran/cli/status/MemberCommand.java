@@ -2,7 +2,7 @@ package dev.trimaran.cli.status;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran member}; the verbs are commands of their own. */
+/** {@code trimaran member}, the parent of the membership subcommands. */
 @Command(
     name = "member",
     description = "Shows the members of the key-value cluster.",

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The members of a cluster that are not among the endpoints that were asked.
+ * The members of a cluster that are not among the queried endpoints.
  *
  * @param total the number of members of the cluster
  */
@@ -36,7 +36,7 @@ record OtherMembers(int total, List<Member> members) {
   }
 
   /**
-   * Asks a node that has answered for the member list.
+   * Fetches the member list from a node that has responded.
    *
    * @throws KvException if the member list is not available
    */
@@ -77,7 +77,7 @@ record OtherMembers(int total, List<Member> members) {
     return members.stream().map(Member::address).filter(address -> !address.isEmpty()).toList();
   }
 
-  /** The members that remain after all known addresses have been asked. */
+  /** Returns the members that cannot be queried because they have no known address. */
   OtherMembers withoutAddress() {
     return new OtherMembers(
         total, members.stream().filter(member -> member.address().isEmpty()).toList());

@@ -110,9 +110,8 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /**
-   * The default endpoint stands for its whole cluster, so the other members are asked too.
-   * Endpoints that the user has chosen are the only ones asked. Returns the members that remain
-   * unasked.
+   * If the default endpoint is used, also queries the other members of its cluster. If the user
+   * specified endpoints, only those are queried. Returns the members that were not queried.
    */
   private OtherMembers addOtherMembers(Map<String, EndpointStatus> reports) {
     if (connection.isLocal()) {

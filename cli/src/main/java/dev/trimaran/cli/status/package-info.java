@@ -1,4 +1,7 @@
-/** What the members of a cluster say about themselves. */
+/**
+ * The subcommands {@code trimaran status} and {@code trimaran member}, which report the state of a
+ * cluster's nodes.
+ */
 @NullMarked
 package dev.trimaran.cli.status;
 

@@ -1,8 +1,9 @@
 /**
- * {@code trimaran stream}: events over KurrentDB's protocol, of this event store and others.
+ * The {@code trimaran stream} and {@code trimaran sub} subcommands. They use KurrentDB's protocol,
+ * so most of them also work with KurrentDB.
  *
  * <pre>
- *   a verb ── EventOptions (endpoints, user) ── EventClient (a channel to one node) ── stubs
+ *   subcommand ── EventOptions (endpoints, user) ── EventClient (channel to one node) ── stubs
  * </pre>
  */
 @NullMarked
