@@ -24,8 +24,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "append",
     description = {
-      "Appends an event; with --lines one for each line of standard input, all or none.",
-      "Data is that of the command line, else standard input."
+      "Appends events to a stream.",
+      "Appends one event by default. With --lines, appends one event for each line of standard"
+          + " input in a single atomic write."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran stream append order-1 OrderPlaced '{\"total\": 12}'",
+      "  trimaran stream append order-1 ItemAdded --lines < items.jsonl"
     },
     mixinStandardHelpOptions = true)
 final class AppendCommand implements Runnable {
@@ -35,33 +42,44 @@ final class AppendCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(index = "0", paramLabel = "STREAM")
+  @Parameters(
+      index = "0",
+      paramLabel = "STREAM",
+      description = "Name of the stream. It is created if it does not exist.")
   String stream = "";
 
-  @Parameters(index = "1", paramLabel = "TYPE")
+  @Parameters(index = "1", paramLabel = "TYPE", description = "Event type, such as OrderPlaced.")
   String type = "";
 
-  @Parameters(index = "2", paramLabel = "DATA", arity = "0..1")
+  @Parameters(
+      index = "2",
+      paramLabel = "DATA",
+      arity = "0..1",
+      description =
+          "Event data, which must be JSON unless --binary is given (default: read from standard"
+              + " input).")
   @Nullable String data;
 
   @Option(
       names = "--expect",
       paramLabel = "WHAT",
       defaultValue = "any",
-      description = "any, no-stream, exists, or the last revision (default: any).")
+      description =
+          "State that the stream must be in for the append to succeed: any, no-stream, exists, or"
+              + " the revision of its last event (default: any).")
   String expect = "any";
 
   @Option(
       names = "--id",
       converter = Converters.Id.class,
       paramLabel = "UUID",
-      description = "Of the event (default: a random one).")
+      description = "ID of the event (default: a random UUID).")
   @Nullable UUID id;
 
-  @Option(names = "--binary", description = "The data is no JSON.")
+  @Option(names = "--binary", description = "Store the data as binary instead of JSON.")
   boolean binary;
 
-  @Option(names = "--lines", description = "An event for each line of standard input.")
+  @Option(names = "--lines", description = "Append one event for each line of standard input.")
   boolean lines;
 
   AppendCommand(Console console) {
@@ -72,7 +90,10 @@ final class AppendCommand implements Runnable {
   public void run() {
     if (lines && (data != null || id != null)) {
       throw new CliError(
-          ExitCode.USAGE, "USAGE", "--lines goes with neither DATA nor --id", "leave them out");
+          ExitCode.USAGE,
+          "USAGE",
+          "--lines cannot be combined with DATA or --id",
+          "remove DATA and --id, or remove --lines");
     }
     List<AppendReq> messages = new ArrayList<>();
     messages.add(Requests.options(stream, ExpectedVersion.parse(expect)));
@@ -102,12 +123,12 @@ final class AppendCommand implements Runnable {
   private CliError conflict(AppendResp.WrongExpectedVersion wrong) {
     String actual =
         wrong.hasCurrentNoStream()
-            ? "is not there"
+            ? "does not exist"
             : "is at revision " + wrong.getCurrentRevision();
     return new CliError(
         ExitCode.NOT_FOUND,
         "WRONG_EXPECTED_VERSION",
-        "the stream " + stream + " " + actual + ", and --expect is " + expect,
+        "the stream " + stream + " " + actual + ", but --expect is " + expect,
         "read the stream, then try again");
   }
 
@@ -124,7 +145,7 @@ final class AppendCommand implements Runnable {
           ExitCode.USAGE,
           "BAD_TEXT",
           String.valueOf(e.getMessage()),
-          "--binary without --lines takes data as it is");
+          "use --binary without --lines to store the input unchanged");
     }
   }
 }

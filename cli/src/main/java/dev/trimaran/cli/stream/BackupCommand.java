@@ -24,9 +24,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "backup",
     description = {
-      "Copies all events into a directory while the cluster keeps running.",
-      "If the directory holds an earlier backup, only newer events are copied."
+      "Backs up all events while the cluster keeps running.",
+      "If the directory contains an earlier backup, only newer events are copied."
     },
+    footer = {"", "Example:", "  trimaran stream backup --to ./backup"},
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Callable<Integer> {
 
@@ -38,7 +39,11 @@ final class BackupCommand implements Callable<Integer> {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--to", paramLabel = "DIRECTORY", required = true, description = "Where to.")
+  @Option(
+      names = "--to",
+      paramLabel = "DIRECTORY",
+      required = true,
+      description = "Directory to write the backup to.")
   Path to = Path.of("");
 
   private long told = System.nanoTime();

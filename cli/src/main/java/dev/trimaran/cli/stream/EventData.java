@@ -56,8 +56,8 @@ final class EventData {
           throw new CliError(
               ExitCode.USAGE,
               "NO_JSON",
-              place + " is no JSON: " + fault,
-              "write '{\"total\": 12}' with both kinds of quotes, or say --binary for other data");
+              place + " is not valid JSON: " + fault,
+              "quote JSON for the shell, as in '{\"total\": 12}', or pass --binary for other data");
         });
     return ByteString.copyFromUtf8(text);
   }

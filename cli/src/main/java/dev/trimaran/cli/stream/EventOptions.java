@@ -47,30 +47,30 @@ public final class EventOptions {
   @Option(
       names = {"--endpoints", "--endpoint"},
       paramLabel = "HOST:PORT",
-      description = {
-        "Where the event store serves (default: $TRIMARAN_EVENTS_ENDPOINTS, else the cluster in",
-        "--dir, else 127.0.0.1:2113)."
-      })
+      description =
+          "Addresses of the event store, separated by commas (default: $TRIMARAN_EVENTS_ENDPOINTS"
+              + " if set, otherwise the cluster in --dir, otherwise 127.0.0.1:2113).")
   @Nullable List<String> endpoints;
 
   @Option(
       names = "--dir",
       paramLabel = "D",
-      description = "Directory of a local cluster to speak to (default: ./.trimaran).")
+      description = "Directory of the local cluster to connect to (default: ./.trimaran).")
   @Nullable Path directory;
 
   @Mixin final EventLogin login = new EventLogin();
 
-  @Option(names = "--tls", description = "Speak TLS; the JVM's authorities are trusted.")
+  @Option(
+      names = "--tls",
+      description = "Connect with TLS, trusting the JVM's default certificate authorities.")
   boolean tls;
 
   @Option(
       names = "--tls-ca",
       paramLabel = "FILE",
-      description = {
-        "Speak TLS, and trust the certificates in FILE (PEM) alone: of the authority or of the",
-        "nodes (default: $TRIMARAN_EVENTS_TLS_CA; of a local cluster, what trimaran up knows)."
-      })
+      description =
+          "Connect with TLS, trusting only the CA or node certificates in this PEM file (default:"
+              + " $TRIMARAN_EVENTS_TLS_CA; for a local cluster, the file recorded by trimaran up).")
   @Nullable Path authority;
 
   @Option(
@@ -78,7 +78,7 @@ public final class EventOptions {
       converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "5",
-      description = "How long a request may take (default: 5).")
+      description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
   /** The local cluster that is spoken to, if it is one. */
@@ -108,7 +108,7 @@ public final class EventOptions {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "NO_EVENT_STORE",
-          "no local cluster with an event store lives in " + cluster,
+          "there is no local cluster with an event store in " + cluster,
           "start one with: trimaran up --dir " + cluster);
     }
     return Endpoints.of(found);
@@ -180,8 +180,8 @@ public final class EventOptions {
     return new CliError(
         ExitCode.INDEFINITE,
         "INDEFINITE",
-        "no outcome is known, a write may or may not have happened: " + why,
-        "read before you repeat it");
+        "the outcome is unknown, so a write may or may not have happened: " + why,
+        "check whether the write was applied before you retry it");
   }
 
   /** Whether a node sent the failure, rather than that none was reached. */
@@ -303,7 +303,7 @@ public final class EventOptions {
               ExitCode.DENIED,
               "DENIED",
               text,
-              "name a user by --user, its password in " + EventLogin.PASSWORD);
+              "specify a user with --user and set the password in " + EventLogin.PASSWORD);
       default -> new CliError(ExitCode.FAILED, status.getCode().name(), text, "");
     };
   }
@@ -319,10 +319,10 @@ public final class EventOptions {
       return new CliError(
           ExitCode.FAILED,
           "UNAVAILABLE",
-          "the event store cannot do this now: "
+          "the event store is currently unavailable: "
               + failure.getStatus().getDescription()
               + (reason.isEmpty() ? "" : " (" + reason + ")"),
-          "look at trimaran status, then try again");
+          "check trimaran status, then try again");
     }
     Throwable root = TransportErrors.root(failure);
     String why = root == failure ? failure.getStatus().getDescription() : root.getMessage();
@@ -336,10 +336,10 @@ public final class EventOptions {
                 "cannot reach " + addresses + ": " + why,
                 maybeEncrypted
                     ? Service.EVENTS.portHint()
-                        + "; if it speaks TLS, add --tls-ca FILE, or --tls where a public authority has"
-                        + " signed its certificate; else see what runs with trimaran ps"
-                    : "see what runs with trimaran ps, start a cluster with trimaran up, or name"
-                        + " another with --endpoints"));
+                        + "; if it uses TLS, add --tls-ca FILE (or --tls for a certificate from a"
+                        + " public CA); otherwise, check the nodes with trimaran ps"
+                    : "check the nodes with trimaran ps, start a cluster with trimaran up, or"
+                        + " select another cluster with --endpoints"));
   }
 
   private static String word(String kind) {

@@ -39,7 +39,7 @@ record ExpectedVersion(Kind kind, long revision) {
     throw new CliError(
         ExitCode.USAGE,
         "USAGE",
-        "--expect is any, no-stream, exists or a revision from 0, not '" + text + "'",
+        "--expect must be any, no-stream, exists or a revision of 0 or more, not '" + text + "'",
         "--expect any");
   }
 }

@@ -14,10 +14,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "forget",
     description = {
-      "Erases a subject's personal data for ever by deleting its encryption key.",
-      "The subject is the $subject in the metadata of events. The data can never be read again,"
-          + " here or in any backup."
+      "Permanently erases the personal data of a data subject.",
+      "Deletes the subject's encryption key (crypto-shredding). The data can never be read again,"
+          + " either in this cluster or in any backup."
     },
+    footer = {"", "Example:", "  trimaran stream forget customer-42"},
     mixinStandardHelpOptions = true)
 final class ForgetCommand implements Runnable {
 
@@ -27,7 +28,9 @@ final class ForgetCommand implements Runnable {
   @Mixin private final OutputOptions output = new OutputOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
-  @Parameters(paramLabel = "SUBJECT")
+  @Parameters(
+      paramLabel = "SUBJECT",
+      description = "Data subject to erase, as named by $subject in the metadata of events.")
   String subject = "";
 
   ForgetCommand(Console console) {
@@ -36,13 +39,15 @@ final class ForgetCommand implements Runnable {
 
   @Override
   public void run() {
-    confirmation.require(console, "All data of '" + subject + "' will be lost for ever.");
+    confirmation.require(console, "All data of '" + subject + "' will be erased permanently.");
     boolean forgotten = connection.change(client -> client.forget(subject));
     if (!forgotten) {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "NO_SUBJECT",
-          "no key of subject '" + subject + "' is there: it never had data, or is forgotten",
+          "the subject '"
+              + subject
+              + "' has no encryption key: it never had data or has already been erased",
           "");
     }
     output.on(console).answer(Map.of("subject", subject, "forgotten", true), "OK");

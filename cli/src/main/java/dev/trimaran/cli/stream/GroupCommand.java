@@ -29,10 +29,13 @@ abstract sealed class GroupCommand implements Runnable {
   @Mixin final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(index = "0", paramLabel = "STREAM")
+  @Parameters(
+      index = "0",
+      paramLabel = "STREAM",
+      description = "Stream that the consumer group subscribes to, or $all.")
   String stream = "";
 
-  @Parameters(index = "1", paramLabel = "GROUP")
+  @Parameters(index = "1", paramLabel = "GROUP", description = "Name of the consumer group.")
   String group = "";
 
   GroupCommand(Console console) {
@@ -51,7 +54,8 @@ abstract sealed class GroupCommand implements Runnable {
   /** {@code trimaran sub delete}. */
   @Command(
       name = "delete",
-      description = "Removes a group; its consumers are disconnected.",
+      description = "Deletes a consumer group and disconnects its consumers.",
+      footer = {"", "Example:", "  trimaran sub delete orders billing"},
       mixinStandardHelpOptions = true)
   static final class Delete extends GroupCommand {
 
@@ -76,7 +80,11 @@ abstract sealed class GroupCommand implements Runnable {
   /** {@code trimaran sub parked}. */
   @Command(
       name = "parked",
-      description = "Prints the messages that were parked, oldest first.",
+      description = {
+        "Prints the parked messages of a consumer group, oldest first.",
+        "A message is parked when the consumers have failed to process it."
+      },
+      footer = {"", "Example:", "  trimaran sub parked orders billing --max 10"},
       mixinStandardHelpOptions = true)
   static final class Parked extends GroupCommand {
 
@@ -84,7 +92,7 @@ abstract sealed class GroupCommand implements Runnable {
         names = "--max",
         converter = Converters.Count.class,
         paramLabel = "N",
-        description = "Messages at most (default: all).")
+        description = "Maximum number of messages to print (default: all).")
     @Nullable Long most;
 
     Parked(Console console) {
@@ -124,7 +132,8 @@ abstract sealed class GroupCommand implements Runnable {
   /** {@code trimaran sub replay}. */
   @Command(
       name = "replay",
-      description = "Gives parked messages to the consumers again.",
+      description = "Redelivers parked messages to the consumers of a group.",
+      footer = {"", "Example:", "  trimaran sub replay orders billing"},
       mixinStandardHelpOptions = true)
   static final class Replay extends GroupCommand {
 
@@ -132,7 +141,7 @@ abstract sealed class GroupCommand implements Runnable {
         names = "--max",
         converter = Converters.Count.class,
         paramLabel = "N",
-        description = "Only the oldest N (default: all).")
+        description = "Maximum number of messages to redeliver, oldest first (default: all).")
     @Nullable Long most;
 
     Replay(Console console) {
@@ -146,7 +155,7 @@ abstract sealed class GroupCommand implements Runnable {
             ExitCode.USAGE,
             "USAGE",
             "--max is " + most + ", but must be from 1 to " + Integer.MAX_VALUE,
-            "leave out --max to replay all parked messages");
+            "omit --max to replay all parked messages");
       }
       var options = ReplayParkedReq.Options.newBuilder().setGroupName(group);
       if (stream.equals(Requests.ALL)) {

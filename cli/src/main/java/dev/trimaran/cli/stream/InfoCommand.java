@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran stream info}. */
 @Command(
     name = "info",
-    description = "What a stream is: its first and last events, and its metadata.",
+    description = "Shows a stream's first and last revisions and its metadata.",
+    footer = {"", "Example:", "  trimaran stream info order-1"},
     mixinStandardHelpOptions = true)
 final class InfoCommand implements Runnable {
 
@@ -22,7 +23,7 @@ final class InfoCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "STREAM")
+  @Parameters(paramLabel = "STREAM", description = "Name of the stream.")
   String stream = "";
 
   InfoCommand(Console console) {

@@ -48,14 +48,14 @@ final class KeyFile {
         next = SubjectKey.parseDelimitedFrom(in);
       }
       if (next == null) {
-        throw new IOException(path + " is cut short, or no file of keys");
+        throw new IOException(path + " is truncated or is not a key file");
       }
       if (!next.equals(END)) {
         throw new IOException(
             path
                 + " has format version "
                 + (next.getIdLeast() + 1)
-                + ", and this release reads version "
+                + ", but this release reads version "
                 + VERSION
                 + ": read it with the release that wrote it");
       }
@@ -89,12 +89,13 @@ final class KeyFile {
           "KEYS_WOULD_BE_LOST",
           String.format(
               Locale.ROOT,
-              "%s has %d keys that this event store has not, and did not forget; it stays as it is",
+              "%s was not overwritten, because it has %d keys that this event store neither holds"
+                  + " nor has erased",
               path,
               lost),
-          "give them back with: trimaran stream keys --from "
+          "import them with trimaran stream keys --from "
               + path
-              + "; or name another file; or lose them with --force");
+              + ", choose another file, or discard them with --force");
     }
   }
 

@@ -24,8 +24,15 @@ import picocli.CommandLine.Option;
 @Command(
     name = "keys",
     description = {
-      "Writes the keys of all subjects to a file, or gives them back to a restored cluster.",
-      "Backups do not contain the keys. They are wrapped by the master key."
+      "Exports or imports the encryption keys of data subjects.",
+      "Backups do not contain these keys, so export them separately and import them after a"
+          + " restore. The exported keys are encrypted with the master key."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran stream keys --to subjects.keys",
+      "  trimaran stream keys --from subjects.keys --dir ./restored"
     },
     mixinStandardHelpOptions = true)
 final class KeysCommand implements Callable<Integer> {
@@ -40,7 +47,8 @@ final class KeysCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Replace the file even if it has keys that the event store lacks.")
+      description =
+          "Overwrite the export file even if it contains keys that the event store does not have.")
   boolean force;
 
   /** Where they go. */
@@ -48,10 +56,10 @@ final class KeysCommand implements Callable<Integer> {
     @Option(
         names = "--to",
         paramLabel = "FILE",
-        description = "Write; an earlier file is replaced.")
+        description = "Export the keys to this file, replacing an earlier export.")
     @Nullable Path to;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "Read, and give them back.")
+    @Option(names = "--from", paramLabel = "FILE", description = "Import the keys from this file.")
     @Nullable Path from;
   }
 
@@ -91,7 +99,7 @@ final class KeysCommand implements Callable<Integer> {
         .on(console)
         .answer(
             Map.of("file", path.toString(), "subjects", subjects),
-            path + " has the keys of " + subjects + " subjects; remove earlier copies");
+            path + " has the keys of " + subjects + " subjects; delete any earlier exports");
   }
 
   private void read(Path path) throws IOException {
@@ -103,7 +111,7 @@ final class KeysCommand implements Callable<Integer> {
             Map.of("taken", answer.getTaken(), "leftOut", answer.getLeftOut()),
             String.format(
                 Locale.ROOT,
-                "%d keys are there; %d are left out, for their subjects were forgotten here",
+                "%d keys imported; %d skipped because their subjects were erased in this cluster",
                 answer.getTaken(),
                 answer.getLeftOut()));
   }

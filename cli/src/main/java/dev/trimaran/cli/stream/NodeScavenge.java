@@ -68,13 +68,13 @@ record NodeScavenge(
             done,
             segments,
             saved());
-    return trouble.isEmpty() ? line : line + "; waits: " + trouble;
+    return trouble.isEmpty() ? line : line + "; waiting: " + trouble;
   }
 
   /** How it ended, for people. */
   String end(String endpoint) {
     return state.equals(UNREACHABLE)
-        ? endpoint + ": cannot be reached, and does its part when it is back"
+        ? endpoint + ": cannot be reached; it will run the scavenge when it is back"
         : String.format(
             Locale.ROOT, "%s: %s, %s in %.1f s", endpoint, state, saved(), takenMs / 1000.0);
   }
@@ -85,7 +85,7 @@ record NodeScavenge(
   }
 
   private String saved() {
-    return String.format(Locale.ROOT, "%.1f MB given back", savedBytes / 1e6);
+    return String.format(Locale.ROOT, "%.1f MB reclaimed", savedBytes / 1e6);
   }
 
   /** What programs read. */

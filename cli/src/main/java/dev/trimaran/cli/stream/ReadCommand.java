@@ -15,7 +15,16 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran stream read}. */
 @Command(
     name = "read",
-    description = "Prints the events of a stream, or of $all; one document each in JSON.",
+    description = {
+      "Prints the events of a stream.",
+      "With -o json, each event is printed as a separate document."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran stream read order-1",
+      "  trimaran stream read '$all' --backwards --max 10"
+    },
     mixinStandardHelpOptions = true)
 final class ReadCommand implements Runnable {
 
@@ -24,26 +33,32 @@ final class ReadCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "STREAM")
+  @Parameters(
+      paramLabel = "STREAM",
+      description = "Name of the stream, or $all for the events of all streams.")
   String stream = "";
 
   @Option(
       names = "--from",
       paramLabel = "N",
       defaultValue = "-1",
-      description = "First revision, or position of $all (default: the start, or the end).")
+      description =
+          "Revision to start at, or a position if the stream is $all (default: the first event, or"
+              + " the last event with --backwards).")
   long from = -1;
 
   @Option(
       names = "--backwards",
-      description = "Towards the start; of $all what is before the position.")
+      description =
+          "Read from newer to older events. For $all, the event at the --from position is"
+              + " excluded.")
   boolean backwards;
 
   @Option(
       names = "--max",
       converter = Converters.Count.class,
       paramLabel = "N",
-      description = "Events at most (default: all).")
+      description = "Maximum number of events to print (default: all).")
   @Nullable Long most;
 
   /** Whether a backward read has printed the first event of the stream. */

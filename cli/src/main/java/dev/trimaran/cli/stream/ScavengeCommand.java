@@ -20,9 +20,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scavenge",
     description = {
-      "Gives back the space of events that limits and deletions hide, on all nodes, and waits.",
-      "Who stops waiting does not stop the scavenge."
+      "Reclaims the disk space of deleted and expired events.",
+      "Removes the events that deletions and stream limits have hidden, on all nodes, and waits for"
+          + " the result. Interrupting this command does not stop the scavenge."
     },
+    footer = {"", "Examples:", "  trimaran stream scavenge", "  trimaran stream scavenge --stop"},
     mixinStandardHelpOptions = true)
 final class ScavengeCommand implements Runnable {
 
@@ -34,7 +36,7 @@ final class ScavengeCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Option(names = "--no-wait", description = "Only start it.")
+  @Option(names = "--no-wait", description = "Start the scavenge and return immediately.")
   boolean noWait;
 
   @Option(
@@ -42,7 +44,7 @@ final class ScavengeCommand implements Runnable {
       paramLabel = "ID",
       arity = "0..1",
       fallbackValue = "",
-      description = "Stop the one with that id, or the one under way.")
+      description = "Stop the scavenge with this ID, or the running scavenge if no ID is given.")
   @Nullable String stop;
 
   ScavengeCommand(Console console) {
@@ -92,7 +94,7 @@ final class ScavengeCommand implements Runnable {
         throw new CliError(
             ExitCode.FAILED,
             "NOT_TOLD",
-            "the scavenge " + id + " runs, but " + endpoint + " does not say how far it is",
+            "the scavenge " + id + " is running, but " + endpoint + " does not report its progress",
             "read the stream $scavenges-" + id);
       }
       NodeScavenge now = NodeScavenge.of(stats);
@@ -121,7 +123,7 @@ final class ScavengeCommand implements Runnable {
             ExitCode.FAILED,
             "NOT_COMPLETED",
             "the scavenge " + id + " was stopped, or another was started",
-            "start it again: it takes what is left");
+            "start the scavenge again to process the remaining events");
       }
     }
   }

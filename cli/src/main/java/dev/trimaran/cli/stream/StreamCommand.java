@@ -5,7 +5,13 @@ import picocli.CommandLine.Command;
 /** {@code trimaran stream} without a verb. */
 @Command(
     name = "stream",
-    description = "Events: append, read, follow, delete, back up, scavenge.",
+    description = "Appends, reads, deletes and backs up events in the event store.",
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran stream append order-1 OrderPlaced '{\"total\": 12}'",
+      "  trimaran stream read order-1"
+    },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 final class StreamCommand {}

@@ -16,14 +16,16 @@ abstract sealed class StreamDeleteCommand implements Runnable {
   @Mixin final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "STREAM")
+  @Parameters(paramLabel = "STREAM", description = "Name of the stream to delete.")
   String stream = "";
 
   @Option(
       names = "--expect",
       paramLabel = "WHAT",
       defaultValue = "exists",
-      description = "any, no-stream, exists, or the last revision (default: exists).")
+      description =
+          "State that the stream must be in for the deletion to succeed: any, no-stream, exists, or"
+              + " the revision of its last event (default: exists).")
   String expect = "exists";
 
   StreamDeleteCommand(Console console) {
@@ -45,7 +47,11 @@ abstract sealed class StreamDeleteCommand implements Runnable {
   /** {@code trimaran stream delete}. */
   @Command(
       name = "delete",
-      description = "Hides a stream's events; it may be appended to again, its numbers go on.",
+      description = {
+        "Soft-deletes a stream by hiding its events.",
+        "You can append to the stream again, and its revisions continue from the last one."
+      },
+      footer = {"", "Example:", "  trimaran stream delete order-1"},
       mixinStandardHelpOptions = true)
   static final class Delete extends StreamDeleteCommand {
 
@@ -62,7 +68,11 @@ abstract sealed class StreamDeleteCommand implements Runnable {
   /** {@code trimaran stream tombstone}. */
   @Command(
       name = "tombstone",
-      description = "Ends a stream for ever: no event, no name again.",
+      description = {
+        "Permanently deletes a stream.",
+        "Its events can no longer be read, and its name can never be used again."
+      },
+      footer = {"", "Example:", "  trimaran stream tombstone order-1"},
       mixinStandardHelpOptions = true)
   static final class Tombstone extends StreamDeleteCommand {
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 /** {@code trimaran stream list}. */
 @Command(
     name = "list",
-    description = "Prints the names of streams, in the order in which they began.",
+    description = "Lists the names of streams in order of creation.",
+    footer = {"", "Example:", "  trimaran stream list --max 20"},
     mixinStandardHelpOptions = true)
 final class StreamListCommand implements Runnable {
 
@@ -30,10 +31,10 @@ final class StreamListCommand implements Runnable {
       names = "--max",
       converter = Converters.Count.class,
       paramLabel = "N",
-      description = "Streams at most (default: all).")
+      description = "Maximum number of streams to list (default: all).")
   long most = Long.MAX_VALUE;
 
-  @Option(names = "--system", description = "Also those of the system, that begin with $.")
+  @Option(names = "--system", description = "Include system streams, whose names start with $.")
   boolean system;
 
   StreamListCommand(Console console) {

@@ -5,8 +5,16 @@ import picocli.CommandLine.Command;
 /** {@code trimaran sub} without a verb. */
 @Command(
     name = "sub",
-    description =
-        "Persistent subscriptions: groups of consumers that share the events of a stream.",
+    description = {
+      "Manages persistent subscriptions (consumer groups).",
+      "The consumers in a group share the events of a stream."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran sub create orders billing --from start",
+      "  trimaran sub list"
+    },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 final class SubscriptionCommand {}

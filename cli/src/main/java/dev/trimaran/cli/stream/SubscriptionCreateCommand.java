@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran sub create}. */
 @Command(
     name = "create",
-    description = "Makes a group of consumers for a stream, or for $all.",
+    description = "Creates a consumer group for a stream.",
+    footer = {"", "Example:", "  trimaran sub create orders billing --from start"},
     mixinStandardHelpOptions = true)
 final class SubscriptionCreateCommand implements Runnable {
 
@@ -28,17 +29,22 @@ final class SubscriptionCreateCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(index = "0", paramLabel = "STREAM")
+  @Parameters(
+      index = "0",
+      paramLabel = "STREAM",
+      description = "Stream to subscribe to, or $all for the events of all streams.")
   String stream = "";
 
-  @Parameters(index = "1", paramLabel = "GROUP")
+  @Parameters(index = "1", paramLabel = "GROUP", description = "Name of the new consumer group.")
   String group = "";
 
   @Option(
       names = "--from",
       paramLabel = "WHERE",
       defaultValue = "end",
-      description = "start, end, or a revision (position of $all) (default: end).")
+      description =
+          "Where the group starts reading: start, end, or a revision (a position if the stream is"
+              + " $all). The default is end.")
   String from = "end";
 
   @Option(
@@ -46,7 +52,8 @@ final class SubscriptionCreateCommand implements Runnable {
       paramLabel = "NAME",
       defaultValue = "RoundRobin",
       description =
-          "RoundRobin, DispatchToSingle, Pinned, PinnedByCorrelation (default: the first).")
+          "Strategy for distributing events among the consumers: RoundRobin, DispatchToSingle,"
+              + " Pinned or PinnedByCorrelation (default: RoundRobin).")
   String strategy = "RoundRobin";
 
   @Option(
@@ -54,19 +61,21 @@ final class SubscriptionCreateCommand implements Runnable {
       converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "After which a message is tried again (default: 30).")
+      description =
+          "Time after which an unacknowledged message is redelivered, in seconds (default: 30).")
   Duration messageTimeout = Duration.ofSeconds(30);
 
   @Option(
       names = "--max-retries",
       paramLabel = "N",
       defaultValue = "10",
-      description = "After which a message is parked (default: 10).")
+      description = "Number of retries after which a message is parked (default: 10).")
   int retries = 10;
 
   @Option(
       names = "--resolve-links",
-      description = "Give what links lead to, as those of $ce-<category>.")
+      description =
+          "Deliver the events that links point to, for streams of links such as $ce-<category>.")
   boolean resolveLinks;
 
   SubscriptionCreateCommand(Console console) {
@@ -144,7 +153,7 @@ final class SubscriptionCreateCommand implements Runnable {
     throw new CliError(
         ExitCode.USAGE,
         "USAGE",
-        "--from is start, end or a number from 0, not '" + from + "'",
+        "--from must be start, end or a number of 0 or more, not '" + from + "'",
         "--from start");
   }
 }

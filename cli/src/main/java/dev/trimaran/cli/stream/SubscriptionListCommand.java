@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran sub list}. */
 @Command(
     name = "list",
-    description = "Prints the groups, how far each is and what it waits for.",
+    description = "Lists the consumer groups and their progress.",
+    footer = {"", "Example:", "  trimaran sub list"},
     mixinStandardHelpOptions = true)
 final class SubscriptionListCommand implements Runnable {
 

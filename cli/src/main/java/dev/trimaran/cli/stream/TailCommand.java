@@ -14,7 +14,16 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran stream tail}. */
 @Command(
     name = "tail",
-    description = "Prints events as they happen, until Ctrl-C; one document each in JSON.",
+    description = {
+      "Prints new events as they are appended.",
+      "Runs until you press Ctrl-C. With -o json, each event is printed as a separate document."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran stream tail",
+      "  trimaran stream tail order-1 --after -1"
+    },
     mixinStandardHelpOptions = true)
 final class TailCommand implements Runnable {
 
@@ -23,20 +32,25 @@ final class TailCommand implements Runnable {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "STREAM", defaultValue = "$all")
+  @Parameters(
+      paramLabel = "STREAM",
+      defaultValue = "$all",
+      description = "Name of the stream (default: $all, the events of all streams).")
   String stream = "$all";
 
   @Option(
       names = "--after",
       paramLabel = "N",
-      description = "Begin after this revision, or position of $all; -1: with the first event.")
+      description =
+          "Start after this revision, or after this position if the stream is $all. Use -1 to start"
+              + " with the first event (default: only new events).")
   Long after = Long.MIN_VALUE;
 
   @Option(
       names = "--max-events",
       converter = Converters.Count.class,
       paramLabel = "N",
-      description = "End after N events.")
+      description = "Exit after this many events (default: no limit).")
   long maxEvents = Long.MAX_VALUE;
 
   TailCommand(Console console) {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran stream verify}. */
 @Command(
     name = "verify",
-    description = "Reads a whole backup and says whether it is what was written.",
+    description = "Checks that a backup is complete and not corrupt.",
+    footer = {"", "Example:", "  trimaran stream verify ./backup"},
     mixinStandardHelpOptions = true)
 final class VerifyCommand implements Callable<Integer> {
 
@@ -28,7 +29,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Mixin private final OutputOptions output = new OutputOptions();
 
-  @Parameters(paramLabel = "BACKUP", description = "Directory that trimaran stream backup wrote.")
+  @Parameters(paramLabel = "BACKUP", description = "Directory written by trimaran stream backup.")
   Path path = Path.of("");
 
   VerifyCommand(Console console) {
@@ -44,7 +45,7 @@ final class VerifyCommand implements Callable<Integer> {
             ExitCode.NOT_FOUND,
             "NO_BACKUP",
             "there is no backup in " + path,
-            "make one: trimaran stream backup --to " + path);
+            "create one with: trimaran stream backup --to " + path);
       }
       try (BackupReader reader = backup.read()) {
         while (reader.next() != null) {
@@ -55,8 +56,8 @@ final class VerifyCommand implements Callable<Integer> {
         throw new CliError(
             ExitCode.FAILED,
             "BROKEN_OFF",
-            "the backup in " + path + " is sound, but was broken off",
-            "go on with: trimaran stream backup --to " + path);
+            "the backup in " + path + " is not corrupt, but it is incomplete",
+            "resume it with: trimaran stream backup --to " + path);
       }
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("sound", true);
@@ -70,7 +71,7 @@ final class VerifyCommand implements Callable<Integer> {
               data,
               String.format(
                   Locale.ROOT,
-                  "sound: all events up to position %d, %d bytes in %d parts",
+                  "valid: all events up to position %d, %d bytes in %d parts",
                   backup.nextPosition(),
                   backup.bytes(),
                   backup.parts()));

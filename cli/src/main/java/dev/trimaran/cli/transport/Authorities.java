@@ -21,7 +21,7 @@ public final class Authorities {
       context.init(null, of(file), null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JVM has TLS", e);
+      throw new IllegalStateException("the JVM does not support TLS", e);
     }
   }
 
@@ -33,7 +33,7 @@ public final class Authorities {
           ExitCode.USAGE,
           "BAD_AUTHORITY",
           String.valueOf(e.getMessage()),
-          "--tls-ca names a file of certificates in PEM");
+          "--tls-ca must name a PEM file that contains certificates");
     }
   }
 }
