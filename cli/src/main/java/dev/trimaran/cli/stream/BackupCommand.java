@@ -83,7 +83,7 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** Goes on at other nodes, or the same ones again, as long as that brings something. */
+  /** Copies the log. After a connection failure, retries as long as each attempt makes progress. */
   private long transfer(BackupWriter writer, Output answers) throws IOException {
     var transfer = new BackupTransfer(writer, (last, goal) -> tell(answers, last, goal));
     while (true) {

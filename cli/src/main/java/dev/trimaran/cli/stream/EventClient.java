@@ -46,7 +46,7 @@ final class EventClient implements AutoCloseable {
 
   private static final int LARGEST_MESSAGE = 64 << 20;
 
-  /** After so long a node that says nothing is asked whether it is there. */
+  /** Idle time after which a keepalive ping is sent to the node. */
   private static final int KEEP_ALIVE_SECONDS = 20;
 
   private static final int STATS_MS = 250;
@@ -89,7 +89,7 @@ final class EventClient implements AutoCloseable {
   }
 
   /**
-   * Whether a request has left this process. Until then, a failure has certainly changed nothing.
+   * Returns whether a request has been sent. A failure before that has certainly changed nothing.
    */
   boolean hasSent() {
     return sends.hasSent();
@@ -108,15 +108,15 @@ final class EventClient implements AutoCloseable {
     return streams().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Reads until the request's count, within the time limit. */
+  /** Reads up to the request's count of events, subject to the timeout. */
   Iterator<ReadResp> read(ReadReq request) {
     return limited().read(request);
   }
 
   /**
-   * Reads a number of events within the time limit; all events take as long as they take.
+   * Reads a stream. The timeout applies only if the number of events is limited.
    *
-   * @param most null for all
+   * @param most the maximum number of events, or null for all events
    */
   Iterator<ReadResp> read(String stream, long from, boolean backwards, @Nullable Long most) {
     return most == null
@@ -124,12 +124,12 @@ final class EventClient implements AutoCloseable {
         : read(Requests.read(stream, from, backwards, Math.max(0, most)));
   }
 
-  /** Reads for ever. */
+  /** Reads without a timeout. */
   Iterator<ReadResp> follow(ReadReq request) {
     return streams().read(request);
   }
 
-  /** Appends: options first, then events. */
+  /** Sends an append, which consists of an options message followed by the events. */
   AppendResp append(List<AppendReq> messages) {
     var answer = new CompletableFuture<AppendResp>();
     StreamObserver<AppendReq> call =
@@ -186,7 +186,7 @@ final class EventClient implements AutoCloseable {
     return operations().startScavenge(StartScavengeReq.getDefaultInstance());
   }
 
-  /** Stops the scavenge with that id; returns the id. */
+  /** Stops the scavenge with the given ID and returns the ID. */
   String stopScavenge(String id) {
     var options = StopScavengeReq.Options.newBuilder().setScavengeId(id);
     return operations()
@@ -194,21 +194,21 @@ final class EventClient implements AutoCloseable {
         .getScavengeId();
   }
 
-  /** The node's figures, again and again. */
+  /** Returns a continuous stream of the node's statistics. */
   Iterator<StatsResp> stats() {
     return MonitoringGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .stats(StatsReq.newBuilder().setRefreshTimePeriodInMs(STATS_MS).build());
   }
 
-  /** The groups of consumers, which the leader keeps. */
+  /** Returns the stub for persistent subscriptions, which only the leader serves. */
   PersistentSubscriptionsGrpc.PersistentSubscriptionsBlockingStub groups() {
     return PersistentSubscriptionsGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Deletes a subject's key; says whether it had one. */
+  /** Deletes the encryption key of a data subject, and returns whether the key existed. */
   boolean forget(String subject) {
     return SubjectsGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
@@ -217,14 +217,17 @@ final class EventClient implements AutoCloseable {
         .getForgotten();
   }
 
-  /** The keys of all subjects, and without bytes those that were forgotten. */
+  /**
+   * Exports the encryption keys of all data subjects. Erased subjects are included with an empty
+   * key.
+   */
   Iterator<SubjectKey> exportKeys() {
     return SubjectsGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .export(ExportReq.newBuilder().setForgotten(true).build());
   }
 
-  /** Gives subjects their keys back. */
+  /** Imports encryption keys of data subjects. */
   ImportResp importKeys(List<SubjectKey> keys) {
     var answer = new CompletableFuture<ImportResp>();
     StreamObserver<SubjectKey> call =
@@ -236,7 +239,7 @@ final class EventClient implements AutoCloseable {
     return answered(answer);
   }
 
-  /** The log, for a backup; without a time limit. */
+  /** Reads the Raft log for a backup, without a timeout. */
   Iterator<ReadLogResp> log(ReadLogReq request) {
     return BackupGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))

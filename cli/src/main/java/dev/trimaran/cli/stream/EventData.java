@@ -15,24 +15,24 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The data of events, typed or from a file. Events are kept for ever, so what is called JSON has to
- * be JSON.
+ * Reads event data from the command line or standard input. Data declared as JSON is validated,
+ * because an event cannot be corrected after it is stored.
  */
 final class EventData {
 
   private EventData() {}
 
-  /** The data of one event, from the command line. */
+  /** Returns the data of one event given on the command line. */
   static ByteString typed(String text, boolean binary) {
     return binary ? ByteString.copyFromUtf8(text) : json(text, "DATA");
   }
 
-  /** The data of one event. */
+  /** Reads the entire input as the data of one event. */
   static ByteString whole(InputStream in, boolean binary) throws IOException {
     return binary ? ByteString.readFrom(in) : json(String.join("\n", lines(in)), "standard input");
   }
 
-  /** An event for each line; in JSON blank lines are none. */
+  /** Reads one event per line. Blank lines are skipped unless the data is binary. */
   static List<ByteString> eachLine(InputStream in, boolean binary) throws IOException {
     List<String> lines = lines(in);
     List<ByteString> events = new ArrayList<>();
@@ -62,7 +62,9 @@ final class EventData {
     return ByteString.copyFromUtf8(text);
   }
 
-  /** Why a text is not one value of JSON (RFC 8259); empty when it is. */
+  /**
+   * Returns the reason why the text is not a single JSON value (RFC 8259), or empty if it is valid.
+   */
   private static Optional<String> fault(String text) {
     try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
       if (parser.nextToken() == null) {

@@ -29,10 +29,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Which event store a command speaks to: {@code --endpoints}, else the environment's {@code
- * TRIMARAN_EVENTS_ENDPOINTS}, else the cluster in {@code --dir}, else port 2113 of this machine.
- * Whether it is spoken to in clear is known of a local cluster, else said by {@code --tls} or
- * {@code --tls-ca}.
+ * Options for connecting to the event store. The addresses are taken from {@code --endpoints}, the
+ * variable {@code TRIMARAN_EVENTS_ENDPOINTS} or the cluster in {@code --dir}, and default to
+ * 127.0.0.1:2113. The directory of a local cluster records whether it uses TLS. For other clusters,
+ * {@code --tls} or {@code --tls-ca} enables TLS.
  */
 public final class EventOptions {
 
@@ -40,7 +40,7 @@ public final class EventOptions {
   private static final String AUTHORITY = "TRIMARAN_EVENTS_TLS_CA";
   private static final String HERE = "127.0.0.1:2113";
 
-  /** Of every answer of a node; a failure to reach one has none. */
+  /** A trailer that is present in every response from a node, but not in a connection failure. */
   private static final Metadata.Key<String> CONTENT_TYPE =
       Metadata.Key.of("content-type", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -81,7 +81,9 @@ public final class EventOptions {
       description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
-  /** The local cluster that is spoken to, if it is one. */
+  /**
+   * Returns the directory of the selected local cluster, or empty if no local cluster is selected.
+   */
   private Optional<Path> local() {
     if (endpoints != null) {
       return Optional.empty();
@@ -134,13 +136,18 @@ public final class EventOptions {
     return isAsked && known instanceof Transport.Clear ? new Transport.Public() : known;
   }
 
-  /** {@code user:password}, or empty. {@code --user} takes precedence over the user in a URL. */
+  /**
+   * Returns {@code user:password}, or an empty string. {@code --user} takes precedence over the
+   * user in a URL.
+   */
   private String credentials() {
     Endpoints named = endpoints();
     return login.credentials(named.user(), named.password());
   }
 
-  /** Has work done by the first endpoint that can; a failure becomes the error to report. */
+  /**
+   * Runs {@code work} on the first available endpoint. A failure is thrown as a {@link CliError}.
+   */
   <T> T ask(Function<EventClient, T> work) {
     List<String> addresses = endpoints().addresses();
     StatusRuntimeException reason = null;
@@ -160,7 +167,7 @@ public final class EventOptions {
     }
   }
 
-  /** As {@link #ask} for a write, which is not repeated once a node may have received it. */
+  /** Like {@link #ask}, but for a write, which is not retried once a node may have received it. */
   <T> T change(Function<EventClient, T> work) {
     return ask(client -> {
       try {
@@ -184,16 +191,16 @@ public final class EventOptions {
         "check whether the write was applied before you retry it");
   }
 
-  /** Whether a node sent the failure, rather than that none was reached. */
+  /** Returns whether the failure is a response from a node rather than a connection failure. */
   private static boolean isAnswer(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     return trailers != null && trailers.containsKey(CONTENT_TYPE);
   }
 
   /**
-   * Has work done by every endpoint, one after the other; by one at least.
+   * Runs {@code work} on each endpoint in turn. Fails if no endpoint is reachable.
    *
-   * @param gone the answer of those that are not there
+   * @param gone the result to record for an unreachable endpoint
    */
   <T> Map<String, T> askEach(BiFunction<String, EventClient, T> work, T gone) {
     List<String> addresses = endpoints().addresses();
@@ -216,7 +223,8 @@ public final class EventOptions {
   }
 
   /**
-   * As {@link #ask}, for what only the leader does. A leader that a follower names is asked too.
+   * Like {@link #ask}, but for requests that only the leader serves. Follows a follower's redirect
+   * to the leader.
    */
   <T> T askLeader(Function<EventClient, T> work) {
     List<String> addresses = new ArrayList<>(endpoints().addresses());
@@ -244,7 +252,7 @@ public final class EventOptions {
     }
   }
 
-  /** The same event store, as the toolkit sees it. It connects when it is used. */
+  /** Returns a toolkit client for the same event store. The client connects on first use. */
   public EventLog log() {
     RemoteConfig config =
         RemoteConfig.of(String.join(",", endpoints().addresses()))
@@ -254,7 +262,9 @@ public final class EventOptions {
     return RemoteEventLog.connect(known.length < 2 ? config : config.withLogin(known[0], known[1]));
   }
 
-  /** What kind of error a node says it is; empty when it says none. */
+  /**
+   * Returns the error type in the {@code exception} trailer, or an empty string if there is none.
+   */
   static String kind(StatusRuntimeException failure) {
     return trailer(failure, "exception");
   }
@@ -308,7 +318,10 @@ public final class EventOptions {
     };
   }
 
-  /** Backups and the keys of subjects are services that KurrentDB does not have. */
+  /**
+   * Returns whether the missing service is a Trimaran extension (backups or encryption keys), which
+   * KurrentDB does not provide.
+   */
   private static boolean isOptional(String text) {
     return text.contains("trimaran.");
   }

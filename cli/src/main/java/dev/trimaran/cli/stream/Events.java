@@ -13,26 +13,29 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Events, as trees for programs and as lines for people. */
+/** Formats events as structured data and as text. */
 final class Events {
 
   private static final long TICKS_OF_A_MILLISECOND = 10_000;
 
   private Events() {}
 
-  /** The event of a response; a link that leads nowhere stands for itself. */
+  /** Returns the event in a response, or the link itself if the link cannot be resolved. */
   static ReadResp.ReadEvent.RecordedEvent of(ReadResp response) {
     ReadResp.ReadEvent read = response.getEvent();
     return read.hasEvent() ? read.getEvent() : read.getLink();
   }
 
-  /** Where an event stands in the stream that was read: the place of the link, if it is linked. */
+  /**
+   * Returns the event's revision or position in the stream that was read. For a linked event, this
+   * is the revision or position of the link.
+   */
   static long place(String stream, ReadResp.ReadEvent read) {
     var event = read.hasLink() ? read.getLink() : read.getEvent();
     return stream.equals(Requests.ALL) ? event.getCommitPosition() : event.getStreamRevision();
   }
 
-  /** The first event that a read gives, null when it gives none. */
+  /** Returns the first event of a read, or null if there is none. */
   static ReadResp.@Nullable ReadEvent first(Iterator<ReadResp> responses) {
     while (responses.hasNext()) {
       ReadResp response = responses.next();
@@ -76,7 +79,7 @@ final class Events {
     return Instant.ofEpochMilli(ticks / TICKS_OF_A_MILLISECOND).toString();
   }
 
-  /** {@code revision@stream type data}, data that is no text by its size. */
+  /** Prints {@code revision@stream type data}. For binary data, only the size is printed. */
   static void print(PrintStream out, ReadResp.ReadEvent.RecordedEvent event) {
     ByteString bytes = event.getData();
     String shown = bytes.isValidUtf8() ? bytes.toStringUtf8() : bytes.size() + " bytes";

@@ -4,10 +4,10 @@ import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 
 /**
- * What {@code --expect} says: {@code any}, {@code no-stream}, {@code exists}, or a revision.
+ * The value of {@code --expect}: {@code any}, {@code no-stream}, {@code exists}, or a revision.
  *
- * @param kind which of them
- * @param revision of {@link Kind#EXACTLY}
+ * @param kind the kind of expectation
+ * @param revision the expected revision, used only for {@link Kind#EXACTLY}
  */
 record ExpectedVersion(Kind kind, long revision) {
 
@@ -34,7 +34,7 @@ record ExpectedVersion(Kind kind, long revision) {
         return new ExpectedVersion(Kind.EXACTLY, revision);
       }
     } catch (NumberFormatException _) {
-      // reported below with what there is
+      // Reported below.
     }
     throw new CliError(
         ExitCode.USAGE,

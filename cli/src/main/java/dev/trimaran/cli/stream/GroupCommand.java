@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs of one group. */
+/** The subcommands that operate on one consumer group. */
 abstract sealed class GroupCommand implements Runnable {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -46,7 +46,9 @@ abstract sealed class GroupCommand implements Runnable {
     return output.on(console);
   }
 
-  /** The stream of its parked messages: links, in the order in which they were parked. */
+  /**
+   * Returns the name of the stream that holds links to the group's parked messages, oldest first.
+   */
   String parked() {
     return "$persistentsubscription-" + stream + "::" + group + "-parked";
   }
@@ -100,7 +102,8 @@ abstract sealed class GroupCommand implements Runnable {
     }
 
     /**
-     * A group that does not exist has no parked messages either; only this call tells them apart.
+     * Fails if the group does not exist. Otherwise a missing group would look like a group without
+     * parked messages.
      */
     private void requireGroup(EventClient client) {
       var options = GetInfoReq.Options.newBuilder().setGroupName(group);
@@ -177,7 +180,10 @@ abstract sealed class GroupCommand implements Runnable {
       answers().answer(Map.of("stream", stream, "group", group, "replayed", true), "OK");
     }
 
-    /** The revision of the oldest parked message: a replay says where in their stream it stops. */
+    /**
+     * Returns the revision of the oldest parked message. It is needed because a replay request
+     * specifies the revision to stop at, not a count.
+     */
     private long first(EventClient client) {
       ReadResp.ReadEvent read = Events.first(client.read(Requests.read(parked(), -1, false, 1)));
       if (read == null) {

@@ -20,15 +20,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The keys of subjects in a file, which may be the only copy there is. */
+/** A file with the encryption keys of data subjects. It may be the only copy of those keys. */
 final class KeyFile {
 
-  /** Of the format of such a file. */
+  /** The version of the file format. */
   static final int VERSION = 1;
 
   /**
-   * After the last key, so that a file that was cut short is known: a key of nobody, with the
-   * version less one.
+   * The end marker, which allows a truncated file to be detected. It is a key without a subject
+   * whose ID holds the format version minus one.
    */
   private static final SubjectKey END =
       SubjectKey.newBuilder().setIdMost(-1).setIdLeast(VERSION - 1).build();
@@ -68,9 +68,10 @@ final class KeyFile {
   }
 
   /**
-   * Refuses to lose keys: those in the file that a cluster neither has nor has forgotten.
+   * Fails if overwriting the file would lose keys, that is, if the file has keys that the cluster
+   * neither holds nor has erased.
    *
-   * @param exported by the cluster; keys without bytes name subjects that were forgotten
+   * @param exported the keys exported by the cluster; an empty key denotes an erased subject
    */
   void checkNothingIsLost(List<SubjectKey> exported) throws IOException {
     if (!Files.exists(path)) {
@@ -103,7 +104,9 @@ final class KeyFile {
     return SubjectKey.newBuilder().setSubject(subject).build();
   }
 
-  /** The bytes change with the master key. */
+  /**
+   * Removes the wrapped key bytes for comparison, because they change when the master key changes.
+   */
   private static SubjectKey withoutBytes(SubjectKey key) {
     return key.toBuilder().clearWrapped().build();
   }

@@ -51,7 +51,7 @@ final class KeysCommand implements Callable<Integer> {
           "Overwrite the export file even if it contains keys that the event store does not have.")
   boolean force;
 
-  /** Where they go. */
+  /** The direction of the transfer: export or import. */
   static final class KeyTransfer {
     @Option(
         names = "--to",

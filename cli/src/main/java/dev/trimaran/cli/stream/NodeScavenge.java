@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a node says of its latest scavenge.
+ * The progress of the latest scavenge on one node.
  *
- * @param state idle, running, completed, stopped or, of a node that does not answer, unreachable
- * @param segments of its log that it has to go through
- * @param done how many of them it went through
- * @param trouble why it does not go on at the moment; empty when it does
+ * @param state idle, running, completed or stopped, or unreachable if the node does not respond
+ * @param segments the number of log segments to process
+ * @param done the number of segments processed so far
+ * @param trouble the reason why the scavenge is currently blocked, or empty
  */
 record NodeScavenge(
     String id,
@@ -25,7 +25,7 @@ record NodeScavenge(
   private static final int WIDTH = 30;
   private static final String UNREACHABLE = "unreachable";
 
-  /** Whether a node tells such things at all. */
+  /** Returns whether the node reports scavenge progress in its statistics. */
   static boolean isReported(Map<String, String> stats) {
     return stats.containsKey(PREFIX + "id");
   }
@@ -41,7 +41,10 @@ record NodeScavenge(
         stats.getOrDefault(PREFIX + "trouble", ""));
   }
 
-  /** Of a node that does not answer: the scavenge is in its log, or will be. */
+  /**
+   * Returns the state for a node that does not respond. The node will still run the scavenge,
+   * because the request is replicated through the log.
+   */
   static NodeScavenge unreachable(String id) {
     return new NodeScavenge(id, UNREACHABLE, 0, 0, 0, 0, "");
   }
@@ -55,7 +58,7 @@ record NodeScavenge(
     return state.equals("running");
   }
 
-  /** One line for who watches. */
+  /** Returns a progress bar for a terminal. */
   String bar(String endpoint) {
     int full = segments == 0 ? 0 : (int) (WIDTH * done / segments);
     String line =
@@ -71,7 +74,7 @@ record NodeScavenge(
     return trouble.isEmpty() ? line : line + "; waiting: " + trouble;
   }
 
-  /** How it ended, for people. */
+  /** Returns the final result as text. */
   String end(String endpoint) {
     return state.equals(UNREACHABLE)
         ? endpoint + ": cannot be reached; it will run the scavenge when it is back"
@@ -79,7 +82,10 @@ record NodeScavenge(
             Locale.ROOT, "%s: %s, %s in %.1f s", endpoint, state, saved(), takenMs / 1000.0);
   }
 
-  /** Whether this node has gone through its log, or will without being asked again. */
+  /**
+   * Returns whether the node has completed the scavenge or will complete it without another
+   * request.
+   */
   boolean isSettled(String run) {
     return id.equals(run) && (state.equals("completed") || state.equals(UNREACHABLE));
   }
@@ -88,7 +94,7 @@ record NodeScavenge(
     return String.format(Locale.ROOT, "%.1f MB reclaimed", savedBytes / 1e6);
   }
 
-  /** What programs read. */
+  /** Returns the fields for JSON and YAML output. */
   Map<String, Object> data(String endpoint) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("endpoint", endpoint);

@@ -91,7 +91,10 @@ final class ReadCommand implements Runnable {
     }
   }
 
-  /** If the node is lost, the read continues at the next node without repeating events. */
+  /**
+   * Records the progress, so that after a node failure the read continues on the next node without
+   * repeating events.
+   */
   private void advance(long printed) {
     if (backwards) {
       from = stream.equals(Requests.ALL) ? printed : printed - 1;

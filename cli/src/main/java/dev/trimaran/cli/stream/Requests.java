@@ -9,7 +9,7 @@ import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.TombstoneReq;
 
-/** The protocol's messages, of what a command line says. */
+/** Builds protocol requests from command-line arguments. */
 final class Requests {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -22,11 +22,11 @@ final class Requests {
   }
 
   /**
-   * A read of a stream or of {@code $all}.
+   * Builds a request to read a stream or {@code $all}.
    *
-   * @param from revision or position, inclusive but for {@code $all} backwards; -1 begins at the
-   *     start, or the end when backwards
-   * @param count -1 subscribes, after {@code from}
+   * @param from the revision or position to start at, which is inclusive except when reading {@code
+   *     $all} backwards; -1 means the start, or the end when reading backwards
+   * @param count the maximum number of events, or -1 to subscribe to the events after {@code from}
    */
   static ReadReq read(String stream, long from, boolean backwards, long count) {
     var options =

@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class ScavengeCommand implements Runnable {
 
-  /** How often a node may tell of another scavenge before ours is taken for replaced. */
+  /**
+   * How many reports about a different scavenge are tolerated before this scavenge is considered
+   * replaced.
+   */
   private static final int PATIENCE = 40;
 
   private final Console console;

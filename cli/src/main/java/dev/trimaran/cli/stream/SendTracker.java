@@ -8,7 +8,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
-/** Notices whether any call on a channel has been written to a connection. */
+/** Detects whether any call on a channel has been written to a connection. */
 final class SendTracker extends ClientStreamTracer.Factory implements ClientInterceptor {
 
   private volatile boolean hasSent;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.stream;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran stream} without a verb. */
+/** {@code trimaran stream}, the parent of the stream subcommands. */
 @Command(
     name = "stream",
     description = "Appends, reads, deletes and backs up events in the event store.",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs that end a stream. */
+/** The subcommands that delete a stream. */
 abstract sealed class StreamDeleteCommand implements Runnable {
 
   private final Console console;

@@ -63,19 +63,22 @@ final class StreamListCommand implements Runnable {
     return names;
   }
 
-  /** A link to a stream's first event says {@code 0@name}, also where the event is hidden. */
+  /**
+   * Returns the stream name from the link to its first event. The link has the form {@code 0@name},
+   * even if that event is hidden.
+   */
   private static String name(ReadResp.ReadEvent first) {
     String link = first.getLink().getData().toStringUtf8();
     return link.substring(link.indexOf('@') + 1);
   }
 
-  /** Whether a stream has events, though the first is hidden. */
+  /** Returns whether a stream whose first event is hidden still has visible events. */
   private static boolean isLive(EventClient client, String name) {
     try {
       return Events.first(client.read(Requests.read(name, -1, true, 1))) != null;
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
-        return false; // it was ended for ever
+        return false; // The stream has a tombstone.
       }
       throw e;
     }

@@ -5,7 +5,7 @@ import dev.trimaran.cli.model.Verb;
 import dev.trimaran.cli.output.Console;
 import java.util.List;
 
-/** The words after {@code stream}. */
+/** The subcommands of {@code trimaran stream}. */
 public final class StreamVerbs {
 
   private StreamVerbs() {}

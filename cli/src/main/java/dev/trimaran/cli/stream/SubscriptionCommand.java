@@ -2,7 +2,7 @@ package dev.trimaran.cli.stream;
 
 import picocli.CommandLine.Command;
 
-/** {@code trimaran sub} without a verb. */
+/** {@code trimaran sub}, the parent of the persistent subscription subcommands. */
 @Command(
     name = "sub",
     description = {

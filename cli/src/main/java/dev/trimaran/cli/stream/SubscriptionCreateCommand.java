@@ -148,7 +148,7 @@ final class SubscriptionCreateCommand implements Runnable {
         return number;
       }
     } catch (NumberFormatException _) {
-      // reported below with what there is
+      // Reported below.
     }
     throw new CliError(
         ExitCode.USAGE,

@@ -4,7 +4,7 @@ import dev.trimaran.cli.model.Verb;
 import dev.trimaran.cli.output.Console;
 import java.util.List;
 
-/** The words after {@code sub}. */
+/** The subcommands of {@code trimaran sub}. */
 public final class SubscriptionVerbs {
 
   private SubscriptionVerbs() {}

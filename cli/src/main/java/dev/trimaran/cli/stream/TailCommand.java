@@ -60,7 +60,8 @@ final class TailCommand implements Runnable {
   @Override
   public void run() {
     Output answers = output.on(console);
-    // The fields advance with each event, so the next node continues where a lost node has stopped.
+    // The fields advance with each event, so that after a node failure the next node resumes at the
+    // same event.
     connection.ask(client -> {
       if (after == Long.MIN_VALUE) {
         ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));

@@ -49,7 +49,7 @@ final class VerifyCommand implements Callable<Integer> {
       }
       try (BackupReader reader = backup.read()) {
         while (reader.next() != null) {
-          // Reading checks.
+          // The reader verifies each entry.
         }
       }
       if (!backup.isWhole()) {

@@ -9,12 +9,14 @@ import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** Reads whom to trust; what else is in the file, such as a private key, is passed over. */
+/**
+ * Reads trusted certificates from a PEM file. Other entries, such as a private key, are ignored.
+ */
 public final class Authorities {
 
   private Authorities() {}
 
-  /** TLS that trusts the certificates in a file alone. */
+  /** Returns a TLS context that trusts only the certificates in the file. */
   public static SSLContext context(Path file) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");

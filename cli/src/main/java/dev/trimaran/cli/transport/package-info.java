@@ -1,4 +1,7 @@
-/** How an event store is spoken to: in clear or encrypted, and whose certificates are trusted. */
+/**
+ * Parses endpoint addresses and configures the transport: plaintext or TLS, and the trusted
+ * certificates.
+ */
 @NullMarked
 package dev.trimaran.cli.transport;
 
