@@ -108,7 +108,7 @@ public record Endpoints(
     String path = group(url, "path").replaceFirst("/+$", "");
     Checks.argument(
         path.isEmpty() || service == Service.CACHE && path.matches("\\d{1,9}"),
-        "the path /" + path + " has no meaning here");
+        "the path /" + path + " is not supported");
     Endpoints parsed =
         new Endpoints(
             addresses,
@@ -155,7 +155,7 @@ public record Endpoints(
       return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Clear());
     }
     Checks.argument(
-        verifies, "certificates are always verified; name the node's certificate in tlsCaFile");
+        verifies, "certificates are always verified; specify the node's certificate in tlsCaFile");
     return Optional.of(
         authority.isEmpty() ? new Transport.Public() : new Transport.Private(Path.of(authority)));
   }

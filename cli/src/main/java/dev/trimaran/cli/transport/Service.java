@@ -48,7 +48,7 @@ public enum Service {
     return new CliError(
         ExitCode.UNREACHABLE,
         "WRONG_PORT",
-        "the server at " + address + " does not answer in the protocol of the " + title,
+        "the server at " + address + " does not use the protocol of the " + title,
         portHint());
   }
 }

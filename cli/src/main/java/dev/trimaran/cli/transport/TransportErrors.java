@@ -23,23 +23,26 @@ public final class TransportErrors {
       case CertPathBuilderException _ ->
           error(
               "UNTRUSTED",
-              "the certificate of " + endpoints + " is signed by nobody who is trusted here",
-              "name a file with the authority's certificate, or with that of the node itself, by"
-                  + " --tls-ca");
+              "the certificate of " + endpoints + " is not signed by a trusted authority",
+              "pass a file with the CA certificate or the node's own certificate to --tls-ca");
       case CertificateExpiredException _ ->
           error(
               "EXPIRED",
               "the certificate of " + endpoints + " has expired: " + text,
-              "start the nodes with a new one");
+              "restart the nodes with a new certificate");
       case CertificateException _ ->
           error(
               "OTHER_CERTIFICATE",
-              "the certificate of " + endpoints + " is not for this address: " + text,
-              "use an address that it names, or a certificate that names this one");
+              "the certificate of " + endpoints + " is not valid for this address: " + text,
+              "connect to an address listed in the certificate, or use a certificate that lists"
+                  + " this address");
       case SSLException _ when text.contains("not an SSL/TLS") || text.contains("SSL message") ->
-          error("NO_TLS", endpoints + " does not speak TLS", "leave out --tls and --tls-ca");
+          error("NO_TLS", endpoints + " does not use TLS", "omit --tls and --tls-ca");
       case SSLException _ ->
-          error("TLS", "no TLS with " + endpoints + ": " + text, "look at the log of the node");
+          error(
+              "TLS",
+              "the TLS connection to " + endpoints + " failed: " + text,
+              "check the node's log");
       case Throwable _ -> Optional.empty();
     };
   }
