@@ -43,7 +43,7 @@ public record Endpoints(
   private static final Pattern HOST =
       Pattern.compile("(?<host>\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(?<port>\\d{1,9}))?");
 
-  /** Addresses that say nothing about TLS or users. */
+  /** Returns endpoints without TLS settings or credentials. */
   public static Endpoints of(List<String> addresses) {
     return new Endpoints(addresses, Optional.empty(), "", "", Optional.empty());
   }
@@ -83,7 +83,7 @@ public record Endpoints(
         && database.equals(other.database);
   }
 
-  /** Whether the URL asks for TLS. */
+  /** Returns whether the URL requires TLS. */
   public boolean isEncrypted() {
     return transport.filter(asked -> !(asked instanceof Transport.Clear)).isPresent();
   }
@@ -123,7 +123,10 @@ public record Endpoints(
     return parsed;
   }
 
-  /** A URL may leave out the default port. A bare word is more likely a mistake than a host. */
+  /**
+   * Parses one address. Only a URL may omit the port, because a bare word is more likely a mistake
+   * than a host name.
+   */
   private static String address(Service service, String text, boolean isUrl) {
     Matcher host = HOST.matcher(text);
     Checks.argument(host.matches() && (isUrl || host.group("port") != null), "it is not host:port");
@@ -169,7 +172,10 @@ public record Endpoints(
     return Objects.requireNonNullElse(url.group(name), "");
   }
 
-  /** A plus sign, and a percent sign that begins no escape, stand for themselves. */
+  /**
+   * Decodes percent escapes. A plus sign, and a percent sign that does not start an escape, are
+   * kept literally.
+   */
   private static String decoded(String text) {
     return URLDecoder.decode(
         text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
@@ -184,7 +190,7 @@ public record Endpoints(
         "--endpoints 127.0.0.1:" + service.defaultPort());
   }
 
-  /** Leaves out the password. */
+  /** Returns the addresses without the credentials. */
   @Override
   public String toString() {
     return String.join(",", addresses);

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 
-/** What the event store of a node serves over HTTP. */
+/** An HTTP client for the health and metrics endpoints of one node's event store. */
 public final class EventHttpClient implements AutoCloseable {
 
   private final String endpoint;
@@ -23,11 +23,11 @@ public final class EventHttpClient implements AutoCloseable {
   private final HttpClient client;
 
   /**
-   * Connects when it is asked.
+   * Creates a client, which connects on the first request.
    *
-   * @param endpoint {@code host:port}
+   * @param endpoint the address as {@code host:port}
    * @param credentials {@code user:password}, or empty
-   * @param timeout of a request
+   * @param timeout the timeout for each request
    */
   public EventHttpClient(
       String endpoint, Transport transport, String credentials, Duration timeout) {
@@ -43,16 +43,17 @@ public final class EventHttpClient implements AutoCloseable {
     this.client = builder.build();
   }
 
-  /** Where a page is. */
+  /** Returns the URL of a path on this node. */
   public URI address(String path) {
     return URI.create(scheme + endpoint + path);
   }
 
   /**
-   * Asks for a page.
+   * Sends a GET request.
    *
-   * @throws IOException when there is no answer now
-   * @throws CliError when there will never be one, because the sides do not agree about TLS
+   * @throws IOException if the request fails and a retry may succeed
+   * @throws CliError if a retry cannot succeed, because the TLS settings of client and server do
+   *     not match
    */
   public HttpResponse<String> get(String path) throws IOException, InterruptedException {
     HttpRequest.Builder request = HttpRequest.newBuilder(address(path)).timeout(timeout);

@@ -3,7 +3,7 @@ package dev.trimaran.cli.transport;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 
-/** The three services that the command connects to, and how their addresses are written. */
+/** The three services that the CLI connects to, with their default ports and URL schemes. */
 public enum Service {
   KV("key-value store", "kv", 2379, "http|https|etcd"),
   CACHE("cache", "cache", 6379, "rediss?|valkeys?"),
@@ -29,12 +29,12 @@ public enum Service {
     return scheme.matches(schemes);
   }
 
-  /** Says where an address with one of this service's schemes belongs. */
+  /** Describes which subcommand accepts this service's URL schemes. */
   String usage() {
     return "an address of the " + title + ", which trimaran " + subcommand + " connects to";
   }
 
-  /** The advice for a port that accepts connections but may belong to something else. */
+  /** Returns the advice for a port that accepts connections but may belong to another service. */
   public String portHint() {
     return "check the port: the "
         + title
@@ -43,7 +43,7 @@ public enum Service {
         + " by default, and trimaran ps lists the ports of a local cluster";
   }
 
-  /** The error for a port on which another protocol answers. */
+  /** Returns the error for a port that responds with a different protocol. */
   public CliError notAt(String address) {
     return new CliError(
         ExitCode.UNREACHABLE,

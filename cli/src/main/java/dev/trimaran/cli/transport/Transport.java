@@ -5,23 +5,23 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.nio.file.Path;
 
-/** In clear, or encrypted and with whom to trust. */
+/** The security of a connection: plaintext, or TLS with a set of trusted certificates. */
 public sealed interface Transport {
 
-  /** In clear. */
+  /** Plaintext. */
   record Clear() implements Transport {}
 
-  /** TLS; the JVM's authorities are trusted. */
+  /** TLS that trusts the JVM's default certificate authorities. */
   record Public() implements Transport {}
 
   /**
-   * TLS; nobody is trusted but who is in a file.
+   * TLS that trusts only the certificates in a file.
    *
-   * @param file certificates of authorities or of the nodes themselves, PEM
+   * @param file a PEM file with CA certificates or the nodes' own certificates
    */
   record Private(Path file) implements Transport {}
 
-  /** For gRPC. */
+  /** Returns the corresponding gRPC credentials. */
   default ChannelCredentials credentials() {
     return switch (this) {
       case Clear _ -> InsecureChannelCredentials.create();

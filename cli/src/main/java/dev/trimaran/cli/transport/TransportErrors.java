@@ -10,12 +10,12 @@ import java.security.cert.CertificateExpiredException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** What, why and what next, where two sides do not agree on how to speak; no retry helps. */
+/** Diagnoses TLS and protocol mismatches between client and server, which a retry cannot fix. */
 public final class TransportErrors {
 
   private TransportErrors() {}
 
-  /** The error to report of a failed connection; empty when TLS has no part in it. */
+  /** Returns the error for a failed connection, or empty if the failure is not related to TLS. */
   public static Optional<CliError> of(String endpoints, Throwable failure) {
     Throwable root = root(failure);
     String text = String.valueOf(root.getMessage());
@@ -47,13 +47,19 @@ public final class TransportErrors {
     };
   }
 
-  /** Whether somebody was there and hung up, as a port that speaks TLS does on who does not. */
+  /**
+   * Returns whether the server accepted the connection and then closed it, as a TLS port does with
+   * a plaintext client.
+   */
   public static boolean isHangUp(Throwable failure) {
     Throwable root = root(failure);
     return !(root instanceof ConnectException || root instanceof UnknownHostException);
   }
 
-  /** Whether a gRPC call has reached a server without HTTP/2, or without the service. */
+  /**
+   * Returns whether a gRPC call reached a server that does not support HTTP/2 or the requested
+   * service.
+   */
   public static boolean isOtherProtocol(Throwable failure) {
     String text = String.valueOf(root(failure).getMessage());
     return text.contains("frame was not SETTINGS")
@@ -61,7 +67,7 @@ public final class TransportErrors {
         || text.contains("unknown service ");
   }
 
-  /** What a failure comes from. */
+  /** Returns the root cause of a failure. */
   public static Throwable root(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {
