@@ -56,7 +56,7 @@ class CacheClusterIT extends WithLocalCluster {
 
     run("up --timeout 120");
     assertAllIsAt((next + 2) % 3);
-    assertThat(attempt("up --cache-vnodes 256").err()).contains("made with --cache-vnodes 1");
+    assertThat(attempt("up --cache-vnodes 256").err()).contains("created with --cache-vnodes 1");
   }
 
   @Test
@@ -72,11 +72,11 @@ class CacheClusterIT extends WithLocalCluster {
     assertThat(run("up --timeout 120")).contains("4 nodes up");
     assertAllIsAt(0);
 
-    assertThat(run("ring remove n2")).contains("its process must stay");
+    assertThat(run("ring remove n2")).contains("keep its process running");
     assertThat(run("ring remove n4")).contains("removed n4");
     assertThat(run("ps")).contains("n2").doesNotContain("n4 ");
     assertThat(run("ring add n2")).contains("added n2");
-    assertThat(run("ring show")).contains("33 %", "0 unavailable, 0 with fewer copies, 0 moving");
+    assertThat(run("ring show")).contains("33 %", "0 unavailable, 0 under-replicated, 0 moving");
     assertAllIsAt(1);
   }
 }

@@ -158,7 +158,7 @@ class CliTest {
     Files.writeString(
         temporary.resolve("cluster.properties"), "nodes=3\nhost=127.0.0.1\nport-base=2379\n");
     assertThat(run("up", "--nodes", "5", "--dir", temporary.toString())).isEqualTo(4);
-    assertThat(err()).contains("already holds a cluster with --nodes 3");
+    assertThat(err()).contains("already contains a cluster with --nodes 3");
   }
 
   @Test
@@ -169,7 +169,7 @@ class CliTest {
     for (String verb : new String[] {"up", "ps", "down", "kv get k"}) {
       assertThat(run((verb + " --dir " + temporary).split(" "))).isEqualTo(1);
     }
-    assertThat(err()).contains("has format 3, and this trimaran knows 2");
+    assertThat(err()).contains("has format 3, but this release reads formats up to 2");
     assertThat(file).hasContent(newer);
   }
 
@@ -183,7 +183,7 @@ class CliTest {
       assertThat(run(restore.split(" "))).isEqualTo(1);
     }
     assertThat(run("up", "--nodes", "1", "--dir", temporary.toString())).isEqualTo(4);
-    assertThat(err()).contains("that has not succeeded", "trimaran stream restore BACKUP");
+    assertThat(err()).contains("has not completed", "trimaran stream restore BACKUP");
   }
 
   @Test
@@ -202,12 +202,12 @@ class CliTest {
       for (String nodes : new String[] {"1", "2"}) {
         String up = "up --no-cache --no-events --port-base " + port + " --dir " + cluster;
         assertThat(run((up + " --nodes " + nodes).split(" "))).isEqualTo(1);
-        assertThat(err()).contains("n1 stopped with code 2", "no such flag");
+        assertThat(err()).contains("n1 exited with code 2", "no such flag");
       }
     } finally {
       System.clearProperty("trimaran.launcher");
     }
-    assertThat(err()).doesNotContain("already holds a cluster");
+    assertThat(err()).doesNotContain("already contains a cluster");
     assertThat(cluster.resolve("cluster.properties")).doesNotExist();
     assertThat(cluster.resolve("n1/data")).doesNotExist();
     assertThat(cluster.resolve("n1/server.log")).exists();
@@ -216,7 +216,7 @@ class CliTest {
   @Test
   void aWordWhereFlagsOfServersBelongStartsNothing() {
     assertThat(run("up", "3", "--dir", temporary.toString())).isEqualTo(2);
-    assertThat(err()).contains("'3' is no flag", "--nodes 3");
+    assertThat(err()).contains("'3' is not a flag", "--nodes 3");
     assertThat(temporary).isEmptyDirectory();
   }
 

@@ -114,7 +114,7 @@ class CommandLineTest {
     Files.writeString(
         cluster.resolve("cluster.properties"), "nodes=1\nport-base=2379\ncache-port=6379\n");
     Files.createFile(cluster.resolve("chaos"));
-    Invocation.of("fault cut n1 --dir " + cluster).assertFails(2, "there is only n1");
+    Invocation.of("fault cut n1 --dir " + cluster).assertFails(2, "only n1 is selected");
     Invocation.of("fault resume n1 --dir " + cluster).assertFails(4, "n1 is not running");
     Invocation.of("up --no-cache --dir " + cluster).assertFails(4, "with --cache-port 6379");
   }
@@ -122,7 +122,7 @@ class CommandLineTest {
   @Test
   void badPortsAndDirectoriesAreExplained(@TempDir Path directory) throws IOException {
     Invocation.of("up --nodes 1 --cache-port 70000 --dir " + directory)
-        .assertFails(2, "outside 1 to 65535");
+        .assertFails(2, "must be from 1 to 65535");
     Invocation.of("up --dir " + Files.createFile(directory.resolve("file")))
         .assertFails(1, "already exists");
   }

@@ -95,7 +95,7 @@ class LostMajorityTest {
   void aReadSaysThatTheNodeKnowsNoLeader() throws IOException {
     assertFails(
         1,
-        "the cluster cannot decide now: 1 of 3 nodes can be reached, and no leader is known there",
+        "the cluster is currently unavailable: 1 of 3 nodes can be reached, and none of them knows a leader",
         "kv",
         "get",
         "k");
@@ -106,7 +106,7 @@ class LostMajorityTest {
   void aWriteSaysSoTooAndThatItMayHaveHappened() throws IOException {
     assertFails(
         5,
-        "may or may not have happened: 1 of 3 nodes can be reached, and no leader is known there",
+        "may or may not have happened: 1 of 3 nodes can be reached, and none of them knows a leader",
         "kv",
         "put",
         "k",

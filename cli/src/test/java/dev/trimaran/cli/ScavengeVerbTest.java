@@ -84,8 +84,8 @@ class ScavengeVerbTest {
     String down = "127.0.0.1:" + nobodys();
     assertThat(scavenge(here + "," + down, "table")).isZero();
     assertThat(out.toString(UTF_8))
-        .contains(here + ": completed, 2.5 MB given back")
-        .contains(down + ": cannot be reached, and does its part when it is back");
+        .contains(here + ": completed, 2.5 MB reclaimed")
+        .contains(down + ": cannot be reached; it will run the scavenge when it is back");
     assertThat(scavenge(down + "," + here, "json")).isZero();
     assertThat(out.toString(UTF_8)).contains("\"state\":\"unreachable\"");
   }

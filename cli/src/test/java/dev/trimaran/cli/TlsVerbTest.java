@@ -147,22 +147,24 @@ class TlsVerbTest {
   @Test
   void whoIsNotTrustedIsToldInWords() throws IOException {
     assertThat(speak(encrypted(), "127.0.0.1", "--tls")).isEqualTo(3);
-    assertThat(said()).contains("nobody who is trusted", "--tls-ca").doesNotContain("Pipeline");
+    assertThat(said())
+        .contains("not signed by a trusted authority", "--tls-ca")
+        .doesNotContain("Pipeline");
   }
 
   @Test
   void aCertificateForAnotherAddressIsRefused() throws IOException {
     String authority = file("CERTIFICATE").toString();
     assertThat(speak(encrypted(), "localhost", "--tls-ca", authority)).isEqualTo(3);
-    assertThat(said()).contains("not for this address").doesNotContain("Pipeline");
+    assertThat(said()).contains("not valid for this address").doesNotContain("Pipeline");
   }
 
   @Test
   void eachSideIsToldWhatTheOtherSpeaks() throws IOException {
     assertThat(speak(encrypted(), "127.0.0.1")).isEqualTo(3);
-    assertThat(said()).contains("if it speaks TLS", "--tls-ca").doesNotContain("Pipeline");
+    assertThat(said()).contains("if it uses TLS", "--tls-ca").doesNotContain("Pipeline");
     assertThat(speak(InsecureServerCredentials.create(), "127.0.0.1", "--tls")).isEqualTo(3);
-    assertThat(said()).contains("does not speak TLS").doesNotContain("Pipeline");
+    assertThat(said()).contains("does not use TLS").doesNotContain("Pipeline");
   }
 
   @Test
@@ -218,7 +220,7 @@ class TlsVerbTest {
     assertThat(exit).as(said()).isZero();
     assertThat(said()).contains("OK");
     assertThat(speakToCache("--tls")).isEqualTo(3);
-    assertThat(said()).contains("nobody who is trusted", "--tls-ca");
+    assertThat(said()).contains("not signed by a trusted authority", "--tls-ca");
   }
 
   @Test

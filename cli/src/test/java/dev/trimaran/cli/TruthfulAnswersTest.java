@@ -151,7 +151,7 @@ class TruthfulAnswersTest {
               }
             });
     assertThat(Invocation.of("status --timeout 30s --endpoints " + address).err())
-        .isEqualTo("the cluster has 2 members; not asked: n2 (n2.invalid:2379)\n");
+        .isEqualTo("the cluster has 2 members; not queried: n2 (n2.invalid:2379)\n");
   }
 
   @Test

@@ -40,7 +40,7 @@ class RingLayoutTest {
         .containsExactly(6379, 0, 0);
     options.vnodes = 256;
     assertThatThrownBy(() -> options.applyTo(THREE, false))
-        .hasMessageContaining("nodes of this cluster run");
+        .hasMessageContaining("while nodes are running");
     assertThat(options.applyTo(THREE, true).ring().vnodes()).isEqualTo(256);
   }
 
@@ -53,7 +53,7 @@ class RingLayoutTest {
         .isEqualTo(new Layout.Ring(256, 8001, List.of(4)));
     options.vnodes = 1;
     assertThatThrownBy(() -> options.applyTo(spread, true))
-        .hasMessageContaining("made with --cache-vnodes 256");
+        .hasMessageContaining("created with --cache-vnodes 256");
   }
 
   @Test

@@ -52,7 +52,7 @@ class DatabaseOptionsTest {
 
     assertThatThrownBy(() -> options.requireWhole("seen"))
         .isInstanceOf(CliError.class)
-        .hasMessageContaining("seen lacks events of 1 streams in quarantine")
+        .hasMessageContaining("seen is missing the events of 1 streams in quarantine")
         .hasMessageContaining("2 values");
   }
 }

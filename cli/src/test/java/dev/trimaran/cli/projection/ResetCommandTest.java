@@ -55,10 +55,10 @@ class ResetCommandTest {
     for (String typed : new String[] {"", "\n", "no\n"}) {
       assertThatThrownBy(() -> reset(typed, "seen", "--db", url))
           .isInstanceOf(CliError.class)
-          .hasMessageContaining("nothing was done");
+          .hasMessageContaining("nothing was changed");
       assertThat(isThere()).isTrue();
     }
-    assertThat(told.toString(StandardCharsets.UTF_8)).contains("[seen]", "Go on? [y/N]");
+    assertThat(told.toString(StandardCharsets.UTF_8)).contains("[seen]", "Continue? [y/N]");
   }
 
   @Test

@@ -84,12 +84,12 @@ class RunCommandTest {
   void tablesOfAnotherVersionDoNotCountAsShown() throws Exception {
     open();
     runOnce(String.format(Locale.ROOT, MODEL, 1, ""));
-    assertThat(told.toString(StandardCharsets.UTF_8)).contains("seen shows all events");
+    assertThat(told.toString(StandardCharsets.UTF_8)).contains("seen has processed all events");
     told.reset();
     assertThatThrownBy(() -> runOnce(String.format(Locale.ROOT, MODEL, 2, "")))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("filled by version 1: rebuild it");
-    assertThat(told.toString(StandardCharsets.UTF_8)).doesNotContain("shows all events");
+    assertThat(told.toString(StandardCharsets.UTF_8)).doesNotContain("has processed all events");
   }
 
   @ParameterizedTest

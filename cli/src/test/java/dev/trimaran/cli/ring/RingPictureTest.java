@@ -46,14 +46,13 @@ class RingPictureTest {
     assertThat(picture("n1", "n2", vnode -> vnode < 64, false))
         .containsPattern("0-4095 +n1 +n2\n4096-16383 +n2 +-\n")
         .contains("50 %")
-        .contains(
-            "ring: 1 of 2 nodes alive; 256 virtual nodes: 0 unavailable, 2 with fewer copies");
+        .contains("ring: 1 of 2 nodes alive; 256 virtual nodes: 0 unavailable, 2 under-replicated");
   }
 
   @Test
   void manyRangesAreAMapUnlessTheListIsAskedFor() {
     assertThat(picture("n1", "n2", vnode -> vnode % 2 == 0, false))
-        .contains("1 = n1, 2 = n2", "primary  " + "12".repeat(32), "copy     " + "2.".repeat(32))
+        .contains("1 = n1, 2 = n2", "primary  " + "12".repeat(32), "replica  " + "2.".repeat(32))
         .hasLineCount(15);
     assertThat(picture("east-1", "west-1", vnode -> vnode % 2 == 0, false))
         .contains("a = east-1, b = west-1");

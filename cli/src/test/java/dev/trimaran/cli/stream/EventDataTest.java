@@ -49,7 +49,7 @@ class EventDataTest {
   void aFaultIsNamedWithItsLine() {
     assertThatThrownBy(() -> events("{}\n\n{total: 12}\n".getBytes(UTF_8)))
         .isInstanceOf(CliError.class)
-        .hasMessageStartingWith("line 3 is no JSON: ");
+        .hasMessageStartingWith("line 3 is not valid JSON: ");
     assertThatThrownBy(() -> events("{}\n\"é\"\n".getBytes(ISO_8859_1)))
         .hasMessageContaining("line 2 of standard input is not UTF-8");
   }
@@ -74,7 +74,7 @@ class EventDataTest {
   void whatIsNoJsonIsRefused(String text) {
     assertThatThrownBy(() -> EventData.typed(text, false))
         .isInstanceOf(CliError.class)
-        .hasMessageStartingWith("DATA is no JSON: ");
+        .hasMessageStartingWith("DATA is not valid JSON: ");
     assertThat(EventData.typed(text, true).toStringUtf8()).isEqualTo(text);
   }
 

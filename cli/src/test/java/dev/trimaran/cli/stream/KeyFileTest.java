@@ -38,7 +38,7 @@ final class KeyFileTest {
     file.write(List.of(ANNA, BERT));
     assertThatThrownBy(() -> file.checkNothingIsLost(List.of()))
         .isInstanceOf(CliError.class)
-        .hasMessageContaining("has 2 keys that this event store has not");
+        .hasMessageContaining("has 2 keys that this event store neither holds nor has erased");
     assertThatThrownBy(() -> file.checkNothingIsLost(List.of(BERT, key("anna", 3, "new"))))
         .as("anna has another key")
         .hasMessageContaining("has 1 keys");

@@ -20,7 +20,7 @@ final class NodeScavengeTest {
     NodeScavenge now = NodeScavenge.of(stats);
     assertThat(now.isRunning()).isTrue();
     assertThat(now.bar("h:1"))
-        .isEqualTo("h:1 [#######                       ] 1/4 segments, 2.5 MB given back");
+        .isEqualTo("h:1 [#######                       ] 1/4 segments, 2.5 MB reclaimed");
     assertThat(now.data("h:1")).containsEntry("segments_done", 1L).containsEntry("endpoint", "h:1");
   }
 
