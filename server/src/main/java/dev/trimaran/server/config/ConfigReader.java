@@ -58,7 +58,7 @@ public final class ConfigReader {
     String name = from.text(Setting.NAME);
     if (name.isEmpty() || name.contains("=") || name.contains(",")) {
       throw new ConfigException(
-          "%s is '%s'; a name is not empty and holds neither '=' nor ','"
+          "%s is '%s'; a name must not be empty or contain '=' or ','"
               .formatted(from.named(Setting.NAME), name));
     }
     HostPort peerListen = parser.single(Setting.PEER_LISTEN);
@@ -92,7 +92,7 @@ public final class ConfigReader {
     Set<Role> roles = votes || from.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
     if (!votes && !roles.equals(Set.of(Role.CACHE))) {
       throw new ConfigException(
-          "%s is '%s', but a node that joins by %s runs only the cache; say --roles cache, or name it in %s"
+          "%s is '%s', but a node that joins through %s can run only the cache; use --roles cache, or add the node to %s"
               .formatted(
                   from.named(Setting.ROLES),
                   from.text(Setting.ROLES),
@@ -101,7 +101,7 @@ public final class ConfigReader {
     }
     if (!roles.contains(Role.CACHE)) {
       throw new ConfigException(
-          "%s is set, and this node runs no cache; add cache to %s"
+          "%s is set, but this node does not run the cache; add cache to %s"
               .formatted(from.named(Setting.CACHE_VNODES), from.named(Setting.ROLES)));
     }
     return roles;
@@ -116,7 +116,7 @@ public final class ConfigReader {
         case "events" -> roles.add(Role.EVENTS);
         default ->
             throw new ConfigException(
-                "%s is '%s'; it is kv, events, cache, or several of them with commas"
+                "%s is '%s'; expected a comma-separated list of kv, events and cache"
                     .formatted(from.named(Setting.ROLES), from.text(Setting.ROLES)));
       }
     }
@@ -134,7 +134,7 @@ public final class ConfigReader {
       int equals = part.indexOf('=');
       if (equals <= 0) {
         throw new ConfigException(
-            "%s holds '%s'; write name=host:port for each member"
+            "%s contains '%s'; expected name=host:port for each member"
                 .formatted(from.named(Setting.CLUSTER_INITIAL), part));
       }
       members
@@ -152,7 +152,7 @@ public final class ConfigReader {
             .findFirst()
             .orElseThrow(() ->
                 new ConfigException(
-                    "%s does not name this node, '%s'; add %s=host:port, or set %s to one of %s"
+                    "%s does not list this node, '%s'; add %s=host:port, or set %s to one of %s"
                         .formatted(
                             cluster,
                             name,
@@ -165,7 +165,7 @@ public final class ConfigReader {
     }
     if (!advertised.isEmpty() && !Set.copyOf(advertised).equals(Set.copyOf(self.peers()))) {
       throw new ConfigException(
-          "%s says %s for this node, and %s says %s; make them equal"
+          "%s lists %s for this node, but %s is %s; use the same addresses in both"
               .formatted(cluster, self.peers(), from.named(Setting.PEER_ADVERTISE), advertised));
     }
   }
@@ -195,7 +195,7 @@ public final class ConfigReader {
     List<HostPort> metrics = parser.addresses(Setting.METRICS_LISTEN);
     if (metrics.size() > 1) {
       throw new ConfigException(
-          "%s names several addresses; one is supported"
+          "%s lists several addresses; only one is supported"
               .formatted(from.named(Setting.METRICS_LISTEN)));
     }
     return new ServerConfig.Client(
@@ -227,7 +227,8 @@ public final class ConfigReader {
       throw new ConfigException(
           String.format(
               Locale.ROOT,
-              "%s is %d ms, less than five heartbeats of %d ms; raise it, or lower %s",
+              "%s is %d ms, which is less than five heartbeat intervals of %d ms; raise it, or"
+                  + " lower %s",
               from.named(Setting.RAFT_ELECTION_MS),
               election,
               heartbeat,
@@ -298,9 +299,9 @@ public final class ConfigReader {
   private void checkBind(Setting setting, HostPort address) {
     if (!address.isLoopback()) {
       throw new ConfigException(
-          "%s is %s, which other machines can reach, without TLS or authentication; "
+          "%s is %s, which other machines can reach without TLS or authentication; "
                   .formatted(from.named(setting), address)
-              + "listen on 127.0.0.1, or say --insecure-bind where the network is trusted");
+              + "listen on 127.0.0.1, or pass --insecure-bind if the network is trusted");
     }
   }
 }

@@ -51,11 +51,13 @@ final class EventsConfigReader {
       String file = from.text(Setting.EVENTS_MASTER_KEY_FILE);
       throw new ConfigException(
           file.isEmpty()
-              ? from.named(Setting.EVENTS_MASTER_KEY) + " holds no master key: " + e.getMessage()
+              ? from.named(Setting.EVENTS_MASTER_KEY)
+                  + " does not contain a valid master key: "
+                  + e.getMessage()
               : from.named(Setting.EVENTS_MASTER_KEY_FILE)
                   + " is "
                   + file
-                  + ", which holds no master key: "
+                  + ", which does not contain a valid master key: "
                   + e.getMessage());
     }
   }
@@ -71,9 +73,9 @@ final class EventsConfigReader {
       boolean named = from.text(Setting.EVENTS_ADMIN_PASSWORD_FILE).isEmpty();
       throw new ConfigException(
           from.named(named ? Setting.EVENTS_ADMIN_PASSWORD : Setting.EVENTS_ADMIN_PASSWORD_FILE)
-              + " holds "
+              + " contains "
               + (password.isEmpty() ? "no password in its first line" : "the default password")
-              + "; choose a password that nobody else knows");
+              + "; choose a password of your own");
     }
     return Optional.of(new ServerConfig.Secret(password));
   }
@@ -112,7 +114,7 @@ final class EventsConfigReader {
       throw new ConfigException(
           String.format(
               Locale.ROOT,
-              "%s is '%s'; it is from 1 to %d bytes",
+              "%s is '%s'; it must be between 1 and %d bytes",
               from.named(setting),
               from.text(setting),
               most));
@@ -127,13 +129,13 @@ final class EventsConfigReader {
   private void checkBind(HostPort address, boolean encrypted, boolean authentication) {
     if (!insecureBind() && !(encrypted && authentication) && !address.isLoopback()) {
       throw new ConfigException(
-          "%s is %s, which other machines can reach, %s; %s"
+          "%s is %s, which other machines can reach %s; %s"
               .formatted(
                   from.named(Setting.EVENTS_LISTEN),
                   address,
-                  encrypted ? "and nobody needs a password" : "in clear",
-                  "set --events-tls-cert and --events-tls-key with authentication on, listen on"
-                      + " 127.0.0.1, or say --insecure-bind where the network is trusted"));
+                  encrypted ? "without a password" : "without TLS",
+                  "set --events-tls-cert and --events-tls-key and enable authentication, listen on"
+                      + " 127.0.0.1, or pass --insecure-bind if the network is trusted"));
     }
   }
 }

@@ -19,7 +19,7 @@ public record HostPort(String host, int port) {
     String lower = rest.toLowerCase(Locale.ROOT);
     if (lower.startsWith("https://") || lower.startsWith("unix")) {
       throw new ConfigException(
-          "%s asks for '%s'; TLS and unix sockets are not supported yet: use http://host:port"
+          "%s is '%s', but TLS and Unix sockets are not supported; use http://host:port"
               .formatted(named, text));
     }
     if (lower.startsWith("http://")) {

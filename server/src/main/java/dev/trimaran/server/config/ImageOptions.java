@@ -45,7 +45,8 @@ final class ImageOptions {
     while (at < words.size()) {
       String word = words.get(at++);
       if (!word.startsWith("--")) {
-        throw new ConfigException("the image takes flags only, and reads no configuration file");
+        throw new ConfigException(
+            "the image accepts only flags and does not read a configuration file");
       }
       String[] parts = word.substring(2).split("[= ]", 2);
       List<String> values = new ArrayList<>(List.of(parts).subList(1, parts.length));
@@ -87,7 +88,7 @@ final class ImageOptions {
     }
     String word = value.text().toLowerCase(Locale.ROOT);
     if (!YES.contains(word) && !NO.contains(word)) {
-      throw new ConfigException("%s is '%s'; it is yes or no".formatted(value.origin(), word));
+      throw new ConfigException("%s is '%s'; expected yes or no".formatted(value.origin(), word));
     }
     return YES.contains(word);
   }

@@ -81,12 +81,12 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
         case "server" -> Product.TRIMARAN;
         case String file when file.endsWith(".conf") ->
             throw new ConfigException(
-                "the image reads no configuration file; give the settings of %s as flags"
+                "the image does not read a configuration file; pass the settings in %s as flags"
                     .formatted(file));
         default ->
             throw new ConfigException(
-                "the image runs etcd, redis-server or server; for other verbs make trimaran the"
-                    + " entry point");
+                "the image's command must be etcd, redis-server or server; to run other"
+                    + " subcommands, set the entry point to trimaran");
       };
     }
     if (Product.TRIMARAN.isIn(environment)) {
@@ -96,7 +96,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
         List.of(Product.values()).stream().filter(one -> one.isIn(environment)).toList();
     if (found.size() > 1) {
       throw new ConfigException(
-          "there are variables for %s; keep those of one, or set TRIMARAN_ROLES".formatted(found));
+          "the environment has variables for several products, %s; keep the variables of only one, or set TRIMARAN_ROLES"
+              .formatted(found));
     }
     if (words.isEmpty()) {
       return found.isEmpty() ? Product.TRIMARAN : found.getFirst();
@@ -130,7 +131,9 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
       }
     }
     options.refuse(
-        "the key-value store has no login", "ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE");
+        "the key-value store has no authentication",
+        "ETCD_ROOT_PASSWORD",
+        "ETCD_ROOT_PASSWORD_FILE");
     boolean bitnami = options.isOn(false, NO_LOGIN);
     options.set(Setting.DATA_DIR, bitnami ? "/bitnami/etcd/data" : "/data");
     if (bitnami) {
@@ -164,7 +167,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
       warnings.add(
           options.unused().stream()
               .map(Object::toString)
-              .collect(Collectors.joining(", ", "accepted, but nothing here is set by ", "")));
+              .collect(
+                  Collectors.joining(", ", "these options are accepted but have no effect: ", "")));
     }
     return new ResolvedSettings(values, warnings);
   }

@@ -24,14 +24,14 @@ final class InspectionConfigReader {
     long traceBytes = parser.bytes(Setting.TRACE_BYTES);
     if (traceBytes != 0 && (traceBytes < LEAST_TRACE_BYTES || traceBytes > MOST_TRACE_BYTES)) {
       throw new ConfigException(
-          "%s is '%s'; it is 128kb to 1gb, or 0 for no trace"
+          "%s is '%s'; it must be between 128kb and 1gb, or 0 to disable tracing"
               .formatted(from.named(Setting.TRACE_BYTES), from.text(Setting.TRACE_BYTES)));
     }
     Optional<ServerConfig.Dashboard> dashboard = dashboard();
     boolean chaos = isOn(Setting.CHAOS);
     if (chaos && dashboard.isEmpty()) {
       throw new ConfigException(
-          "%s takes its orders on the dashboard's port; set %s too"
+          "%s receives its commands on the dashboard's port; set %s as well"
               .formatted(from.named(Setting.CHAOS), from.named(Setting.DASHBOARD_LISTEN)));
     }
     return new ServerConfig.Inspection(
@@ -56,7 +56,7 @@ final class InspectionConfigReader {
             .findFirst();
     if (password.filter(String::isBlank).isPresent()) {
       throw new ConfigException(
-          "the dashboard's password is empty; write one into the first line of "
+          "the dashboard's password is empty; put it in the first line of the file named by "
               + from.named(Setting.DASHBOARD_PASSWORD_FILE));
     }
     if (password.isEmpty() && !listen.isLoopback()) {
@@ -79,7 +79,7 @@ final class InspectionConfigReader {
       int equals = part.indexOf('=');
       if (equals <= 0) {
         throw new ConfigException(
-            "%s holds '%s'; write name=host:port for each node".formatted(setting, part));
+            "%s contains '%s'; expected name=host:port for each node".formatted(setting, part));
       }
       nodes.put(
           part.substring(0, equals).strip(), HostPort.parse(setting, part.substring(equals + 1)));

@@ -22,14 +22,14 @@ final class KurrentImage {
     options.variables(environment, OLD_PREFIX);
     options.variables(environment, PREFIX);
     options.flags(words);
-    options.refuse("set variables", "CONFIG");
-    options.refuse("name the other nodes by KURRENTDB_GOSSIP_SEED", "CLUSTER_DNS");
+    options.refuse("use environment variables instead", "CONFIG");
+    options.refuse("list the other nodes in KURRENTDB_GOSSIP_SEED", "CLUSTER_DNS");
     options.refuse(
-        "give certificate and key in PEM, without a password",
+        "provide the certificate and key as PEM files without a password",
         "CERTIFICATE_PASSWORD",
         "CERTIFICATE_PRIVATE_KEY_PASSWORD");
     if (options.isOn(false, "READ_ONLY_REPLICA")) {
-      options.refuse("every node votes", "READ_ONLY_REPLICA");
+      options.refuse("every node is a voting member", "READ_ONLY_REPLICA");
     }
     options.set(Setting.ROLES, "events");
     boolean old = environment.keySet().stream().anyMatch(name -> name.startsWith(OLD_PREFIX));
@@ -47,8 +47,8 @@ final class KurrentImage {
     }
     if (options.take("CERTIFICATE_FILE").isEmpty()) {
       throw new ConfigException(
-          "set KURRENTDB_CERTIFICATE_FILE and KURRENTDB_CERTIFICATE_PRIVATE_KEY_FILE, or"
-              + " KURRENTDB_INSECURE=true where the network is trusted");
+          "set KURRENTDB_CERTIFICATE_FILE and KURRENTDB_CERTIFICATE_PRIVATE_KEY_FILE, or set"
+              + " KURRENTDB_INSECURE=true if the network is trusted");
     }
     options.copy(Setting.EVENTS_TLS_CERT, "CERTIFICATE_FILE");
     options.copy(Setting.EVENTS_TLS_KEY, "CERTIFICATE_PRIVATE_KEY_FILE");
@@ -99,9 +99,10 @@ final class KurrentImage {
     }
     if (!size.equals(Integer.toString(hosts.size()))) {
       throw new ConfigException(
-          "KURRENTDB_CLUSTER_SIZE is %s, but this node and KURRENTDB_GOSSIP_SEED are the hosts %s;"
+          "KURRENTDB_CLUSTER_SIZE is %s, but this node and KURRENTDB_GOSSIP_SEED amount to the hosts %s;"
                   .formatted(size, hosts)
-              + " name all others as seeds, and this one by KURRENTDB_REPLICATION_HOST_ADVERTISE_AS");
+              + " list all other nodes as seeds, and set KURRENTDB_REPLICATION_HOST_ADVERTISE_AS to"
+              + " this node's host");
     }
     return hosts;
   }

@@ -39,7 +39,9 @@ final class RedisImage {
       options.put(NO_PASSWORD, new Value(open, new SettingSource.Environment(NO_PASSWORD)));
     }
     options.flags(flags);
-    options.refuse("everybody on this machine can read it: set REDIS_PASSWORD", "requirepass");
+    options.refuse(
+        "it would be visible to every user of this machine, so set REDIS_PASSWORD instead",
+        "requirepass");
     for (String more : List.of("EXTRA_FLAGS", "ARGS")) {
       options.take(more).ifPresent(value -> options.flags(split(value.text())));
     }
@@ -48,7 +50,7 @@ final class RedisImage {
     image.data();
     for (SettingSource unknown : options.unused()) {
       if (unknown instanceof SettingSource.Flag) {
-        throw new ConfigException(unknown + " is not supported; leave it out");
+        throw new ConfigException(unknown + " is not supported; remove it");
       }
     }
     return options;
@@ -63,15 +65,16 @@ final class RedisImage {
   }
 
   private void refusals() {
-    String cluster = "a cluster of caches is set up by TRIMARAN_CACHE_VNODES";
+    String cluster = "to run a cache cluster, set TRIMARAN_CACHE_VNODES";
     options.refuse(cluster, "MASTER_HOST", "NODES", "SENTINEL_HOST");
     Value mode = options.take("REPLICATION_MODE").orElse(null);
     if (mode != null && !mode.text().equals("master")) {
       options.refuse(cluster, "REPLICATION_MODE");
     }
-    options.refuse("put users into users.acl in the data directory", "ACLFILE", "DISABLE_COMMANDS");
-    options.refuse("give a key without a password", "TLS_KEY_FILE_PASS");
-    options.refuse("name one file by REDIS_TLS_CA_FILE", "TLS_CA_DIR");
+    options.refuse(
+        "define users in the file users.acl in the data directory", "ACLFILE", "DISABLE_COMMANDS");
+    options.refuse("provide a key without a password", "TLS_KEY_FILE_PASS");
+    options.refuse("set REDIS_TLS_CA_FILE to a single file", "TLS_CA_DIR");
   }
 
   private void access() {

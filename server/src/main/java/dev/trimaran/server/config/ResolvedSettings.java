@@ -61,7 +61,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     values.putAll(variables(dialect, environment, warnings, ignored));
     values.putAll(line.values());
     if (!ignored.isEmpty()) {
-      warnings.add("accepted, but nothing here is set by " + String.join(", ", ignored));
+      warnings.add("these options are accepted but have no effect: " + String.join(", ", ignored));
     }
     return new ResolvedSettings(values, warnings);
   }
@@ -91,7 +91,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
       FlagKind meaning = known.get(variable);
       if (meaning == null) {
         warnings.add(
-            "unknown environment variable %s is ignored; the nearest is %s"
+            "ignoring unknown environment variable %s; did you mean %s?"
                 .formatted(variable, NearestWord.to(variable, known.keySet())));
         return;
       }

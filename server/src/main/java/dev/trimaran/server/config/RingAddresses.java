@@ -28,7 +28,8 @@ final class RingAddresses {
     List<HostPort> plain = parser.addresses(Setting.CACHE_LISTEN);
     if (plain.isEmpty()) {
       throw new ConfigException(
-          from.named(Setting.CACHE_LISTEN) + " is empty; a node of a cluster needs this port");
+          from.named(Setting.CACHE_LISTEN)
+              + " is empty; a cache cluster node must listen on this port");
     }
     plainListen = fixed(Setting.CACHE_LISTEN, plain.getFirst());
     clusterListen = fixed(Setting.CACHE_CLUSTER_LISTEN);
@@ -69,7 +70,7 @@ final class RingAddresses {
   private HostPort usualBus() {
     if (clusterListen.port() + BUS_DISTANCE > LAST_PORT) {
       throw new ConfigException(
-          "%s is %s, and the bus is 10000 above it, where no port is; choose one by --cache-bus-listen"
+          "%s is %s, so the default bus port (10000 higher) would exceed 65535; set --cache-bus-listen"
               .formatted(from.named(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
     }
     return new HostPort(clusterListen.host(), clusterListen.port() + BUS_DISTANCE);
@@ -79,7 +80,7 @@ final class RingAddresses {
   private void requireApart(Setting setting, HostPort address) {
     if (address.port() == clusterListen.port()) {
       throw new ConfigException(
-          "%s and %s both have the port %s; give each its own"
+          "%s and %s both use port %s; give them different ports"
               .formatted(
                   from.named(setting), from.named(Setting.CACHE_CLUSTER_LISTEN), address.port()));
     }
@@ -93,9 +94,9 @@ final class RingAddresses {
             .findFirst();
     if (other.isPresent()) {
       throw new ConfigException(
-          "the cache's bus is at %s, which a node at %s cannot reach; set --cache-cluster-listen to"
+          "the cache's bus listens on %s, which a node at %s cannot reach; set --cache-cluster-listen to"
                   .formatted(busListen, other.get().host())
-              + " an address of this machine in their network");
+              + " an address of this machine that the other nodes can reach");
     }
   }
 
@@ -121,7 +122,7 @@ final class RingAddresses {
         .map(address -> new HostPort(address.host(), listen.port()))
         .orElseThrow(() ->
             new ConfigException(
-                "the cache listens on %s, and others need one address of it; set %s to HOST:%s"
+                "the cache listens on the wildcard address %s, but must advertise a specific address; set %s to HOST:%s"
                     .formatted(listen, from.named(setting), listen.port())));
   }
 
@@ -136,7 +137,7 @@ final class RingAddresses {
   private HostPort fixed(Setting setting, HostPort address) {
     if (address.port() == 0) {
       throw new ConfigException(
-          "%s is %s; other nodes must know this port, so choose one"
+          "%s is %s; other nodes must know this port, so set a fixed port number"
               .formatted(from.named(setting), address));
     }
     return address;
@@ -145,7 +146,7 @@ final class RingAddresses {
   private HostPort reachable(Setting setting, HostPort address) {
     if (address.isEveryAddress()) {
       throw new ConfigException(
-          "%s is %s, to which nobody can connect; name a host"
+          "%s is %s, a wildcard address that cannot be connected to; specify a host"
               .formatted(from.named(setting), address));
     }
     return fixed(setting, address);

@@ -52,7 +52,7 @@ final class RingConfigReader {
     }
     if (voters.isEmpty() && !from.isGiven(Setting.NAME)) {
       throw new ConfigException(
-          "this node joins by %s and has no name; give it one that no other node has, by --name"
+          "this node joins through %s but has no name; set --name to a name that is unique in the cluster"
               .formatted(from.named(Setting.CACHE_SEEDS)));
     }
     int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
@@ -87,8 +87,8 @@ final class RingConfigReader {
       if (from.isGiven(setting)) {
         throw new ConfigException(
             from.named(setting)
-                + " is for a cache in a cluster, and this one is alone; add --cache-vnodes 1 or"
-                + " --cache-vnodes 256, or leave it out");
+                + " applies only to a cache cluster, but this cache is standalone; add"
+                + " --cache-vnodes 1 or --cache-vnodes 256, or remove the setting");
       }
     }
   }
@@ -101,7 +101,7 @@ final class RingConfigReader {
     int least = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MOST_COPIES);
     if (least > copies) {
       throw new ConfigException(
-          "%s is %s, more than the %s of %s, so every write would be refused; lower it, or keep more copies"
+          "%s is %s, more than the %s replicas set by %s, so every write would be rejected; lower it, or raise the replication factor"
               .formatted(
                   from.named(Setting.CACHE_MIN_COPIES),
                   least,
@@ -110,7 +110,7 @@ final class RingConfigReader {
     }
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
     if (timeout.compareTo(SHORTEST_TIMEOUT) < 0 || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
-      throw wrong(Setting.CACHE_FAILURE_TIMEOUT, "from 200ms to 1m");
+      throw wrong(Setting.CACHE_FAILURE_TIMEOUT, "between 200ms and 1m");
     }
     return new RingRules(
         least, timeout.toMillis(), bytes(Setting.CACHE_MOVE_RATE), backlogBytes(), Set.of());
@@ -125,7 +125,7 @@ final class RingConfigReader {
     if (bytes > heap / MOST_HEAP_SHARE) {
       throw wrong(
           Setting.CACHE_BACKLOG,
-          "a quarter of the heap at most, %smb; for more set TRIMARAN_JAVA_OPTS=-Xmx..."
+          "at most a quarter of the heap (%smb); to enlarge the heap, set TRIMARAN_JAVA_OPTS=-Xmx..."
               .formatted((heap / MOST_HEAP_SHARE) >> 20));
     }
     return bytes;
@@ -141,7 +141,7 @@ final class RingConfigReader {
 
   private ConfigException wrong(Setting setting, String right) {
     return new ConfigException(
-        "%s is '%s'; it is %s".formatted(from.named(setting), from.text(setting), right));
+        "%s is '%s'; it must be %s".formatted(from.named(setting), from.text(setting), right));
   }
 
   /** Nothing lifts this check: who reaches the bus reads and writes all keys, without a login. */
@@ -152,14 +152,14 @@ final class RingConfigReader {
         lines.stream().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
     if (secret.isEmpty() && !lines.isEmpty()) {
       throw new ConfigException(
-          "%s is %s, which holds no secret; make one with: openssl rand -hex 32"
+          "%s is %s, which contains no secret; generate a secret with: openssl rand -hex 32"
               .formatted(from.named(file), from.text(file)));
     }
     if (secret.isEmpty() && !bus.isLoopback()) {
       throw new ConfigException(
-          "the cache's bus is at %s, which other machines can reach, and there is no cluster secret;"
+          "the cache's bus listens on %s, which other machines can reach, but there is no cluster secret;"
                   .formatted(bus)
-              + " give all nodes the same by --cache-cluster-secret-file or"
+              + " give all nodes the same secret with --cache-cluster-secret-file or"
               + " TRIMARAN_CACHE_CLUSTER_SECRET");
     }
     return new ServerConfig.Secret(secret);

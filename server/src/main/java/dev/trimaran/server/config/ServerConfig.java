@@ -41,7 +41,7 @@ public record ServerConfig(
 
   public ServerConfig {
     roles = Set.copyOf(roles);
-    Checks.argument(!roles.isEmpty(), "a server serves something");
+    Checks.argument(!roles.isEmpty(), "a server must have at least one role");
   }
 
   /** What a server serves. */

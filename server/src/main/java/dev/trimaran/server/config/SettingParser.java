@@ -61,7 +61,7 @@ final class SettingParser {
     throw new ConfigException(
         String.format(
             Locale.ROOT,
-            "%s is '%s'; it is a number from %d to %d%s",
+            "%s is '%s'; expected a number from %d to %d%s",
             from.named(setting),
             text,
             least,
@@ -75,7 +75,7 @@ final class SettingParser {
       return text;
     }
     throw new ConfigException(
-        "%s is '%s'; it is one of %s"
+        "%s is '%s'; expected one of %s"
             .formatted(from.named(setting), text, allowed.stream().sorted().toList()));
   }
 
@@ -90,14 +90,15 @@ final class SettingParser {
     String path = from.text(file);
     if (!text.isEmpty() && from.value(given).origin() instanceof SettingSource.Flag) {
       throw new ConfigException(
-          "--%s can be read by everybody on this machine; put it into a file and name that by --%s, or"
+          "--%s would be visible to every user of this machine; put the value in a file and pass --%s, or"
                   .formatted(given.flag(), file.flag())
               + " set "
               + Setting.variable("TRIMARAN_", given.flag()));
     }
     if (!text.isEmpty() && !path.isEmpty()) {
       throw new ConfigException(
-          "both %s and %s are set; leave one out".formatted(from.named(given), from.named(file)));
+          "both %s and %s are set; set only one of them"
+              .formatted(from.named(given), from.named(file)));
     }
     if (path.isEmpty()) {
       return text.isEmpty() ? List.of() : List.of(text.split(separator));
@@ -117,7 +118,7 @@ final class SettingParser {
       return DurationText.parse(text);
     } catch (IllegalArgumentException _) {
       throw new ConfigException(
-          "%s is '%s'; it is a duration, such as 500ms, 10s or 1h30m"
+          "%s is '%s'; expected a duration, such as 500ms, 10s or 1h30m"
               .formatted(from.named(setting), text));
     }
   }
@@ -144,7 +145,7 @@ final class SettingParser {
       // reported below with examples
     }
     throw new ConfigException(
-        "%s is '%s'; it is a number of bytes, such as 1048576, 512mb or 2gb"
+        "%s is '%s'; expected a size in bytes, such as 1048576, 512mb or 2gb"
             .formatted(from.named(setting), from.text(setting)));
   }
 }

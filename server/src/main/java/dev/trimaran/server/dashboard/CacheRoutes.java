@@ -79,7 +79,7 @@ final class CacheRoutes {
   /** The reply as texts, numbers and lists. */
   Object ask(String command, String... words) throws Refusal {
     if (config.listeners().tls().isPresent()) {
-      throw new Refusal(501, "the dashboard does not read a cache that speaks TLS");
+      throw new Refusal(501, "the dashboard cannot read a cache that has TLS enabled");
     }
     var client =
         DefaultJedisClientConfig.builder()

@@ -37,7 +37,8 @@ final class ChosenFaults implements LinkFaults {
     long loss = request.number("loss", 0);
     long delayMs = request.number("delay", 0);
     if (seconds > MOST_SECONDS || loss > 100 || delayMs > MOST_DELAY_MS) {
-      throw new Refusal(400, "a fault lasts up to 3600 s, loses up to 100 %, delays up to 10 s");
+      throw new Refusal(
+          400, "a fault is limited to a duration of 3600 s, a loss of 100% and a delay of 10 s");
     }
     var fault = new Fault(loss, delayMs, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
     for (String peer : request.text("peers").split(",", -1)) {

@@ -144,7 +144,9 @@ public final class Dashboard implements AutoCloseable {
     Route closed =
         _ -> {
           throw new Refusal(
-              403, "this data needs a login; give the dashboard one by --dashboard-password-file");
+              403,
+              "this data requires authentication; protect the dashboard with"
+                  + " --dashboard-password-file to view it here");
         };
     more.forEach((path, route) -> routes.put(path, isOpen ? route : closed));
   }

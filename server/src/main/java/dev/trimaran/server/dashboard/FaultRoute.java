@@ -23,7 +23,8 @@ record FaultRoute(Path cluster) implements Route {
     String fault = request.text("fault");
     String node = request.text("node");
     if (!FAULTS.contains(fault) || !NODE.matcher(node).matches()) {
-      throw new Refusal(400, "name a fault of trimaran fault, and a node as n1");
+      throw new Refusal(
+          400, "expected a fault that 'trimaran fault' supports, and a node name such as n1");
     }
     List<String> words = new ArrayList<>();
     words.addAll(List.of(System.getProperty("trimaran.launcher", "trimaran"), "fault", fault));

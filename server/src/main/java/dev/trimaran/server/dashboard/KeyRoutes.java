@@ -69,7 +69,7 @@ record KeyRoutes(HttpPostHandler gateway) {
 
     @Override
     public void piece(byte[] part) {
-      throw new IllegalStateException("range and put answer once");
+      throw new IllegalStateException("range and put do not stream their responses");
     }
 
     @Override

@@ -54,7 +54,8 @@ final class Request {
   private void readBody() throws IOException, Refusal {
     byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
     if (body.length > MOST_BODY_BYTES) {
-      throw new Refusal(413, "the page writes up to 1 MiB; use the trimaran command for more");
+      throw new Refusal(
+          413, "the dashboard accepts at most 1 MiB; use the trimaran CLI for larger values");
     }
     for (Map.Entry<String, JsonNode> field : JSON.readTree(body).properties()) {
       fields.put(field.getKey(), field.getValue().asString());
@@ -75,7 +76,7 @@ final class Request {
     } catch (NumberFormatException _) {
       // It is refused like a negative one.
     }
-    throw new Refusal(400, name + " is '" + text(name) + "'; it is a whole number from 0 on");
+    throw new Refusal(400, name + " is '" + text(name) + "'; expected a non-negative integer");
   }
 
   /** Begins an answer of unknown length. */
@@ -113,7 +114,8 @@ final class Request {
     } catch (ExecutionException e) {
       throw new Refusal(503, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
     } catch (TimeoutException _) {
-      throw new Refusal(504, "no answer in 10 s; a write may or may not last");
+      throw new Refusal(
+          504, "no response within 10 s; if this was a write, it may or may not have been applied");
     }
   }
 }

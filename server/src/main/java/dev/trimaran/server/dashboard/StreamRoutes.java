@@ -127,11 +127,12 @@ record StreamRoutes(EventServer.Parts store) {
     String stream = request.text("stream");
     String type = request.text("type");
     if (stream.isEmpty() || type.isEmpty() || StreamNames.isSystem(stream, type)) {
-      throw new Refusal(400, "name a stream and a type; neither begins with $");
+      throw new Refusal(
+          400, "a stream name and an event type are required, and neither may start with $");
     }
     byte[] data = request.text("data").getBytes(UTF_8);
     if (!isJson(data)) {
-      throw new Refusal(400, "the data is not JSON; write it as {\"total\": 12}");
+      throw new Refusal(400, "the data is not JSON; enter a JSON value such as {\"total\": 12}");
     }
     UUID id = UUID.randomUUID();
     var event =
@@ -147,7 +148,7 @@ record StreamRoutes(EventServer.Parts store) {
     if (Request.await(store.writer().write(command)) instanceof CommandResult.Written written) {
       return Map.of("said", "written at revision " + written.written().getFirst().last());
     }
-    throw new Refusal(409, "the stream has ended for ever; choose another name");
+    throw new Refusal(409, "the stream was permanently deleted; choose another name");
   }
 
   private static boolean isJson(byte[] data) {
@@ -163,7 +164,7 @@ record StreamRoutes(EventServer.Parts store) {
     try {
       var key = new GroupKey(request.text("stream"), request.text("group"));
       store.groups().replayParked(key, Long.MAX_VALUE);
-      return Map.of("said", "the parked messages are delivered again");
+      return Map.of("said", "the parked messages are being redelivered");
     } catch (GroupRefusal e) {
       throw new Refusal(409, String.valueOf(e.getMessage()));
     }

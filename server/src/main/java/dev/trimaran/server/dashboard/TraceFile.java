@@ -54,7 +54,7 @@ final class TraceFile implements AutoCloseable {
         }
       }
     } catch (IOException | InterruptedException e) {
-      LOG.warn("{} gets no more of the trace: {}", file, e.toString());
+      LOG.warn("stopped writing the trace to {}: {}", file, e.toString());
     }
   }
 

@@ -25,10 +25,17 @@ public final class TraceViewer {
   private static final String USAGE =
       """
       Usage: trimaran trace open PATH... [--at MICROS] [--port PORT]
-      Shows traces of Raft in the dashboard's viewer, until Ctrl-C.
-        PATH    a file of a node, a simulation or the page; or a directory with files *.ndjson
-        --at    the moment to show first: the field t of a line
-        --port  on 127.0.0.1 (default: a free one)
+
+      Shows Raft traces in the dashboard's trace viewer. Prints the viewer's URL, and serves it
+      until you press Ctrl-C.
+
+        PATH    A trace file from a node, a simulation or the dashboard, or a directory that
+                contains *.ndjson trace files.
+        --at    Time to show first, in microseconds, as in the field "t" of a trace line.
+        --port  TCP port to listen on at 127.0.0.1. Default: any free port.
+
+      Example:
+        trimaran trace open n1.ndjson n2.ndjson n3.ndjson
       """;
 
   private TraceViewer() {}
@@ -55,7 +62,8 @@ public final class TraceViewer {
         read(Path.of(path), lines);
       }
       if (lines.isEmpty()) {
-        throw new IOException("there is no line of a trace; a node writes some by --trace-file");
+        throw new IOException(
+            "no trace lines were found; to record a trace, start a node with --trace-file");
       }
       WebServer server = serve(lines, (int) Math.max(0, port));
       out.println("http://127.0.0.1:" + server.port() + "/#/raft" + (at < 0 ? "" : "?t=" + at));
@@ -93,10 +101,11 @@ public final class TraceViewer {
       if (version == Trace.VERSION) {
         lines.add(own.get(i).strip());
       } else if (version > Trace.VERSION) {
-        throw new IOException(path + " is of a later trimaran; open it with that one");
+        throw new IOException(
+            path + " was written by a newer release of Trimaran; open it with that release");
       } else if (!own.get(i).isBlank() && !own.get(i).startsWith("{\"v\":")) {
         // A line that begins well was torn by the death of its node.
-        throw new IOException(path + ", line " + (i + 1) + ": this is no line of a trace");
+        throw new IOException(path + ", line " + (i + 1) + ": not a trace line");
       }
     }
   }

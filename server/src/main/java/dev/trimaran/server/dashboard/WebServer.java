@@ -68,7 +68,7 @@ final class WebServer implements AutoCloseable {
       server = HttpServer.create(config.listen().resolve(), 0);
     } catch (IOException e) {
       throw new IOException(
-          "cannot listen for the dashboard on %s: %s; choose another by --dashboard-listen"
+          "cannot listen for the dashboard on %s: %s; choose another address with --dashboard-listen"
               .formatted(config.listen(), e.getMessage()),
           e);
     }
@@ -92,11 +92,11 @@ final class WebServer implements AutoCloseable {
       } catch (Refusal e) {
         json(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
       } catch (RuntimeException e) {
-        LOG.error("a request of the dashboard failed", e);
+        LOG.error("a dashboard request failed", e);
         json(exchange, 500, Map.of("error", "internal error; see the log of this node"));
       }
     } catch (IOException | InterruptedException e) {
-      LOG.debug("a request of the dashboard ended: {}", e.toString());
+      LOG.debug("a dashboard request was aborted: {}", e.toString());
     }
   }
 
@@ -121,14 +121,15 @@ final class WebServer implements AutoCloseable {
   private void checkSite(HttpExchange exchange) throws Refusal {
     String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
     if (password.isEmpty() && !LOOPBACK.matcher(host).matches()) {
-      throw new Refusal(403, "a dashboard without a password answers to localhost alone");
+      throw new Refusal(
+          403, "a dashboard without a password accepts only requests addressed to localhost");
     }
     String origin = exchange.getRequestHeaders().getFirst("Origin");
     if (origin == null || origin.equals("http://" + host) || origin.equals("https://" + host)) {
       return;
     }
     if (!origins.contains(origin)) {
-      throw new Refusal(403, "requests of other sites are not served");
+      throw new Refusal(403, "cross-origin requests from other sites are not allowed");
     }
     exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
     exchange.getResponseHeaders().set("Access-Control-Allow-Headers", "Authorization");
@@ -138,7 +139,7 @@ final class WebServer implements AutoCloseable {
     String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
     if (password.isPresent()
         && !MessageDigest.isEqual(given.getBytes(UTF_8), login(password.get()).getBytes(UTF_8))) {
-      throw new Refusal(401, "this dashboard needs its password");
+      throw new Refusal(401, "this dashboard requires a password");
     }
   }
 
@@ -152,7 +153,7 @@ final class WebServer implements AutoCloseable {
     try (InputStream in =
         name.matches() ? WebServer.class.getResourceAsStream("page" + path) : null) {
       if (in == null || !exchange.getRequestMethod().equals("GET")) {
-        throw new Refusal(404, "this node has nothing at this address");
+        throw new Refusal(404, "not found on this node");
       }
       String type = TYPES.get(name.group(1)) + "; charset=utf-8";
       Request.answer(exchange, 200, type, in.readAllBytes());

@@ -108,10 +108,10 @@ final class ConnectionLimit {
     if (now - warned >= WARN_AGAIN_NANOS) {
       warned = now;
       LOG.warn(
-          "{} connections of clients were refused so far: there are {}, and this process may have"
-              + " {} files open, {} of them for itself, and memory for {} connections; raise the"
-              + " limit of open files (ulimit -n) or the heap, or look for clients that do not"
-              + " disconnect",
+          "rejected {} client connections so far: {} are open, the limit of open files is {} ({}"
+              + " reserved for the node), and the heap has room for {} connections; raise the limit"
+              + " of open files (ulimit -n) or the heap size, or look for clients that leak"
+              + " connections",
           refused,
           connections,
           mostFiles,
