@@ -16,13 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Makes a valid {@link ServerConfig} of a {@link ResolvedSettings}. */
+/** Converts {@link ResolvedSettings} into a validated {@link ServerConfig}. */
 public final class ConfigReader {
 
-  /** The default of etcd for a quota of 0. */
+  /** etcd's default quota, which applies when the quota is set to 0. */
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
 
-  /** What fits a segment of the log with room to spare. */
+  /**
+   * The largest allowed request size limit. A request must fit comfortably into one log segment.
+   */
   private static final long MAX_REQUEST_BYTES = 32 << 20;
 
   private static final long MAX_ELECTION_MS = 50_000;
@@ -34,7 +36,7 @@ public final class ConfigReader {
   private static final Duration SHORTEST_PROGRESS = Duration.ofMillis(100);
   private static final Set<String> LEVELS = Set.of("debug", "info", "warn", "error");
 
-  /** Levels of etcd that are above all lines here. */
+  /** etcd's log levels above "error", which are treated as "error". */
   private static final Set<String> ABOVE_ERROR = Set.of("dpanic", "panic", "fatal");
 
   private static final Pattern COUNT = Pattern.compile("\\d{1,18}");
@@ -48,7 +50,9 @@ public final class ConfigReader {
   }
 
   /**
-   * @throws ConfigException when a value is not valid
+   * Parses and validates all settings.
+   *
+   * @throws ConfigException if a value is invalid
    */
   public static ServerConfig read(ResolvedSettings from) {
     return new ConfigReader(from).read();
@@ -87,7 +91,10 @@ public final class ConfigReader {
         new InspectionConfigReader(from, parser).read());
   }
 
-  /** A node that is no voter has no Raft, so it can be nothing but a cache. */
+  /**
+   * Returns the roles of a cache cluster node. A non-voter runs no Raft group, so its only possible
+   * role is the cache.
+   */
   private Set<Role> rolesInRing(boolean votes) {
     Set<Role> roles = votes || from.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
     if (!votes && !roles.equals(Set.of(Role.CACHE))) {
@@ -211,7 +218,10 @@ public final class ConfigReader {
         progressInterval());
   }
 
-  /** As in etcd, 0 stands for the default, and what is too short for the shortest. */
+  /**
+   * Reads the progress interval. As in etcd, 0 selects the default, and a value below the minimum
+   * is raised to the minimum.
+   */
   private Duration progressInterval() {
     Duration interval = parser.duration(Setting.CLIENT_WATCH_PROGRESS_INTERVAL);
     if (interval.isZero()) {
@@ -260,7 +270,10 @@ public final class ConfigReader {
     return new ServerConfig.Store(quota == 0 ? DEFAULT_QUOTA_BYTES : quota, retention());
   }
 
-  /** As etcd reads it: a number without a unit counts revisions, or hours. */
+  /**
+   * Reads the history retention. As in etcd, a number without a unit means revisions in revision
+   * mode, and hours in periodic mode.
+   */
   private HistoryRetention retention() {
     boolean revisions =
         parser
@@ -285,7 +298,9 @@ public final class ConfigReader {
         parser.oneOf(Setting.LOG_FORMAT, Set.of("text", "console", "json")).equals("json"));
   }
 
-  /** What has no TLS stays on this machine, unless somebody says otherwise. */
+  /**
+   * Restricts TCP ports without TLS to loopback addresses, unless {@code --insecure-bind} is set.
+   */
   private void checkBinds(HostPort peerListen, ServerConfig.Client client) {
     String allowed = parser.oneOf(Setting.SECURITY_INSECURE_BIND, Set.of("true", "false"));
     if (allowed.equals("true")) {

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A way to name the settings on a command line and in the environment.
+ * A set of names for the settings, as used in flags and environment variables.
  *
- * @param command the command, for messages
- * @param variablePrefix what its environment variables begin with
- * @param flags meaning of each flag, by name without dashes
- * @param defaults where it differs from {@link Setting#fallback}
+ * @param command the command name to use in messages
+ * @param variablePrefix the prefix of its environment variables
+ * @param flags the meaning of each flag, keyed by its name without the leading dashes
+ * @param defaults the defaults that differ from {@link Setting#fallback}
  */
 public record Dialect(
     String command,
@@ -51,7 +51,7 @@ public record Dialect(
     sets(flags, "initial-cluster-token", Setting.CLUSTER_TOKEN);
     sets(flags, "initial-cluster-state", Setting.CLUSTER_STATE);
     sets(flags, "snapshot-count", Setting.RAFT_SNAPSHOT_COUNT);
-    sets(flags, "trace-file", Setting.TRACE_FILE); // Ours; etcd has none.
+    sets(flags, "trace-file", Setting.TRACE_FILE); // Specific to Trimaran.
     sets(flags, "quota-backend-bytes", Setting.STORE_QUOTA_BYTES);
     sets(flags, "heartbeat-interval", Setting.RAFT_HEARTBEAT_MS);
     sets(flags, "election-timeout", Setting.RAFT_ELECTION_MS);

@@ -2,10 +2,13 @@ package dev.trimaran.server.config;
 
 import java.util.Map;
 
-/** The flags of etcd 3.4 to 3.6 that set nothing here. */
+/** The flags of etcd 3.4 to 3.6 that have no corresponding setting in Trimaran. */
 final class EtcdFlags {
 
-  /** Tuning of machinery that Trimaran does not have, or always has. */
+  /**
+   * Flags that are ignored, because they tune features that Trimaran either does not have or always
+   * enables.
+   */
   private static final String SWITCHES_WITHOUT_EFFECT =
       """
       debug enable-distributed-tracing enable-grpc-gateway enable-log-rotation enable-pprof enable-v2
@@ -41,7 +44,10 @@ final class EtcdFlags {
       v2-deprecation wal-dir warning-apply-duration warning-unary-request-duration
       """;
 
-  /** What would be missed: refused, unless it asks for nothing. */
+  /**
+   * Flags for unsupported features that a user would rely on. They are rejected unless their value
+   * disables the feature.
+   */
   private static final String SWITCHES_NOT_SERVED =
       """
       auto-tls client-cert-auth discovery-insecure-skip-tls-verify

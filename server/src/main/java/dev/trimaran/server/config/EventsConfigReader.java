@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the section {@code events}. */
+/** Reads the {@code events} section of the settings. */
 final class EventsConfigReader {
 
   private final ResolvedSettings from;
@@ -94,7 +94,10 @@ final class EventsConfigReader {
     return Optional.of(new ServerConfig.Tls(Path.of(certificate), Path.of(key)));
   }
 
-  /** What a segment of the log can hold bounds both. */
+  /**
+   * Reads the size limits for events and appends. Both are bounded by the capacity of a log
+   * segment.
+   */
   private EventLimits limits() {
     EventLimits most = EventLimits.DEFAULTS;
     int append = bytes(Setting.EVENTS_MAX_APPEND_BYTES, most.appendBytes());

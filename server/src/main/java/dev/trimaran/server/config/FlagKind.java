@@ -1,21 +1,21 @@
 package dev.trimaran.server.config;
 
-/** What a flag of a {@link Dialect} does. */
+/** The meaning of a flag in a {@link Dialect}. */
 sealed interface FlagKind {
 
-  /** Gives a setting its value. */
+  /** A flag that sets the value of a setting. */
   record Sets(Setting setting) implements FlagKind {}
 
-  /** Names the file of the configuration. */
+  /** The flag that names the configuration file. */
   record NamesFile() implements FlagKind {}
 
-  /** Is accepted and changes nothing; a warning says so. */
+  /** A flag that is accepted with a warning, and has no effect. */
   record Ignored(boolean isSwitch) implements FlagKind {}
 
   /**
-   * Is known and not served yet: refused, unless it asks for what happens anyway.
+   * A flag for an unsupported feature. It is rejected unless its value matches Trimaran's behavior.
    *
-   * @param harmless the value that may be given
+   * @param harmless the only value that is accepted
    */
   record Refused(boolean isSwitch, String harmless) implements FlagKind {}
 

@@ -6,14 +6,17 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
- * Where something listens.
+ * A network address.
  *
- * @param host a name or an address, without brackets
- * @param port 0 for any free one
+ * @param host a host name or an IP address, without brackets
+ * @param port the TCP port, or 0 for any free port
  */
 public record HostPort(String host, int port) {
 
-  /** Parses {@code host:port}, {@code [v6]:port}, {@code :port}, or such with {@code http://}. */
+  /**
+   * Parses {@code host:port}, {@code [v6]:port} or {@code :port}, with an optional {@code http://}
+   * prefix.
+   */
   static HostPort parse(String named, String text) {
     String rest = text.strip();
     String lower = rest.toLowerCase(Locale.ROOT);
@@ -55,22 +58,24 @@ public record HostPort(String host, int port) {
         "%s is '%s', whose port is not a number from 0 to 65535".formatted(named, text));
   }
 
-  /** As etcd writes it. */
+  /** Returns this address as a URL in etcd's format. */
   public String url() {
     return "http://" + this;
   }
 
-  /** Resolves the name; blocks. */
+  /** Resolves the host name. This method blocks. */
   public InetSocketAddress resolve() {
     return new InetSocketAddress(host, port);
   }
 
-  /** The same as a name, to be looked up by who connects. */
+  /**
+   * Returns this address unresolved, so that the host name is looked up when a connection is made.
+   */
   public InetSocketAddress unresolved() {
     return InetSocketAddress.createUnresolved(host, port);
   }
 
-  /** Whether it stands for all addresses of the machine. */
+  /** Returns whether this is the wildcard address, which matches every network interface. */
   boolean isEveryAddress() {
     return host.matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
   }

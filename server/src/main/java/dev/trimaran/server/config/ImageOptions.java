@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The variables and flags that were meant for another product's image, and the settings made of
- * them. Names are compared without case, dashes and underscores.
+ * The environment variables and flags intended for another product's container image, and the
+ * settings derived from them. Names are compared ignoring case, dashes and underscores.
  */
 final class ImageOptions {
 
@@ -27,7 +27,7 @@ final class ImageOptions {
     return name.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
   }
 
-  /** Takes the variables that begin with a prefix, by the rest of their names. */
+  /** Adds the variables that start with a prefix, under their names without that prefix. */
   void variables(Map<String, String> environment, String prefix) {
     environment.forEach((name, text) -> {
       if (name.startsWith(prefix)) {
@@ -37,8 +37,9 @@ final class ImageOptions {
   }
 
   /**
-   * Takes {@code --name=value}, {@code --name word...} and {@code --name}, which means true. As in
-   * Redis, a name and its value may be one argument, and repeated {@code --save} flags add up.
+   * Adds flags of the forms {@code --name=value}, {@code --name word...} and {@code --name}, which
+   * means true. As in Redis, a name and its value may share one argument, and repeated {@code
+   * --save} flags accumulate.
    */
   void flags(List<String> words) {
     int at = 0;
@@ -67,7 +68,9 @@ final class ImageOptions {
     given.put(plain(name), value);
   }
 
-  /** The value of the first of these names that has one. All of them count as understood. */
+  /**
+   * Returns the value of the first of these names that is set, and marks all of the names as used.
+   */
   Optional<Value> take(String... names) {
     Optional<Value> first = Optional.empty();
     for (String name : names) {
@@ -93,7 +96,7 @@ final class ImageOptions {
     return YES.contains(word);
   }
 
-  /** Gives a setting the value of the first of these names that has one. */
+  /** Sets a setting to the value of the first of these names that is set. */
   void copy(Setting setting, String... names) {
     take(names).ifPresent(value -> settings.put(setting, value));
   }
@@ -102,7 +105,10 @@ final class ImageOptions {
     settings.put(setting, new Value(text, new SettingSource.Default()));
   }
 
-  /** Refuses what would be missed. The value is not shown, as it may be a secret. */
+  /**
+   * Rejects unsupported options that would be unsafe to ignore. The error omits the value, which
+   * may be a secret.
+   */
   void refuse(String remedy, String... names) {
     Value value = take(names).orElse(null);
     if (value != null) {
@@ -110,7 +116,7 @@ final class ImageOptions {
     }
   }
 
-  /** {@code host:port}, with brackets where the host needs them. */
+  /** Formats {@code host:port}, with brackets around an IPv6 address. */
   static String address(String host, String port) {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
@@ -119,7 +125,7 @@ final class ImageOptions {
     return settings;
   }
 
-  /** Where the values came from that nobody has asked for. */
+  /** Returns the sources of the options that were given but never used. */
   List<SettingSource> unused() {
     return given.entrySet().stream()
         .filter(entry -> !used.contains(entry.getKey()))

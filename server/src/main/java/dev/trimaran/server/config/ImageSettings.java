@@ -10,12 +10,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a container runs. It takes the place of the image of etcd, Redis or KurrentDB, whichever its
- * command or its variables are for.
+ * The settings of a container. The image is a drop-in replacement for the images of etcd, Redis and
+ * KurrentDB, and detects from the command and the environment variables which of them it replaces.
  */
 public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
 
-  /** What Kubernetes sets for each service: one called {@code redis} makes no pod a cache. */
+  /**
+   * Matches the variables that Kubernetes sets for each service. They are ignored, so that a
+   * service named {@code redis} does not turn every pod into a cache.
+   */
   private static final Pattern OF_SERVICE =
       Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP).*)=.*|.*_PORT=(tcp|udp)://.*");
 
@@ -47,8 +50,10 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
   }
 
   /**
-   * @param words the command of the container
-   * @throws ConfigException when something is not valid, or would be missed
+   * Derives the settings from a container's command and environment.
+   *
+   * @param words the container's command
+   * @throws ConfigException if an option is invalid, or unsupported and unsafe to ignore
    */
   public static ImageSettings of(List<String> words, Map<String, String> all) {
     Map<String, String> environment = new HashMap<>(all);
@@ -110,7 +115,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     return found.getFirst();
   }
 
-  /** The product that flags without a command are meant for, if one of the flags reveals it. */
+  /** Returns the product that the flags are meant for, or null if no flag identifies it. */
   private static @Nullable Product byFlags(List<String> words) {
     for (Product product :
         List.of(Product.KURRENTDB, Product.TRIMARAN, Product.ETCD, Product.REDIS)) {
@@ -121,7 +126,10 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     return null;
   }
 
-  /** Only Bitnami's image listens on every address unasked, when it is allowed to have no login. */
+  /**
+   * Reads the settings for etcd. Only Bitnami's image listens on every interface by default, and
+   * only if authentication is explicitly disabled.
+   */
   private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
     var options = new ImageOptions();
     for (String name : List.of("ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE", NO_LOGIN)) {
@@ -152,7 +160,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     return new ImageSettings(Dialect.TRIMARAN, below(given, options));
   }
 
-  /** What the options make counts only where nothing else is given. */
+  /** Merges the image options into the settings. Explicitly given settings take precedence. */
   private static ResolvedSettings below(ResolvedSettings given, ImageOptions options) {
     Map<Setting, Value> values = new EnumMap<>(given.values());
     options

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** Reads the settings by which people watch a node, and break it. */
+/** Reads the settings for the dashboard, tracing and fault injection. */
 final class InspectionConfigReader {
 
   private static final long LEAST_TRACE_BYTES = 128 << 10;

@@ -6,7 +6,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The variables and flags of KurrentDB, also under their names in EventStoreDB. */
+/**
+ * Translates KurrentDB's variables and flags, including their older EventStoreDB names, into
+ * settings.
+ */
 final class KurrentImage {
 
   static final String PREFIX = "KURRENTDB_";
@@ -89,7 +92,10 @@ final class KurrentImage {
     return new HostPort(bound, 0).isEveryAddress() ? otherwise : bound;
   }
 
-  /** Raft must know all members from the start, so the seeds name all others. */
+  /**
+   * Returns the hosts of all members. Raft needs the full membership at the first start, so the
+   * seeds must list every other node.
+   */
   private SortedSet<String> hosts(String self, String size) {
     SortedSet<String> hosts = new TreeSet<>(List.of(self));
     for (String seed : options.text("", "GOSSIP_SEED").split(",", -1)) {

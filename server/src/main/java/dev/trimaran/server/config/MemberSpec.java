@@ -5,8 +5,9 @@ import java.util.List;
 /**
  * One member of the initial cluster.
  *
- * @param name unique in the cluster
- * @param peers where its peers reach it; the first is used, all take part in its identity
+ * @param name the member's name, which is unique in the cluster
+ * @param peers its peer addresses; other members connect to the first, but all of them determine
+ *     the member ID
  */
 public record MemberSpec(String name, List<HostPort> peers) {
 

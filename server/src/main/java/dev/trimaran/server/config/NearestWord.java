@@ -3,19 +3,19 @@ package dev.trimaran.server.config;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** Finds what somebody probably meant. */
+/** Suggests the intended word for a misspelled flag, key or variable. */
 final class NearestWord {
 
   private NearestWord() {}
 
-  /** The known word with the fewest edits to {@code word}. */
+  /** Returns the known word with the smallest edit distance to {@code word}. */
   static String to(String word, Collection<String> known) {
     return known.stream()
         .min(Comparator.comparingInt((String k) -> distance(word, k)).thenComparing(k -> k))
         .orElse("");
   }
 
-  /** Levenshtein's distance. */
+  /** Returns the Levenshtein distance. */
   static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

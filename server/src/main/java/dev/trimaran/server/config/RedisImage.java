@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The variables of Bitnami's Redis and of Redis Stack, and the flags of {@code redis-server}. */
+/**
+ * Translates the variables of Bitnami's Redis image and of Redis Stack, and the flags of {@code
+ * redis-server}, into settings.
+ */
 final class RedisImage {
 
   static final String PREFIX = "REDIS_";
@@ -19,7 +22,10 @@ final class RedisImage {
 
   private final ImageOptions options = new ImageOptions();
 
-  /** Redis's own images are given flags. Bitnami's is not, and has other defaults. */
+  /**
+   * Whether to follow Bitnami's image, which takes no flags and has different defaults than the
+   * official Redis images.
+   */
   private final boolean bitnami;
 
   private RedisImage(boolean bitnami) {
@@ -27,6 +33,8 @@ final class RedisImage {
   }
 
   /**
+   * Reads the options of a Redis container.
+   *
    * @param hasCommand whether the container was given {@code redis-server}, flags, or both
    */
   static ImageOptions read(
@@ -56,7 +64,7 @@ final class RedisImage {
     return options;
   }
 
-  /** The words of a variable with flags; quotes hold a word together. */
+  /** Splits a variable that contains flags into arguments. Quoted text counts as one argument. */
   private static List<String> split(String flags) {
     return WORD.matcher(flags)
         .results()
@@ -91,7 +99,7 @@ final class RedisImage {
     boolean remote = options.isOn(true, "ALLOW_REMOTE_CONNECTIONS");
     String host = options.text(remote ? "0.0.0.0" : "127.0.0.1", "bind");
     options.set(Setting.CACHE_LISTEN, ImageOptions.address(host, port));
-    // Flags in a variable are on no command line.
+    // A password given as a flag inside a variable is not visible on any command line.
     options
         .take("requirepass", "PASSWORD")
         .ifPresent(password -> options.set(Setting.CACHE_PASSWORD, password.text()));
@@ -111,7 +119,7 @@ final class RedisImage {
 
   private void data() {
     String directory = options.text(bitnami ? "/bitnami/redis/data" : "/data", "dir", "DATA_DIR");
-    options.set(Setting.CACHE_DIR, directory); // where Redis has left its dump.rdb
+    options.set(Setting.CACHE_DIR, directory); // where Redis stored its dump.rdb
     options.set(Setting.DATA_DIR, directory + "/trimaran");
     boolean logs = options.isOn(bitnami, "appendonly", "AOF_ENABLED");
     options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(logs));
@@ -124,7 +132,8 @@ final class RedisImage {
     options.copy(Setting.CACHE_SAVE, "save");
     options.copy(Setting.CACHE_APPEND_FSYNC, "appendfsync");
     options.copy(Setting.CACHE_MAX_MEMORY, "maxmemory");
-    options.set(Setting.CACHE_MAX_MEMORY_POLICY, "noeviction"); // as in Redis, also with a limit
+    // Redis's default, even with a limit
+    options.set(Setting.CACHE_MAX_MEMORY_POLICY, "noeviction");
     options.copy(Setting.CACHE_MAX_MEMORY_POLICY, "maxmemory-policy");
     options.copy(Setting.CACHE_MAX_CLIENTS, "maxclients");
     options.copy(Setting.CACHE_DATABASES, "databases");

@@ -10,14 +10,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The text of every setting: from a flag, else the environment, else the file, else the default.
+ * The unparsed value of every setting. In order of precedence, a value comes from a flag, the
+ * environment, the configuration file, or the default.
  *
- * @param values every setting
- * @param warnings what was odd and is no error, one line each
+ * @param values the value of every setting
+ * @param warnings one line for each problem that is not an error
  */
 public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings) {
 
-  /** Variables of the launcher and of the command's other verbs, which share the prefix. */
+  /** Variables with the same prefix that belong to the launcher or to other subcommands. */
   private static final Set<String> OTHERS =
       Set.of(
           "TRIMARAN_CONFIG",
@@ -38,9 +39,9 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
   }
 
   /**
-   * Gathers all sources.
+   * Resolves the settings from all sources.
    *
-   * @throws ConfigException on an unknown flag or key, or an unreadable file
+   * @throws ConfigException if a flag or key is unknown, or the file cannot be read
    */
   public static ResolvedSettings of(
       Dialect dialect, List<String> words, Map<String, String> environment) {
@@ -67,8 +68,8 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
   }
 
   /**
-   * An unknown variable is a warning, not an error: orchestrators put variables of their own under
-   * the name of a service.
+   * Reads settings from the environment. An unknown variable is only a warning, because
+   * orchestrators create variables that start with the name of a service.
    */
   private static Map<Setting, Value> variables(
       Dialect dialect,
@@ -106,7 +107,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     return values;
   }
 
-  /** The value of a setting; there is one for each. */
+  /** Returns the value of a setting. Every setting has a value. */
   Value value(Setting setting) {
     return Objects.requireNonNull(values.get(setting));
   }
@@ -115,12 +116,14 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     return value(setting).text().strip();
   }
 
-  /** Whether somebody has given it a value that is not empty. */
+  /** Returns whether the user has set a nonempty value. */
   boolean isGiven(Setting setting) {
     return !(value(setting).origin() instanceof SettingSource.Default) && !text(setting).isEmpty();
   }
 
-  /** How a message names a setting: by what gave it its value. */
+  /**
+   * Returns the flag, variable or file key that provided a setting's value, for use in messages.
+   */
   String named(Setting setting) {
     SettingSource origin = value(setting).origin();
     return switch (origin) {
@@ -131,7 +134,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     };
   }
 
-  /** One line a setting: key, value and origin. */
+  /** Returns one line per setting, with its key, value and source. */
   public String describe() {
     StringBuilder text = new StringBuilder();
     values.forEach((setting, value) ->

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where a node of a cache's cluster listens, and what it tells others of its three ports. */
+/** The listen addresses and advertised addresses of a cache cluster node's three TCP ports. */
 final class RingAddresses {
 
-  /** From the cluster port to the bus, as in Redis Cluster. */
+  /** The offset from the cluster port to the default bus port, as in Redis Cluster. */
   private static final int BUS_DISTANCE = 10_000;
 
   private static final int LAST_PORT = 65_535;
@@ -76,7 +76,10 @@ final class RingAddresses {
     return new HostPort(clusterListen.host(), clusterListen.port() + BUS_DISTANCE);
   }
 
-  /** A connection is told from those of the other ports by its number alone. */
+  /**
+   * Requires distinct port numbers, because the node classifies a connection by its local port
+   * number alone.
+   */
   private void requireApart(Setting setting, HostPort address) {
     if (address.port() == clusterListen.port()) {
       throw new ConfigException(
@@ -86,7 +89,10 @@ final class RingAddresses {
     }
   }
 
-  /** Such a node would join, and then nobody could answer it. */
+  /**
+   * Rejects a loopback bus address if other nodes are remote. The node could join, but the other
+   * nodes could not reply to it.
+   */
   private void requireNobodyElsewhere() {
     Optional<HostPort> other =
         Stream.concat(seeds().stream(), voters.stream().flatMap(voter -> voter.peers().stream()))
@@ -100,7 +106,10 @@ final class RingAddresses {
     }
   }
 
-  /** What listens on every address takes the host of another address that is announced. */
+  /**
+   * Returns the address to advertise. A TCP port that listens on the wildcard address borrows the
+   * host of another advertised address.
+   */
   private HostPort announced(Setting setting, HostPort listen) {
     Optional<HostPort> given = given(setting);
     if (given.isPresent() || !listen.isEveryAddress()) {

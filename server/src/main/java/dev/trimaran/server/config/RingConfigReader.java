@@ -13,14 +13,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the settings that make a cache a node of a cluster. */
+/** Reads the settings of a cache cluster node. */
 final class RingConfigReader {
 
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(200);
   private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
   private static final long LEAST_BYTES = 64 << 10;
 
-  /** One part in so many of the heap is the most for the backlog: by default, and at all. */
+  /** The backlog may use 1/16 of the heap by default, and at most 1/4 if it is set explicitly. */
   private static final int USUAL_HEAP_SHARE = 16;
 
   private static final int MOST_HEAP_SHARE = 4;
@@ -33,7 +33,9 @@ final class RingConfigReader {
     this.parser = parser;
   }
 
-  /** Whether the node finds its cluster by seeds, and is no member of {@code --initial-cluster}. */
+  /**
+   * Returns whether the node joins through seeds and is not a member of {@code --initial-cluster}.
+   */
   boolean isNoVoter(String name, List<MemberSpec> members) {
     return !parser.addresses(Setting.CACHE_SEEDS).isEmpty()
         && (from.text(Setting.CLUSTER_INITIAL).isEmpty()
@@ -41,9 +43,9 @@ final class RingConfigReader {
   }
 
   /**
-   * Empty for a cache that is alone.
+   * Returns the cluster settings, or empty for a standalone cache.
    *
-   * @param voters empty where this node is none of them
+   * @param voters all voters, or an empty list if this node is not a voter
    */
   Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters) {
     if (from.text(Setting.CACHE_VNODES).isEmpty()) {
@@ -81,7 +83,10 @@ final class RingConfigReader {
             node, addresses.clusterListen(), addresses.busListen(), secret(addresses.busListen())));
   }
 
-  /** Who sets these expects copies, and must not get a cache without any. */
+  /**
+   * Rejects cluster settings on a standalone cache, because a user who sets them expects
+   * replication.
+   */
   private void requireAlone() {
     for (Setting setting : EnumSet.range(Setting.CACHE_COPIES, Setting.CACHE_DISCARD_DATA)) {
       if (from.isGiven(setting)) {
@@ -144,7 +149,10 @@ final class RingConfigReader {
         "%s is '%s'; it must be %s".formatted(from.named(setting), from.text(setting), right));
   }
 
-  /** Nothing lifts this check: who reaches the bus reads and writes all keys, without a login. */
+  /**
+   * Reads the cluster secret. Even {@code --insecure-bind} does not waive it, because access to the
+   * bus allows reading and writing every key without a password.
+   */
   private ServerConfig.Secret secret(HostPort bus) {
     Setting file = Setting.CACHE_CLUSTER_SECRET_FILE;
     List<String> lines = parser.secret(Setting.CACHE_CLUSTER_SECRET, file, "\n");

@@ -14,18 +14,18 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * The whole configuration of one server, valid once constructed.
+ * The complete, validated configuration of one server.
  *
- * @param roles what it serves; at least one
- * @param member this node
- * @param cluster all members
- * @param client the API
- * @param raft consensus
- * @param store the key-value store
- * @param cache the cache, and where its files live
- * @param events the event store
- * @param log what is logged
- * @param inspection how people watch it, and break it
+ * @param roles the systems that the server runs; at least one
+ * @param member this node's name, data directory and peer address
+ * @param cluster the initial membership
+ * @param client the settings of the etcd API
+ * @param raft the consensus settings
+ * @param store the settings of the key-value store
+ * @param cache the settings of the cache
+ * @param events the settings of the event store
+ * @param log the logging settings
+ * @param inspection the settings for the dashboard, tracing and fault injection
  */
 public record ServerConfig(
     Set<Role> roles,
@@ -44,7 +44,7 @@ public record ServerConfig(
     Checks.argument(!roles.isEmpty(), "a server must have at least one role");
   }
 
-  /** What a server serves. */
+  /** A system that a server can run. */
   public enum Role {
     /** The replicated key-value store. */
     KV,
@@ -54,7 +54,7 @@ public record ServerConfig(
     EVENTS
   }
 
-  /** Whether it replicates anything by Raft. */
+  /** Returns whether this server runs at least one Raft group. */
   public boolean replicates() {
     return roles.contains(Role.KV)
         || roles.contains(Role.EVENTS)
@@ -62,14 +62,18 @@ public record ServerConfig(
   }
 
   /**
-   * @param listen where clients connect to
-   * @param advertise where clients of other nodes are sent
-   * @param tls without it, connections are in clear
-   * @param authentication whether users need a password; without, everybody is an administrator
-   * @param limits of events and appends
-   * @param masterKeys wrap the keys of subjects; without them no event has a subject
-   * @param adminPassword for the user admin while it has the default one
-   * @param ownPassword whether other machines are served only when admin has a password of its own
+   * The settings of the event store.
+   *
+   * @param listen the address to listen on for clients
+   * @param advertise the address to which other nodes redirect clients
+   * @param tls the certificate and key; if empty, connections are unencrypted
+   * @param authentication whether users need a password; if not, every client is an administrator
+   * @param limits the size limits for events and appends
+   * @param masterKeys the keys that wrap the encryption keys of data subjects; if empty, events
+   *     cannot have a data subject
+   * @param adminPassword the password that replaces the admin user's default password
+   * @param ownPassword whether remote clients are rejected while the admin user has the default
+   *     password
    */
   public record Events(
       HostPort listen,
@@ -81,7 +85,7 @@ public record ServerConfig(
       Optional<Secret> adminPassword,
       boolean ownPassword) {}
 
-  /** A text that is never shown. */
+  /** A secret string, which {@code toString} does not reveal. */
   public record Secret(String value) {
     @Override
     public String toString() {
@@ -90,49 +94,59 @@ public record ServerConfig(
   }
 
   /**
-   * @param certificate and what leads to its root, PEM
-   * @param key private, PEM
+   * The files that enable TLS.
+   *
+   * @param certificate the PEM file with the certificate chain
+   * @param key the PEM file with the private key
    */
   public record Tls(Path certificate, Path key) {}
 
   /**
-   * @param directory where its files live
-   * @param config what the cache itself is told
-   * @param ring empty for a cache that is alone
+   * The settings of the cache.
+   *
+   * @param directory the directory for the cache's files
+   * @param config the configuration passed to the cache
+   * @param ring the cluster settings, or empty for a standalone cache
    */
   public record Cache(Path directory, CacheConfig config, Optional<Ring> ring) {}
 
   /**
-   * The cache as a node of a cluster.
+   * The settings of a cache cluster node.
    *
-   * @param clusterListen where clients of Redis Cluster connect to
-   * @param busListen where other nodes connect to
-   * @param secret that all nodes share; may be empty on loopback
+   * @param clusterListen the address to listen on for Redis Cluster clients
+   * @param busListen the address to listen on for other nodes
+   * @param secret the secret that all nodes share; it may be empty if the bus listens on loopback
    */
   public record Ring(
       NodeSettings node, HostPort clusterListen, HostPort busListen, Secret secret) {}
 
   /**
-   * @param name unique in the cluster
-   * @param dataDir where its files live
-   * @param peerListen where peers connect to
+   * The settings that identify this node.
+   *
+   * @param name the node's name, which is unique in the cluster
+   * @param dataDir the directory for the node's files
+   * @param peerListen the address to listen on for other members
    */
   public record Member(String name, Path dataDir, HostPort peerListen) {}
 
-  /** What an empty data directory means. */
+  /** How to treat an empty data directory at startup. */
   public enum Start {
-    /** The cluster begins with it. */
+    /** Start as a member of a new cluster. */
     NEW,
-    /** It is the wrong one: refused. */
+    /** Fail, because existing data was expected. */
     EXISTING,
-    /** This member has lost what it had, and comes back without a say until it has it again. */
+    /**
+     * Rejoin as a member that has lost its data. The member does not vote until it has caught up.
+     */
     REJOIN
   }
 
   /**
+   * The initial membership of the cluster.
+   *
    * @param members all members at the first start
-   * @param token with the members' addresses, the cluster's identity
-   * @param start what an empty data directory means
+   * @param token the token that, together with the members' addresses, determines the cluster ID
+   * @param start how to treat an empty data directory
    */
   public record Cluster(List<MemberSpec> members, String token, Start start) {
 
@@ -142,13 +156,15 @@ public record ServerConfig(
   }
 
   /**
-   * @param listen where clients connect to
-   * @param advertise what clients are told
-   * @param metricsListen a further address for metrics and health alone
-   * @param maxRequestBytes largest request taken
-   * @param maxTxnOps most operations in one transaction
-   * @param maxConcurrentStreams most calls in flight on one connection
-   * @param progressInterval between the progress notices of an idle watch
+   * The settings of the etcd API.
+   *
+   * @param listen the addresses to listen on for clients
+   * @param advertise the addresses published in the member list
+   * @param metricsListen an additional address that serves only metrics and health checks
+   * @param maxRequestBytes the maximum request size
+   * @param maxTxnOps the maximum number of operations in a transaction
+   * @param maxConcurrentStreams the maximum number of concurrent calls on one connection
+   * @param progressInterval the interval between progress notifications for an idle watch
    */
   public record Client(
       List<HostPort> listen,
@@ -164,31 +180,37 @@ public record ServerConfig(
       advertise = List.copyOf(advertise);
     }
 
-    /** The advertised addresses as etcd writes them. */
+    /** Returns the advertised addresses as URLs in etcd's format. */
     public List<String> advertisedUrls() {
       return advertise.stream().map(HostPort::url).toList();
     }
   }
 
   /**
-   * @param heartbeat between heartbeats of a leader
-   * @param election time without a leader before a node stands; at least five heartbeats
-   * @param snapshotCount entries between two snapshots
+   * The consensus settings.
+   *
+   * @param heartbeat the interval between a leader's heartbeats
+   * @param election the time without a heartbeat before a follower starts an election; at least
+   *     five heartbeat intervals
+   * @param snapshotCount the number of log entries between two snapshots
    */
   public record Raft(
       Duration heartbeat, Duration election, int snapshotCount, Optional<Consensus> consensus) {}
 
   /**
-   * A consensus of one's own, for the key-value store.
+   * A custom consensus implementation for the key-value store.
    *
-   * @param path where the class is, if the server does not have it
+   * @param path the directories and JAR files that contain the class, unless it is on the server's
+   *     class path
    */
   public record Consensus(String className, List<Path> path) {}
 
   /**
-   * @param traceBytes of the flight recorder; 0 for none
-   * @param chaos whether it obeys {@code trimaran fault}
-   * @param chaosCluster the directory of the local cluster that it belongs to
+   * The settings for the dashboard, tracing and fault injection.
+   *
+   * @param traceBytes the size of the flight recorder, or 0 to disable it
+   * @param chaos whether the node accepts faults from {@code trimaran fault}
+   * @param chaosCluster the directory of the local cluster that the node belongs to
    */
   public record Inspection(
       Optional<Dashboard> dashboard,
@@ -198,20 +220,26 @@ public record ServerConfig(
       Optional<Path> chaosCluster) {}
 
   /**
-   * @param nodes the dashboards of the cluster, by the names of their nodes
+   * The settings of the dashboard.
+   *
+   * @param nodes the dashboard address of each node in the cluster, by node name
    */
   public record Dashboard(
       HostPort listen, SequencedMap<String, HostPort> nodes, Optional<Secret> password) {}
 
   /**
-   * @param quotaBytes size at which writes are refused
-   * @param retention of history
+   * The settings of the key-value store.
+   *
+   * @param quotaBytes the store size at which writes are rejected
+   * @param retention how much history to keep
    */
   public record Store(long quotaBytes, HistoryRetention retention) {}
 
   /**
+   * The logging settings.
+   *
    * @param level debug, info, warn or error
-   * @param json whether lines are JSON objects
+   * @param json whether each log line is a JSON object
    */
   public record Log(String level, boolean json) {}
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Everything that can be set, by its key in a file, its flag and its default. */
+/** All server settings, each with its configuration file key, flag, default and help text. */
 public enum Setting {
   ROLES(
       "server.roles",
@@ -214,7 +214,7 @@ public enum Setting {
       "Enables cluster mode and sets the number of virtual nodes (shards): 1 for an unsharded"
           + " cluster, or 256 for a sharded cluster. It must be the same on every node and cannot"
           + " be changed later. Default: a standalone cache."),
-  // From here to CACHE_DISCARD_DATA: refused without CACHE_VNODES.
+  // The settings from here through CACHE_DISCARD_DATA are rejected unless CACHE_VNODES is set.
   CACHE_COPIES(
       "cache.copies",
       "cache-copies",
@@ -443,27 +443,32 @@ public enum Setting {
     this.what = what;
   }
 
-  /** Its key in a file, {@code section.name}. */
+  /** Returns the key in a configuration file, in the form {@code section.name}. */
   public String key() {
     return key;
   }
 
-  /** Its flag, without dashes. */
+  /** Returns the name of the flag, without the leading dashes. */
   public String flag() {
     return flag;
   }
 
-  /** The default as text; empty when it follows from other settings. */
+  /**
+   * Returns the default value. It is empty if there is no default, or if the default is derived
+   * from other settings.
+   */
   public String fallback() {
     return fallback;
   }
 
-  /** One line about it. */
+  /**
+   * Returns the help text. It describes the default only if that is derived from other settings.
+   */
   public String what() {
     return what;
   }
 
-  /** Whether its flag may stand without a value. */
+  /** Returns whether the flag may be given without a value. */
   boolean isSwitch() {
     return this == SECURITY_INSECURE_BIND
         || this == CHAOS
@@ -471,7 +476,7 @@ public enum Setting {
         || this == CACHE_DISCARD_DATA;
   }
 
-  /** Whether its value is nobody's to read. */
+  /** Returns whether the value is a secret that must never be printed. */
   boolean isSecret() {
     return this == CACHE_PASSWORD
         || this == DASHBOARD_PASSWORD

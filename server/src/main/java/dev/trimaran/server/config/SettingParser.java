@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reads settings of the common kinds; what is wrong with one is told by its name and its value. */
+/** Parses settings of the common types. Each error names the setting and its invalid value. */
 final class SettingParser {
 
   private static final List<String> UNITS = List.of("k", "m", "g", "t");
@@ -41,7 +41,10 @@ final class SettingParser {
         .toList();
   }
 
-  /** A setting whose flag ends in a unit of time also accepts a duration, such as {@code 2s}. */
+  /**
+   * Parses a number in a range. A setting whose flag ends in a time unit also accepts a duration,
+   * such as {@code 2s}.
+   */
   long number(Setting setting, long least, long most) {
     String text = from.text(setting);
     boolean isMillis = setting.flag().endsWith("-ms");
@@ -80,10 +83,10 @@ final class SettingParser {
   }
 
   /**
-   * The lines of a secret; none when it is not set. On a command line it could be read by everybody
-   * on the machine.
+   * Returns the lines of a secret, or an empty list if it is not set. A secret is not accepted as a
+   * flag, because every user of the machine can read command lines.
    *
-   * @param separator of lines that are not in a file
+   * @param separator the line separator for a value that does not come from a file
    */
   List<String> secret(Setting given, Setting file, String separator) {
     String text = from.text(given);
@@ -111,7 +114,10 @@ final class SettingParser {
     }
   }
 
-  /** A time as Go writes it: {@code 500ms}, {@code 10s}, {@code 1h30m}; 0 needs no unit. */
+  /**
+   * Parses a duration in Go's format, such as {@code 500ms}, {@code 10s} or {@code 1h30m}. The
+   * value 0 needs no unit.
+   */
   Duration duration(Setting setting) {
     String text = from.text(setting);
     try {
@@ -124,8 +130,8 @@ final class SettingParser {
   }
 
   /**
-   * A number of bytes as Redis writes it: {@code 1k} is 1,000 of them, {@code 1kb} 1,024; so with
-   * m, g and t.
+   * Parses a size in Redis's format, in which {@code 1k} is 1,000 bytes and {@code 1kb} is 1,024
+   * bytes. The units m, g and t work in the same way.
    */
   long bytes(Setting setting) {
     String text = from.text(setting).toLowerCase(Locale.ROOT);

@@ -1,6 +1,6 @@
 package dev.trimaran.server.config;
 
-/** Where a value came from. */
+/** The source of a setting's value. */
 public sealed interface SettingSource {
 
   record Flag(String name) implements SettingSource {

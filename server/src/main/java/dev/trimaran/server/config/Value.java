@@ -1,9 +1,9 @@
 package dev.trimaran.server.config;
 
 /**
- * The text of a setting and where it came from.
+ * The unparsed value of a setting, and its source.
  *
- * @param text as given
- * @param origin the source that won
+ * @param text the value as it was given
+ * @param origin the source with the highest precedence that provided a value
  */
 public record Value(String text, SettingSource origin) {}

@@ -15,7 +15,10 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Asks this node's cache as any client does, so that a key is found wherever it lives. */
+/**
+ * The dashboard's cache routes. They connect to this node's cache as an ordinary client, so they
+ * find a key on whichever node stores it.
+ */
 final class CacheRoutes {
 
   private static final int PATIENCE_MS = 6_000;
@@ -41,12 +44,12 @@ final class CacheRoutes {
     this.config = config;
   }
 
-  /** {@code RING SHOW}. */
+  /** Returns the reply to {@code RING SHOW}. */
   Object ring(Request request) throws Refusal {
     return ask("RING", "SHOW");
   }
 
-  /** Type, time to live, length, and the beginning of the value. */
+  /** Returns a key's type, TTL and length, and the beginning of its value. */
   Object lookUp(Request request, boolean isInRing) throws Refusal {
     String key = request.text("key");
     Object type = ask("TYPE", key);
@@ -76,7 +79,7 @@ final class CacheRoutes {
     return Map.of("said", ask("SET", request.text("key"), request.text("value")));
   }
 
-  /** The reply as texts, numbers and lists. */
+  /** Runs a command and returns its reply as strings, numbers and lists. */
   Object ask(String command, String... words) throws Refusal {
     if (config.listeners().tls().isPresent()) {
       throw new Refusal(501, "the dashboard cannot read a cache that has TLS enabled");

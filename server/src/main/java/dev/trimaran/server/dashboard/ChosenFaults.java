@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** The faults that {@code trimaran fault} has chosen for what this node sends. For any thread. */
+/**
+ * The network faults that {@code trimaran fault} has injected into this node's outgoing traffic.
+ * This class is thread-safe.
+ */
 final class ChosenFaults implements LinkFaults {
 
   static final long MOST_SECONDS = 3_600;
@@ -31,7 +34,10 @@ final class ChosenFaults implements LinkFaults {
     return System.nanoTime() - fault.endNanos() >= 0;
   }
 
-  /** Sets the fault towards some peers, each a name or the address of a bus; 0 seconds heal. */
+  /**
+   * Sets the fault on the links to the given peers, each identified by its name or its bus address.
+   * A duration of 0 seconds heals the links.
+   */
   Object choose(Request request) throws Refusal {
     long seconds = request.number("seconds", 0);
     long loss = request.number("loss", 0);
@@ -47,7 +53,7 @@ final class ChosenFaults implements LinkFaults {
     return words();
   }
 
-  /** For each peer by its name: cut, lossy or slow. */
+  /** Returns the active fault for each peer name: cut, lossy or slow. */
   SortedMap<String, String> words() {
     faults.values().removeIf(ChosenFaults::isOver);
     SortedMap<String, String> words = new TreeMap<>();

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Asks all nodes for their figures and the new lines of their traces, while a page is open, and
- * gives them to every page. It keeps the lines, so those of a node outlive that node.
+ * Polls all nodes for their metrics and new trace lines while a browser is connected, and streams
+ * the results to every connected browser. It retains the trace lines, so they remain available
+ * after a node crashes.
  */
 final class Collector {
 
@@ -40,10 +41,13 @@ final class Collector {
   private static final Duration PATIENCE = Duration.ofMillis(700);
   private static final long KEPT_BYTES = 16 << 20;
 
-  /** A node's first answer holds its whole trace, so a body may take longer than the headers. */
+  /**
+   * A node's first response contains its whole trace, so the body gets a longer timeout than the
+   * headers.
+   */
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A page gets the figures with every so many batches of its feed. */
+  /** Metrics are included in every Nth batch of the feed. */
   private static final int FIGURES_EVERY = 3;
 
   private final ServerConfig.Dashboard config;
@@ -58,9 +62,9 @@ final class Collector {
   }
 
   /**
-   * Writes server-sent events until the page has gone: first {@code hello} and all lines that are
-   * kept, then what is new. Each batch ends with a checkpoint, from which the page knows how old
-   * its picture is, even when it is slow to read the feed.
+   * Writes server-sent events until the browser disconnects: first {@code hello} and all retained
+   * lines, then new lines as they arrive. Each batch ends with a checkpoint, which lets the browser
+   * determine the age of its data even if it reads the feed slowly.
    */
   void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
     pages.incrementAndGet();
@@ -71,7 +75,8 @@ final class Collector {
       event(out, Request.JSON.writeValueAsString(greeting));
       long offset = 0;
       for (int turn = 0; ; turn++) {
-        // Taken first, so that the page has all lines that the checkpoint vouches for.
+        // Take the checkpoint first, so that the browser gets every line that the checkpoint
+        // covers.
         String checkpoint = checkpoint();
         List<String> figures = sources.stream().map(source -> source.figures).toList();
         offset = events(out, lines, offset);
@@ -89,12 +94,15 @@ final class Collector {
     }
   }
 
-  /** A monotonic clock. */
+  /** Returns the time of a monotonic clock. */
   private static long millis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** It has no {@code kind}, so a page of an earlier release ignores it. */
+  /**
+   * Returns a checkpoint line. It has no {@code kind} field, so dashboards of older releases ignore
+   * it.
+   */
   private String checkpoint() {
     Map<String, Contact> contacts = new HashMap<>();
     sources.forEach(source -> contacts.put(source.name, source.contact));
@@ -104,8 +112,9 @@ final class Collector {
   /**
    * The outcome of the latest request to a node.
    *
-   * @param asked when that request was sent, by {@link #millis}; null before the first one
-   * @param answered the same for the latest request that succeeded
+   * @param asked when that request was sent, as returned by {@link #millis}, or null before the
+   *     first request
+   * @param answered when the latest successful request was sent, or null
    */
   record Contact(String health, @Nullable Long asked, @Nullable Long answered) {}
 
@@ -136,12 +145,12 @@ final class Collector {
     }
   }
 
-  /** Writes all lines that are kept. */
+  /** Writes all retained lines. */
   void export(OutputStream out) throws IOException {
     lines.writeTo(out, 0);
   }
 
-  /** One node, and the thread that asks it. */
+  /** One node, and the thread that polls it. */
   private final class Source {
     private final String name;
     private final HostPort address;
@@ -158,7 +167,10 @@ final class Collector {
       this.address = address;
     }
 
-    /** A second thread waits for the first, and finds no page any more, or goes on for it. */
+    /**
+     * Starts a polling thread. If a thread is already polling, the new thread waits for it to exit,
+     * and takes over if a browser is still connected.
+     */
     void start(HttpClient http) {
       if (!asking.hasQueuedThreads()) {
         Thread.startVirtualThread(() -> askOn(http));
@@ -205,7 +217,10 @@ final class Collector {
       contact = new Contact(failure, asked, contact.answered());
     }
 
-    /** A node that cannot be found on the network may well be running. */
+    /**
+     * Classifies a failed request. An unreachable node is not reported as dead, because it may
+     * still be running.
+     */
     private static String healthAfter(Throwable failure) {
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
         if (cause instanceof HttpTimeoutException) {
@@ -220,7 +235,7 @@ final class Collector {
       return "dead";
     }
 
-    /** The last line has the figures. */
+    /** Processes a response, which consists of trace lines followed by one line of metrics. */
     private void take(List<String> answer) {
       answer.subList(0, answer.size() - 1).forEach(lines);
       JsonNode last = Request.JSON.readTree(answer.getLast());
@@ -232,7 +247,8 @@ final class Collector {
     }
 
     /**
-     * A node that is missed has gone right after its last answer: before what the others then did.
+     * Records a change of health in the trace. A failure is timestamped just after the node's last
+     * response, so that it precedes the other nodes' reactions to it.
      */
     private void is(String health, String links) {
       if (!condition.equals(health + links)) {

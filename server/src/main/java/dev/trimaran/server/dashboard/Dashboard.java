@@ -19,10 +19,12 @@ import java.util.SequencedMap;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** What a node has for people who watch it: its recorder, its faults, and the page. */
+/** The inspection tools of a node: its flight recorder, fault injection and web dashboard. */
 public final class Dashboard implements AutoCloseable {
 
-  /** The roles of this process; null for one that it lacks. */
+  /**
+   * The systems that run in this process. A component is null if the node does not have that role.
+   */
   public record Systems(
       @Nullable KvServer store, @Nullable CacheServer cache, @Nullable EventServer events) {}
 
@@ -33,22 +35,22 @@ public final class Dashboard implements AutoCloseable {
   private @Nullable TraceFile file;
   private @Nullable WebServer server;
 
-  /** Records from now on, and serves nothing yet. */
+  /** Creates the flight recorder. Nothing is served until {@link #serve} is called. */
   public Dashboard(ServerConfig config) {
     this.config = config;
     long bytes = config.inspection().traceBytes();
     recorder = bytes == 0 ? null : new FlightRecorder(bytes);
   }
 
-  /** What the roles are started with. */
+  /** Returns the recorder and the fault injector to pass to the roles at startup. */
   public Instruments instruments() {
     return new Instruments(recorder, config.inspection().chaos() ? faults : LinkFaults.NONE);
   }
 
   /**
-   * Opens the file and the port, where the configuration names them.
+   * Opens the trace file and the dashboard's TCP port, if they are configured.
    *
-   * @throws IOException when either cannot be had; the message says what to do
+   * @throws IOException if either cannot be opened; the message suggests a remedy
    */
   public void serve(Systems systems) throws IOException {
     Path path = config.inspection().traceFile().orElse(null);
@@ -139,7 +141,10 @@ public final class Dashboard implements AutoCloseable {
     return isOpen ? streams : null;
   }
 
-  /** The dashboard is no way round the login of a system. */
+  /**
+   * Adds routes, or rejects requests to them if the dashboard would bypass a system's
+   * authentication.
+   */
   private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
     Route closed =
         _ -> {
@@ -160,7 +165,7 @@ public final class Dashboard implements AutoCloseable {
         "kind", "hello", "node", config.member().name(), "nodes", urls, "chaos", takesFaults);
   }
 
-  /** The lines of the trace that the caller lacks, then one with the figures. */
+  /** Sends the trace lines that the caller has not seen yet, followed by one line of metrics. */
   private @Nullable Object node(Request request, NodeReport report) throws IOException, Refusal {
     long after = request.text("run").equals(run) ? request.number("after", 0) : 0;
     OutputStream out = request.stream("application/x-ndjson");

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Runs {@code trimaran fault} for the page, so that both mean the same by a word. */
+/**
+ * Injects a fault by running {@code trimaran fault}, so that the dashboard and the CLI behave
+ * identically.
+ */
 record FaultRoute(Path cluster) implements Route {
 
   private static final Set<String> FAULTS =

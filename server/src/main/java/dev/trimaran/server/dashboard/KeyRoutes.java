@@ -16,7 +16,7 @@ record KeyRoutes(HttpPostHandler gateway) {
 
   private static final int SHOWN_KEYS = 50;
 
-  /** The first keys with a prefix. */
+  /** Returns the first keys that start with a prefix. */
   Object list(Request request) throws Refusal, InterruptedException {
     byte[] prefix = request.text("prefix").getBytes(UTF_8);
     byte[] first = prefix.length == 0 ? new byte[1] : prefix;
@@ -58,7 +58,7 @@ record KeyRoutes(HttpPostHandler gateway) {
     return body;
   }
 
-  /** Takes the answer of a call that is no stream. */
+  /** Receives the response of a unary call. */
   private record WholeAnswer(CompletableFuture<HttpReply> reply)
       implements HttpPostHandler.ResponseStream {
 

@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of this node. They are gathered once a second, and only while somebody asks. */
+/** This node's metrics for the dashboard. They are collected on demand, at most once per second. */
 final class NodeReport {
 
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Figures that take time to gather, and when the gathering began. */
+  /** The metrics that are slow to collect, and the time at which their collection started. */
   private record Sample(Map<String, Object> figures, long nanos) {}
 
   private final Dashboard.Systems systems;
@@ -25,10 +25,10 @@ final class NodeReport {
   private volatile long gatheredNanos = System.nanoTime() - FRESH_NANOS;
 
   /**
-   * Gathers nothing yet.
+   * Creates a report without collecting any metrics yet.
    *
-   * @param keys null where no name of a key may be shown
-   * @param streams the same for events
+   * @param keys access to the cache, or null if key names must not be shown
+   * @param streams access to the event store, or null if its contents must not be shown
    */
   NodeReport(
       Dashboard.Systems systems, @Nullable CacheRoutes keys, @Nullable StreamRoutes streams) {
@@ -38,8 +38,8 @@ final class NodeReport {
   }
 
   /**
-   * The latest figures, with their age as {@code ageMs}. A figure that is not known is absent. This
-   * never waits, since a node that is slow to answer is shown as silent.
+   * Returns the latest metrics, with their age as {@code ageMs}. Unknown metrics are omitted. This
+   * method never blocks, because the dashboard shows a slow node as unresponsive.
    */
   Map<String, Object> figures() {
     if (System.nanoTime() - gatheredNanos >= FRESH_NANOS && !isGathering.getAndSet(true)) {

@@ -1,6 +1,6 @@
 package dev.trimaran.server.dashboard;
 
-/** A request is not served; the message is for the person at the page. */
+/** Thrown to reject a dashboard request. The message is shown to the user. */
 final class Refusal extends Exception {
 
   private static final long serialVersionUID = 1L;

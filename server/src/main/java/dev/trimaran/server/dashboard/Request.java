@@ -20,12 +20,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One request of the page, and its answer. */
+/** One dashboard request and its response. */
 final class Request {
 
   static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /** A page shows so much of a value. */
+  /** The maximum number of bytes of a value that the dashboard displays. */
   static final int SHOWN_BYTES = 8 << 10;
 
   private static final int MOST_BODY_BYTES = 1 << 20;
@@ -34,7 +34,7 @@ final class Request {
   private final HttpExchange exchange;
   private final Map<String, String> fields = new HashMap<>();
 
-  /** Reads the fields: those of the query, or of a body in JSON. */
+  /** Reads the request's fields from its query string or its JSON body. */
   Request(HttpExchange exchange) throws IOException, Refusal {
     this.exchange = exchange;
     try {
@@ -62,7 +62,7 @@ final class Request {
     }
   }
 
-  /** Empty where it is not given. */
+  /** Returns a field's value, or an empty string if the field is missing. */
   String text(String name) {
     return fields.getOrDefault(name, "");
   }
@@ -74,12 +74,12 @@ final class Request {
         return number;
       }
     } catch (NumberFormatException _) {
-      // It is refused like a negative one.
+      // Rejected below, like a negative number.
     }
     throw new Refusal(400, name + " is '" + text(name) + "'; expected a non-negative integer");
   }
 
-  /** Begins an answer of unknown length. */
+  /** Starts a response of unknown length. */
   OutputStream stream(String contentType) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", contentType);
     exchange.sendResponseHeaders(200, 0);
@@ -94,7 +94,8 @@ final class Request {
   }
 
   /**
-   * The beginning of a user's bytes, as text; a byte that is not valid UTF-8 becomes {@code \xNN}.
+   * Returns the beginning of a value as text. A byte that is not valid UTF-8 is shown as {@code
+   * \xNN}.
    */
   static String shown(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, SHOWN_BYTES));
@@ -107,7 +108,7 @@ final class Request {
     return bytes.length > SHOWN_BYTES ? text + "… (" + bytes.length + " bytes)" : text;
   }
 
-  /** Waits for a store. */
+  /** Waits for the result of a store operation. */
   static <T> T await(CompletableFuture<T> answer) throws Refusal, InterruptedException {
     try {
       return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -3,10 +3,13 @@ package dev.trimaran.server.dashboard;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What answers one method and path. */
+/** The handler for one HTTP method and path. */
 @FunctionalInterface
 interface Route {
 
-  /** Returns what is sent as JSON; null when it has answered by {@link Request#stream}. */
+  /**
+   * Returns the object to send as JSON, or null if the handler has already responded through {@link
+   * Request#stream}.
+   */
   @Nullable Object answer(Request request) throws IOException, InterruptedException, Refusal;
 }

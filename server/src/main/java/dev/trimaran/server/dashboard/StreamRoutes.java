@@ -26,18 +26,24 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.core.JacksonException;
 
-/** Reads and writes events. Data of subjects is shown as it is stored: encrypted. */
+/**
+ * The dashboard's routes for reading and appending events. Personal data is shown as it is stored,
+ * in encrypted form.
+ */
 record StreamRoutes(EventServer.Parts store) {
 
   private static final int PAGE_EVENTS = 30;
   private static final int PAGE_BYTES = 4 << 20;
 
-  /** A cause is named by its id, which has no index: it is looked for among so many events. */
+  /**
+   * The maximum number of events to search for a cause. A cause is referenced by event ID, and IDs
+   * are not indexed.
+   */
   private static final int SEARCHED_EVENTS = 20_000;
 
   private static final int MOST_CAUSES = 10;
 
-  /** The newest events of a stream, or of all, up to a revision or position. */
+  /** Returns the newest events of a stream or of {@code $all}, up to a revision or position. */
   Object read(Request request) throws IOException, Refusal {
     String stream = request.text("stream");
     long from = request.number("from", Long.MAX_VALUE);
@@ -50,7 +56,7 @@ record StreamRoutes(EventServer.Parts store) {
     return events.stream().map(StreamRoutes::describe).toList();
   }
 
-  /** The streams that began last, up to a revision of {@code $streams}. */
+  /** Returns the most recently created streams, up to a revision of {@code $streams}. */
   Object streams(Request request) throws IOException, Refusal {
     long from = request.number("from", Long.MAX_VALUE);
     requireReady();
@@ -63,7 +69,7 @@ record StreamRoutes(EventServer.Parts store) {
         .toList();
   }
 
-  /** An event, its cause, the cause of that, and so on. */
+  /** Returns an event followed by the chain of events that caused it. */
   Object withCauses(Request request) throws IOException, Refusal {
     long position = request.number("position", 0);
     List<RecordedEvent> chain = new ArrayList<>();
@@ -159,7 +165,7 @@ record StreamRoutes(EventServer.Parts store) {
     }
   }
 
-  /** Gives the parked messages of a group to its consumers again. */
+  /** Redelivers the parked messages of a consumer group. */
   Object replay(Request request) throws Refusal {
     try {
       var key = new GroupKey(request.text("stream"), request.text("group"));
@@ -170,7 +176,10 @@ record StreamRoutes(EventServer.Parts store) {
     }
   }
 
-  /** The persistent subscriptions; empty unless this node is the leader, which alone knows them. */
+  /**
+   * Returns the persistent subscriptions. The result is empty on followers, because only the leader
+   * tracks them.
+   */
   Optional<List<Object>> groups() throws InterruptedException {
     List<Object> all = new ArrayList<>();
     try {

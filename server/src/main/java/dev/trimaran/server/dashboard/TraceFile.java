@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the lines of a recorder to a file, some times a second, so that they outlive a process
- * that is killed. A full file gets the ending {@code .old}, in place of the one before.
+ * Copies the flight recorder's lines to a file several times per second, so that they survive a
+ * crash of the process. A full file is renamed with the suffix {@code .old}, replacing the previous
+ * {@code .old} file.
  */
 final class TraceFile implements AutoCloseable {
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** {@code trimaran trace open}: the dashboard's page, with the lines of files. */
+/** The {@code trimaran trace open} subcommand, which shows trace files in the dashboard. */
 public final class TraceViewer {
 
   private static final String USAGE =
@@ -40,7 +40,7 @@ public final class TraceViewer {
 
   private TraceViewer() {}
 
-  /** Serves and returns 0, or tells why not and returns the exit code. */
+  /** Starts the viewer and returns 0, or prints an error and returns a nonzero exit code. */
   public static int run(List<String> words, PrintStream out, PrintStream err) {
     if (words.contains("--help") || words.contains("-h")) {
       out.print(USAGE);
@@ -74,7 +74,7 @@ public final class TraceViewer {
     }
   }
 
-  /** Removes an option with its number; -1 where there is none. */
+  /** Removes a numeric option from the arguments and returns its value, or -1 if it is absent. */
   private static long take(List<String> words, String option) {
     int at = words.indexOf(option);
     if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches("\\d{1,18}")) {
@@ -104,7 +104,7 @@ public final class TraceViewer {
         throw new IOException(
             path + " was written by a newer release of Trimaran; open it with that release");
       } else if (!own.get(i).isBlank() && !own.get(i).startsWith("{\"v\":")) {
-        // A line that begins well was torn by the death of its node.
+        // A line with the expected prefix was truncated by a crash, and is skipped.
         throw new IOException(path + ", line " + (i + 1) + ": not a trace line");
       }
     }

@@ -22,11 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the page to everybody, and its routes to those who may have them.
+ * The dashboard's HTTP server. Static files are public, and the API routes require the password if
+ * one is set.
  *
- * <p>A browser sends what any site tells it to. So a request must come from one of the cluster's
- * own pages; and without a password it must name a host of loopback, which a site that has pointed
- * its own name at 127.0.0.1 does not.
+ * <p>Any website can make a browser send requests to this server. Cross-origin requests are
+ * therefore accepted only from the cluster's own dashboards. Without a password, the {@code Host}
+ * header must also be a loopback address, which defeats DNS rebinding.
  */
 final class WebServer implements AutoCloseable {
 
@@ -45,9 +46,9 @@ final class WebServer implements AutoCloseable {
   private final Map<String, Route> routes;
 
   /**
-   * Listens.
+   * Starts the server.
    *
-   * @param routes by method and path, as {@code GET /api/feed}
+   * @param routes the handlers, keyed by method and path, such as {@code GET /api/feed}
    */
   WebServer(ServerConfig.Dashboard config, Map<String, Route> routes) throws IOException {
     this.password = config.password();
@@ -60,7 +61,8 @@ final class WebServer implements AutoCloseable {
     config.nodes().values().stream()
         .filter(HostPort::isLoopback)
         .forEach(node -> origins.add("http://localhost:" + node.port()));
-    // The JDK's server takes its limits from properties. Idle callers must not use up the files.
+    // The JDK's server reads its limits from system properties. Idle clients must not exhaust the
+    // file descriptors.
     System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "256");
     System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
     System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
@@ -143,7 +145,9 @@ final class WebServer implements AutoCloseable {
     }
   }
 
-  /** The header that has a password: as {@code curl -u :PASSWORD} sends it. */
+  /**
+   * Returns the {@code Authorization} header for a password, as {@code curl -u :PASSWORD} sends it.
+   */
   static String login(ServerConfig.Secret password) {
     return "Basic " + Base64.getEncoder().encodeToString((":" + password.value()).getBytes(UTF_8));
   }

@@ -1,14 +1,16 @@
 /**
- * The dashboard of a node: the page, and what it asks for.
+ * The web dashboard of a node: its static files and the HTTP API behind them.
  *
  * <pre>
  *   trace of each group -> FlightRecorder -> /api/node --+
- *   figures ------------> NodeReport ------> /api/node --+-> Collector -> /api/feed -> page
- *                            of every node                   of the node that serves the page
+ *   metrics ------------> NodeReport ------> /api/node --+-> Collector -> /api/feed -> browser
+ *                            (on every node)                 (on the node that the browser opened)
  * </pre>
  *
- * <p>It has a port of its own, on the JDK's web server with a virtual thread for each request. So
- * its code may block, and costs the stores' loops nothing. See docs/dashboard.md.
+ * While a browser is connected, the {@code Collector} polls every node and merges the results into
+ * one stream of server-sent events. The dashboard has its own TCP port, served by the JDK's HTTP
+ * server with one virtual thread per request. Its code may therefore block without delaying the
+ * event loops of the stores. See {@code docs/dashboard.md}.
  */
 @NullMarked
 package dev.trimaran.server.dashboard;

@@ -9,27 +9,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses the connections of clients that this process has no room for: those that only connect
- * could otherwise take all its files, and the next snapshot or peer would end the node. What is
- * open is counted by the system, since the roles of a process share its files; that costs time, so
- * it is done anew only after an eighth of the room was given away.
+ * Rejects client connections when the process is short of file descriptors or heap. Idle
+ * connections could otherwise use up all descriptors, and the node would crash on the next snapshot
+ * or peer connection.
+ *
+ * <p>The number of open files comes from the operating system, because all roles of a process share
+ * the limit. That query is slow, so it is repeated only after an eighth of the remaining
+ * descriptors have been used.
  */
 final class ConnectionLimit {
 
-  /** Files that clients leave to the node itself, as etcd does. */
+  /** The number of file descriptors reserved for the node itself, as in etcd. */
   static final int RESERVED_FILES = 150;
 
-  /** What an idle connection takes of the heap, generously. */
+  /** A generous estimate of the heap used by an idle connection. */
   private static final long BYTES = 64 << 10;
 
-  /** The part of the heap that connections may take. */
+  /** Connections may use at most 1/N of the heap. */
   private static final int HEAP_SHARE = 2;
 
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long WARN_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
-  /** There is one limit for each process, so there is one of these. */
+  /** The single instance, because the limits apply to the whole process. */
   static final ConnectionLimit OF_PROCESS = ofProcess();
 
   private final long mostFiles;
@@ -43,9 +46,11 @@ final class ConnectionLimit {
   private long refused;
 
   /**
-   * @param mostFiles that the process may have open
-   * @param mostConnections that its memory carries
-   * @param openFiles how many are open now
+   * Creates a limit.
+   *
+   * @param mostFiles the maximum number of open files for the process
+   * @param mostConnections the maximum number of connections that fit into the heap
+   * @param openFiles supplies the current number of open files
    */
   ConnectionLimit(
       long mostFiles, long mostConnections, LongSupplier openFiles, LongSupplier nanoTime) {
@@ -68,7 +73,7 @@ final class ConnectionLimit {
         : new ConnectionLimit(Long.MAX_VALUE, byMemory, () -> 0, System::nanoTime);
   }
 
-  /** Takes a connection, or closes it and returns false. */
+  /** Accepts a connection, or closes it and returns false. */
   boolean admit(Channel channel) {
     if (!take()) {
       channel.close();

@@ -14,8 +14,9 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.HttpConversionUtil;
 
 /**
- * Answers what comes over a gRPC server's HTTP/2 connection and is no call. A call is always a POST
- * (gRPC over HTTP/2, "Requests"), so its method tells, and a call costs one comparison more.
+ * Serves plain HTTP requests that arrive on a gRPC server's HTTP/2 connection. A gRPC call is
+ * always a POST (gRPC over HTTP/2, "Requests"), so one comparison of the method distinguishes the
+ * two.
  */
 final class Http2Requests extends Http2FrameListenerDecorator {
 
@@ -29,7 +30,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     this.routes = routes;
   }
 
-  /** Stands before what the gRPC server hears of a connection. */
+  /** Installs this listener in front of the gRPC server's frame listener. */
   static void listen(GrpcHttp2ConnectionHandler connection, HttpRoutes routes) {
     Http2FrameListener calls = connection.decoder().frameListener();
     connection.decoder().frameListener(new Http2Requests(calls, connection, routes));
@@ -82,12 +83,12 @@ final class Http2Requests extends Http2FrameListenerDecorator {
   private void write(ChannelHandlerContext ctx, int id, FullHttpResponse response) {
     if (connection.connection().stream(id) == null) {
       response.release();
-      return; // The client has taken its question back.
+      return; // The client has canceled the request.
     }
     Http2Headers headers = HttpConversionUtil.toHttp2Headers(response, false);
     Http2ConnectionEncoder encoder = connection.encoder();
     encoder.writeHeaders(ctx, id, headers, 0, false, ctx.newPromise());
     encoder.writeData(ctx, id, response.content(), 0, true, ctx.newPromise());
-    connection.flush(ctx); // Not of the context: data would wait in the flow control.
+    connection.flush(ctx); // Flushing only the context would leave the data in flow control.
   }
 }

@@ -6,21 +6,24 @@ import io.netty.util.ReferenceCountUtil;
 
 /**
  * Stops reading from a connection while its requests are unanswered, so that a client that sends
- * faster than it is served fills its own memory. This handler precedes the codec, which asks for
- * more bytes by itself when it has part of a request. It runs on the connection's event loop.
+ * faster than it is served must buffer its own requests. This handler precedes the codec, which
+ * requests more bytes on its own when it has a partial request. It runs on the connection's event
+ * loop.
  *
- * <p>Only a read reveals that a client has disconnected, except with epoll. So reading continues
- * during a request that may last indefinitely (a watch, a lock), until another request arrives.
+ * <p>Except with epoll, a disconnect is detected only by reading. Reading therefore continues
+ * during a request that may last indefinitely (a watch or a lock), until another request arrives.
  */
 final class HttpBackpressure extends ChannelDuplexHandler {
 
-  /** Requests without a response. */
+  /** The number of requests that have no response yet. */
   private int open;
 
   private boolean newestMayLast;
   private boolean discarding;
 
   /**
+   * Records the start of a request.
+   *
    * @param mayLast whether the request may stay open for as long as its client is connected
    */
   void begun(ChannelHandlerContext ctx, boolean mayLast) {
@@ -34,7 +37,10 @@ final class HttpBackpressure extends ChannelDuplexHandler {
     update(ctx);
   }
 
-  /** The current response is the last of this connection: reads only to notice a disconnect. */
+  /**
+   * Discards further input, because the current response is the connection's last. Reading
+   * continues only to detect a disconnect.
+   */
   void discardInput(ChannelHandlerContext ctx) {
     discarding = true;
     update(ctx);

@@ -3,17 +3,17 @@ package dev.trimaran.server.http;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Who may have an answer. */
+/** Decides whether an HTTP request is authorized. */
 @FunctionalInterface
 public interface HttpGuard {
 
-  /** Everybody may have everything. */
+  /** A guard that allows every request. */
   HttpGuard OPEN = (_, _) -> CompletableFuture.completedFuture(true);
 
   /**
-   * Says whether a request is answered, now or later; never blocks.
+   * Returns whether a request is allowed. This method must not block.
    *
-   * @param authorization the header of that name, empty when there is none
+   * @param authorization the {@code Authorization} header, or an empty string if there is none
    */
   CompletionStage<Boolean> admits(String path, String authorization);
 }

@@ -1,16 +1,16 @@
 /**
- * One port for gRPC and HTTP, told apart by the first bytes a client sends, and in HTTP/2 by the
- * method.
+ * Serves gRPC and plain HTTP on the same TCP port. The protocol is detected from the first bytes
+ * that a client sends, and within HTTP/2 from the request method.
  *
  * <pre>
  *   connection ── FirstBytes ─┬─ "PRI " ── the gRPC server's own HTTP/2 pipeline
- *                             │              └─ no POST ── Http2Requests ── HttpRoutes
+ *                             │              └─ not a POST ── Http2Requests ── HttpRoutes
  *                             ├─ a letter ── HTTP/1.1 codec ── HttpHandler ── HttpRoutes
- *                             └─ anything else, or silence ── closed
+ *                             └─ anything else, or a timeout ── closed
  * </pre>
  *
- * <p>The HTTP/2 pipeline is entered with no handler of ours left in it that reads: a gRPC call
- * costs one look at its method more than on a port of its own.
+ * The detection handlers remove themselves before gRPC takes over the connection. Compared with a
+ * dedicated port, a gRPC call costs only one extra check of its method.
  */
 @NullMarked
 package dev.trimaran.server.http;

@@ -29,7 +29,10 @@ public final class WatchHub {
 
   private final MvccStore store;
 
-  /** Fair, so that a write waits for one slice at most, however many watches catch up. */
+  /**
+   * The lock is fair, so a write waits for at most one slice, no matter how many watches are
+   * catching up.
+   */
   private final ReentrantLock lock = new ReentrantLock(true);
 
   private final WatchIndex synced = new WatchIndex();
