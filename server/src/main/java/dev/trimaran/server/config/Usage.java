@@ -1,46 +1,123 @@
 package dev.trimaran.server.config;
 
-/** The help of a {@link Dialect}. */
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Renders the {@code --help} text of a {@link Dialect}. */
 public final class Usage {
+  private static final int WIDTH = 80;
+  private static final String INDENT = "      ";
+
+  private static final String TRIMARAN_INTRODUCTION =
+      """
+      Runs one node in the foreground. The node can serve a key-value store (etcd API),
+      an event store (KurrentDB protocol) and a cache (Redis protocol).
+
+      Examples:
+        # A single node that runs all three systems
+        trimaran server --roles kv,events,cache --data-dir data
+
+        # The first member of a three-node key-value store on this machine
+        trimaran server --name n1 --listen-peer 127.0.0.1:2380 --initial-cluster \\
+          n1=127.0.0.1:2380,n2=127.0.0.1:2390,n3=127.0.0.1:2400
+
+      Write addresses as host:port, durations as 500ms, 10s or 1h30m, and sizes as a
+      number of bytes. The sizes of the cache, the event store and the trace may have a
+      unit, as in 512mb. Flags take precedence over environment variables, which take
+      precedence over the configuration file.
+      """;
+
+  private static final String ETCD_INTRODUCTION =
+      """
+      Runs one node of the key-value store in the foreground, with etcd's flags and
+      defaults. Other flags of etcd 3.4 to 3.6 are ignored with a warning if they only
+      tune etcd, and are rejected if they enable an unsupported feature such as TLS.
+
+      Example:
+        trimaran etcd --data-dir data --listen-client-urls http://127.0.0.1:2379
+
+      Flags take precedence over environment variables.
+      """;
 
   private Usage() {}
 
-  /** All flags with their defaults. */
+  /** Returns the help text, which lists all flags by topic, with their defaults. */
   public static String of(Dialect dialect) {
-    StringBuilder text = new StringBuilder();
-    text.append("Usage: ").append(dialect.command()).append(" [--flag value]...\n\n");
+    boolean isTrimaran = dialect == Dialect.TRIMARAN;
+    Map<String, StringBuilder> sections = new LinkedHashMap<>();
+    StringBuilder general = new StringBuilder();
+    sections.put("General", general);
     dialect
         .flags()
         .forEach((flag, meaning) -> {
           switch (meaning) {
-            case FlagKind.Sets sets -> {
-              String fallback = dialect.fallback(sets.setting());
-              text.append(
-                  "  --%-30s %s%s%n"
-                      .formatted(
-                          flag,
-                          sets.setting().what(),
-                          fallback.isEmpty() ? "" : " (default: " + fallback + ")"));
-            }
+            case FlagKind.Sets(Setting setting) ->
+                sections
+                    .computeIfAbsent(heading(setting), _ -> new StringBuilder())
+                    .append(entry(flag, describe(dialect, setting)));
             case FlagKind.NamesFile _ ->
-                text.append("  --%-30s %s%n".formatted(flag, "file of settings, TOML or JSON"));
+                general.append(
+                    entry(
+                        flag,
+                        "Configuration file in TOML format, or in JSON if its name ends in .json."));
             case FlagKind.Ignored _, FlagKind.Refused _ -> {}
           }
         });
-    text.append("  --%-30s %s%n".formatted("print-config", "print every value and its source"));
-    if (dialect == Dialect.TRIMARAN) {
-      text.append(
-          "  --%-30s %s%n"
-              .formatted("restore-events", "make the data directory from this backup, and end"));
-      text.append(
-          "  --%-30s %s%n"
-              .formatted(
-                  "health-check",
-                  "request this URL instead of starting a node; exit with 0 if it succeeds, else 1"));
+    general.append(
+        entry("print-config", "Prints the value and source of every setting, and exits."));
+    if (isTrimaran) {
+      general.append(
+          entry(
+              "restore-events",
+              "Creates the data directory from the event store backup in the given directory, and exits."));
+      general.append(
+          entry(
+              "health-check",
+              "Requests the given URL instead of starting a node. Exits with 0 if the request succeeds, and with 1 otherwise."));
     }
-    text.append("\nEvery flag can be given as an environment variable: ")
+    StringBuilder text = new StringBuilder();
+    text.append("Usage: ").append(dialect.command()).append(" [--flag value]...\n\n");
+    text.append(isTrimaran ? TRIMARAN_INTRODUCTION : ETCD_INTRODUCTION);
+    text.append("\nEvery setting has an environment variable, such as ")
         .append(Setting.variable(dialect.variablePrefix(), "data-dir"))
-        .append(" for --data-dir.\nFlags win over the environment, that over a file.\n");
+        .append(" for\n--data-dir.\n");
+    sections.forEach(
+        (heading, entries) -> text.append('\n').append(heading).append(":\n").append(entries));
     return text.toString();
+  }
+
+  private static String heading(Setting setting) {
+    return switch (setting.key().substring(0, setting.key().indexOf('.'))) {
+      case "server", "member", "security" -> "Node";
+      case "peer", "cluster", "raft" -> "Cluster membership and Raft";
+      case "client", "store" -> "Key-value store";
+      case "cache" -> setting.compareTo(Setting.CACHE_VNODES) < 0 ? "Cache" : "Cache cluster";
+      case "events" -> "Event store";
+      default -> "Monitoring and fault injection";
+    };
+  }
+
+  private static String describe(Dialect dialect, Setting setting) {
+    String description = setting.what();
+    if (setting.isSecret()) {
+      return "%s Set it with %s or in the configuration file; it is rejected on the command line."
+          .formatted(description, Setting.variable(dialect.variablePrefix(), setting.flag()));
+    }
+    String value = dialect.fallback(setting);
+    return description.contains("Default: ")
+        ? description
+        : description + " Default: " + (value.isEmpty() ? "none" : value) + ".";
+  }
+
+  /** Formats a flag and its description, wrapped to the width of a terminal. */
+  private static String entry(String flag, String description) {
+    StringBuilder text = new StringBuilder("  --").append(flag);
+    int column = WIDTH;
+    for (String word : description.split("(?<!Default:) ", -1)) {
+      boolean wraps = column + 1 + word.length() > WIDTH;
+      text.append(wraps ? "\n" + INDENT : " ").append(word);
+      column = (wraps ? INDENT.length() : column + 1) + word.length();
+    }
+    return text.append('\n').toString();
   }
 }
