@@ -96,7 +96,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                     if (!ctx.channel().isActive()) {
                       return CompletableFuture.completedFuture(null); // Nobody would get a reply.
                     } else if (headers.containsKey("origin")) {
-                      next.whole(HttpReply.text(403, "requests of web pages are not served\n"));
+                      next.whole(HttpReply.text(403, "requests from web pages are not allowed\n"));
                     } else {
                       routes.posts().post(path, headers, body, next);
                     }
@@ -158,7 +158,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       case TooLongHttpLineException _ -> HttpReply.text(414, "the request line is too long\n");
       case TooLongHttpHeaderException _ -> HttpReply.text(431, "the headers are too long\n");
       case TooLongFrameException _ -> HttpReply.text(413, "the request is too long\n");
-      default -> HttpReply.text(400, "this is not HTTP/1.1\n");
+      default -> HttpReply.text(400, "malformed HTTP/1.1 request\n");
     };
   }
 
@@ -186,7 +186,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   /** A peer that resets its connection is its own affair. */
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    LOG.debug("an HTTP connection ended: {}", cause.toString());
+    LOG.debug("an HTTP connection failed: {}", cause.toString());
     ctx.close();
   }
 }

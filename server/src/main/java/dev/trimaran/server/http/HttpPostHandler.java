@@ -15,7 +15,7 @@ public interface HttpPostHandler {
 
         @Override
         public void post(String path, byte[] body, ResponseStream answer) {
-          throw new IllegalArgumentException("nothing is served here: " + path);
+          throw new IllegalArgumentException("no handler for path " + path);
         }
       };
 

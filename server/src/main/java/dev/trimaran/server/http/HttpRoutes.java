@@ -51,7 +51,7 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
                 MOVED_PERMANENTLY, query.isEmpty() ? canonical : canonical + "?" + query));
       }
       return CompletableFuture.completedFuture(
-          HttpReply.text(404, "404 page not found; served: " + served() + "\n"));
+          HttpReply.text(404, "404 page not found; available paths: " + served() + "\n"));
     }
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return CompletableFuture.completedFuture(HttpReply.text(405, "Method Not Allowed\n"));
@@ -62,7 +62,9 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
             admitted
                 ? route.answer(query)
                 : CompletableFuture.completedFuture(
-                    HttpReply.text(HttpReply.UNAUTHORIZED, "send the login of a user\n")));
+                    HttpReply.text(
+                        HttpReply.UNAUTHORIZED,
+                        "authentication required: send a user name and password\n")));
   }
 
   private String served() {

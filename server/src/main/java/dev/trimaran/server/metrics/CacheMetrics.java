@@ -25,26 +25,36 @@ public final class CacheMetrics {
     counter(
         registry,
         "clients_refused",
-        "Clients refused because there were too many.",
+        "Clients rejected because the connection limit was reached.",
         CacheStats::refusedClients);
     counter(registry, "commands", "Commands executed.", CacheStats::commands);
-    gauge(registry, "keys", "Keys held.", CacheStats::keys);
-    gauge(registry, "volatile_keys", "Keys with a deadline.", CacheStats::volatileKeys);
-    gauge(registry, "used_bytes", "Bytes of entries and indexes.", CacheStats::usedBytes);
+    gauge(registry, "keys", "Number of keys.", CacheStats::keys);
+    gauge(registry, "volatile_keys", "Number of keys with a TTL.", CacheStats::volatileKeys);
+    gauge(
+        registry,
+        "used_bytes",
+        "Memory used by entries and indexes, in bytes.",
+        CacheStats::usedBytes);
     gauge(
         registry,
         "max_bytes",
-        "The memory limit in force: maxmemory or the share of the heap, whichever is lower.",
+        "Effective memory limit in bytes: maxmemory or the cache's share of the heap, whichever is"
+            + " lower.",
         CacheStats::maxBytes);
     counter(registry, "hits", "Lookups that found a key.", CacheStats::hits);
-    counter(registry, "misses", "Lookups that found none.", CacheStats::misses);
-    counter(registry, "expired_keys", "Keys whose deadline came.", CacheStats::expired);
-    counter(registry, "evicted_keys", "Keys that gave way.", CacheStats::evicted);
-    gauge(registry, "append_log_bytes", "Length of the append log.", CacheStats::logBytes);
+    counter(registry, "misses", "Lookups that did not find a key.", CacheStats::misses);
+    counter(
+        registry, "expired_keys", "Keys removed because their TTL expired.", CacheStats::expired);
+    counter(registry, "evicted_keys", "Keys evicted to free memory.", CacheStats::evicted);
+    gauge(
+        registry,
+        "append_log_bytes",
+        "Size of the append-only log, in bytes.",
+        CacheStats::logBytes);
     gauge(
         registry,
         "last_save_timestamp_seconds",
-        "When the last good snapshot was begun.",
+        "Start time of the last successful snapshot, in seconds since the Unix epoch.",
         stats -> stats.lastSaveMs() / 1000);
     registry.register(
         new RingMetrics(

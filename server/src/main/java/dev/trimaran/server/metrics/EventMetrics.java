@@ -39,21 +39,25 @@ public final class EventMetrics {
     gauge(
         registry,
         "is_leader",
-        "Whether this node leads, 1 or 0.",
+        "Whether this node is the leader, 1 or 0.",
         n -> n.raft().view().role() == Role.LEADER ? 1 : 0);
     gauge(
         registry,
         "disk_full",
-        "Whether writes are refused because the disk is nearly full, 1 or 0.",
+        "Whether writes are rejected because the disk is nearly full, 1 or 0.",
         n -> n.raft().isDiskFull() ? 1 : 0);
-    gauge(registry, "term", "The term of the log.", n -> n.raft().view().term());
+    gauge(registry, "term", "Current Raft term.", n -> n.raft().view().term());
     counter(
         registry,
         "leader_changes",
-        "Changes of leader seen.",
+        "Leader changes observed.",
         n -> n.raft().metrics().leaderChanges());
     gauge(registry, "events", "Events recorded.", n -> n.reader().nextPosition());
-    gauge(registry, "streams", "Streams there are or were.", n -> n.heads().streams());
+    gauge(
+        registry,
+        "streams",
+        "Number of streams, including deleted streams.",
+        n -> n.heads().streams());
     counter(
         registry,
         "commands",
@@ -62,23 +66,27 @@ public final class EventMetrics {
     counter(
         registry,
         "commands_refused",
-        "Commands refused for overload.",
+        "Commands rejected because the node was overloaded.",
         n -> n.raft().metrics().refused());
     gauge(
         registry,
         "committed_index",
-        "Last committed entry of the log.",
+        "Index of the last committed log entry.",
         n -> n.raft().metrics().committed());
     gauge(
         registry,
         "applied_index",
-        "Last applied entry of the log.",
+        "Index of the last applied log entry.",
         n -> n.raft().metrics().applied());
-    counter(registry, "syncs", "Writes forced to disk.", n -> n.raft().metrics().walBatches());
+    counter(
+        registry,
+        "syncs",
+        "Batches of log entries synced to disk.",
+        n -> n.raft().metrics().walBatches());
     counter(
         registry,
         "sync_seconds",
-        "Time they took.",
+        "Total time spent syncing the log to disk, in seconds.",
         n -> n.raft().metrics().syncTotalNanos() / NANOS);
     scavenges(registry);
     groups(registry);
@@ -90,10 +98,15 @@ public final class EventMetrics {
     Samples samples = new Samples("trimaran_events_projection_");
     for (ProjectionReports.Report report : kurrent.projections()) {
       String[] of = {"projection", report.name()};
-      samples.gauge("quarantined_streams", "Streams that it leaves out.", report.quarantined(), of);
+      samples.gauge(
+          "quarantined_streams",
+          "Streams that the projection has quarantined.",
+          report.quarantined(),
+          of);
       if (report.position() >= 0) {
         long behind = Math.max(0, node.reader().nextPosition() - report.position());
-        samples.gauge("lag_events", "Events after the position of its last report.", behind, of);
+        samples.gauge(
+            "lag_events", "Events after the projection's last reported position.", behind, of);
       }
     }
     return samples.all();
@@ -103,8 +116,8 @@ public final class EventMetrics {
     GaugeWithCallback.builder()
         .name("trimaran_events_group_oldest_unacknowledged_seconds")
         .help(
-            "Age of the oldest message that a persistent subscription has not got acknowledged;"
-                + " told by the leader.")
+            "Age of the oldest unacknowledged message of a persistent subscription, in seconds."
+                + " Only the leader reports it.")
         .labelNames("stream", "group")
         .callback(callback ->
             groups
@@ -117,27 +130,27 @@ public final class EventMetrics {
     gauge(
         registry,
         "scavenge_running",
-        "Whether this node scavenges, 1 or 0.",
+        "Whether a scavenge is running on this node, 1 or 0.",
         n -> n.scavenging().status().state() == ScavengeStatus.State.RUNNING ? 1 : 0);
     gauge(
         registry,
         "scavenge_blocked",
-        "Whether something is in the way of a scavenge, such as a full disk, 1 or 0.",
+        "Whether a scavenge is blocked, for example by a full disk, 1 or 0.",
         n -> n.scavenging().status().trouble().isEmpty() ? 0 : 1);
     gauge(
         registry,
         "scavenge_segments",
-        "Segments of the log that the latest scavenge has to go through.",
+        "Log segments that the latest scavenge has to process.",
         n -> n.scavenging().status().segments());
     gauge(
         registry,
         "scavenge_segments_done",
-        "Segments of the log that it went through.",
+        "Log segments that the latest scavenge has processed.",
         n -> n.scavenging().status().done());
     gauge(
         registry,
         "scavenge_saved_bytes",
-        "Bytes of disk that it gave back.",
+        "Disk space reclaimed by the latest scavenge, in bytes.",
         n -> n.scavenging().status().savedBytes());
   }
 

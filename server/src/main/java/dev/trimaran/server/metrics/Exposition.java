@@ -38,7 +38,7 @@ public final class Exposition {
     try {
       WRITER.write(out, registry.scrape());
     } catch (IOException e) {
-      throw new UncheckedIOException("a byte array refused bytes", e);
+      throw new UncheckedIOException("writing to an in-memory buffer failed", e);
     }
     return new HttpReply(200, PrometheusTextFormatWriter.CONTENT_TYPE, out.toByteArray());
   }

@@ -111,7 +111,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
   /** Puts the counters into a registry. */
   public void register(PrometheusRegistry registry) {
-    counter(registry, "grpc_server_started", "Calls begun.", method -> method.started.sum());
+    counter(registry, "grpc_server_started", "Calls started.", method -> method.started.sum());
     counter(
         registry,
         "grpc_server_msg_received",
@@ -121,7 +121,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
         registry, "grpc_server_msg_sent", "Messages sent in calls.", method -> method.sent.sum());
     CounterWithCallback.builder()
         .name("grpc_server_handled")
-        .help("Calls ended, whatever came of them.")
+        .help("Calls completed, whether they succeeded or failed.")
         .labelNames("grpc_code", METHOD[0], METHOD[1], METHOD[2])
         .callback(callback ->
             methods

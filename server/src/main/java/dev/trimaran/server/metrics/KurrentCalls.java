@@ -36,8 +36,8 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   void addTo(Samples samples) {
     long over = ended.sum(); // first, so that the difference is never negative
     long all = started.sum();
-    samples.gauge("current_incoming_grpc_calls", "Calls that are open.", all - over);
-    String help = "Calls, and those of them that did not end well.";
+    samples.gauge("current_incoming_grpc_calls", "Calls in progress.", all - over);
+    String help = "Incoming gRPC calls: total, failed and unimplemented.";
     samples.counter("incoming_grpc_calls", help, all, "kind", "total");
     samples.counter("incoming_grpc_calls", help, failed.sum(), "kind", "failed");
     samples.counter("incoming_grpc_calls", help, unimplemented.sum(), "kind", "unimplemented");

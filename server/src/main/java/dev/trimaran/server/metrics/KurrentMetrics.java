@@ -54,7 +54,7 @@ public final class KurrentMetrics implements MultiCollector {
     View view = node.raft().view();
     samples.counter("io_events", "Events recorded.", events, "activity", "written");
     long changes = node.raft().metrics().leaderChanges();
-    samples.counter("elections_count", "Changes of leader seen.", changes);
+    samples.counter("elections_count", "Leader changes observed.", changes);
     checkpoint(samples, "writer", view.lastIndex());
     checkpoint(samples, "replication", view.committed());
     checkpoint(samples, "chaser", node.raft().applied());
@@ -69,7 +69,7 @@ public final class KurrentMetrics implements MultiCollector {
   }
 
   private static void checkpoint(Samples samples, String name, long index) {
-    String help = "The last entry of the log that is written, committed or applied.";
+    String help = "Index of the last log entry that was written, committed or applied.";
     samples.gauge("checkpoints", help, index, "name", name, "read", "non-flushed");
   }
 
@@ -81,22 +81,32 @@ public final class KurrentMetrics implements MultiCollector {
   }
 
   private static void status(Samples samples, String name, String status) {
-    String help = "When something last had a status, in seconds since 1970.";
+    String help =
+        "Time at which a component last had this status, in seconds since the Unix epoch.";
     samples.gauge("statuses", help, Instant.now().getEpochSecond(), "name", name, "status", status);
   }
 
   private static void group(Samples samples, GroupFigures group) {
     String[] of = {"event_stream_id", group.key().stream(), "group_name", group.key().name()};
     String name = "persistent_sub_";
-    samples.gauge(name + "connections", "Consumers of a group.", group.consumers(), of);
-    samples.gauge(name + "in_flight_messages", "Messages that they have.", group.inFlight(), of);
-    samples.gauge(name + "parked_messages", "Messages that are parked.", group.parked(), of);
+    samples.gauge(name + "connections", "Consumers connected to the group.", group.consumers(), of);
+    samples.gauge(
+        name + "in_flight_messages",
+        "Messages delivered but not yet acknowledged.",
+        group.inFlight(),
+        of);
+    samples.gauge(name + "parked_messages", "Parked messages.", group.parked(), of);
     samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), of);
     // Clients see positions one higher than they are here, and revisions as they are.
     int shift = group.key().all() ? 1 : 0;
     String place = group.key().all() ? "_event_commit_position" : "_event_number";
-    samples.gauge(name + "last_known" + place, "The last event.", group.last() + shift, of);
-    samples.gauge(name + "checkpointed" + place, "The checkpoint.", group.checkpoint() + shift, of);
+    samples.gauge(
+        name + "last_known" + place, "Last event known to the group.", group.last() + shift, of);
+    samples.gauge(
+        name + "checkpointed" + place,
+        "Last checkpoint of the group.",
+        group.checkpoint() + shift,
+        of);
   }
 
   private static void projection(Samples samples, ProjectionReports.Report report, long events) {
@@ -104,13 +114,24 @@ public final class KurrentMetrics implements MultiCollector {
     STATUSES.forEach((state, status) -> {
       int has = report.state().equals(state) ? 1 : 0;
       String[] of = {"projection", name, "status", status};
-      samples.gauge("projection_status", "Whether it has a status, 1 or 0.", has, of);
+      samples.gauge(
+          "projection_status", "Whether the projection has this status, 1 or 0.", has, of);
     });
     int runs = report.state().equals("running") ? 1 : 0;
-    samples.gauge("projection_running", "Whether it runs, 1 or 0.", runs, "projection", name);
+    samples.gauge(
+        "projection_running",
+        "Whether the projection is running, 1 or 0.",
+        runs,
+        "projection",
+        name);
     if (report.position() >= 0) {
       double share = report.position() >= events ? 1 : (double) report.position() / events;
-      samples.gauge("projection_progress", "Share of the log handled.", share, "projection", name);
+      samples.gauge(
+          "projection_progress",
+          "Fraction of the log that the projection has processed.",
+          share,
+          "projection",
+          name);
     }
   }
 }

@@ -24,7 +24,7 @@ final class KurrentProcess {
     File disk = directory.toAbsolutePath().toFile();
     long total = disk.getTotalSpace();
     if (total > 0) {
-      String help = "The disk of the data directory.";
+      String help = "Total and used space on the disk of the data directory, in bytes.";
       long used = total - disk.getUsableSpace();
       samples.gauge("sys_disk_bytes", help, total, "disk", disk.getPath(), "kind", "total");
       samples.gauge("sys_disk_bytes", help, used, "disk", disk.getPath(), "kind", "used");
@@ -34,11 +34,11 @@ final class KurrentProcess {
   private static void process(Samples samples) {
     String pid = Long.toString(ProcessHandle.current().pid());
     double up = ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS;
-    samples.counter("proc_up_time_seconds", "Time since the start.", up, "pid", pid);
+    samples.counter("proc_up_time_seconds", "Uptime of the process, in seconds.", up, "pid", pid);
     int threads = ManagementFactory.getThreadMXBean().getThreadCount();
-    samples.gauge("proc_thread_count", "Threads, without virtual ones.", threads);
+    samples.gauge("proc_thread_count", "Number of platform threads.", threads);
     long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    samples.gauge("gc_heap_size_bytes", "Bytes of the heap in use.", heap);
+    samples.gauge("gc_heap_size_bytes", "Heap in use, in bytes.", heap);
     Long resident = ProcessFiles.fields("self/status").get("VmRSS");
     if (resident != null) {
       samples.gauge("proc_mem_bytes", "Resident memory.", resident, "kind", "working-set");
@@ -47,8 +47,8 @@ final class KurrentProcess {
   }
 
   private static void disk(Samples samples, String field, long value) {
-    String bytes = "Bytes that the process has moved from and to disks.";
-    String calls = "Its calls of the system that read or write.";
+    String bytes = "Bytes that the process has read from and written to disk.";
+    String calls = "Read and write system calls made by the process.";
     switch (field) {
       case "read_bytes" -> samples.counter("disk_io_bytes", bytes, value, "activity", "read");
       case "write_bytes" -> samples.counter("disk_io_bytes", bytes, value, "activity", "written");
@@ -60,8 +60,8 @@ final class KurrentProcess {
 
   private static void machine(Samples samples) {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    percent(samples, "proc_cpu", "Use of all CPUs by the process.", system.getProcessCpuLoad());
-    percent(samples, "sys_cpu", "Use of all CPUs.", system.getCpuLoad());
+    percent(samples, "proc_cpu", "CPU usage of the process", system.getProcessCpuLoad());
+    percent(samples, "sys_cpu", "CPU usage of the machine", system.getCpuLoad());
     // What Linux calls free leaves out the page cache, which it gives back when it is asked.
     Map<String, Long> memory = ProcessFiles.fields("meminfo");
     long total = memory.getOrDefault("MemTotal", system.getTotalMemorySize());
@@ -79,7 +79,8 @@ final class KurrentProcess {
 
   private static void percent(Samples samples, String name, String help, double share) {
     if (share >= 0) {
-      samples.gauge(name, help + " In percent, since the last scrape.", 100 * share);
+      samples.gauge(
+          name, help + " since the last scrape, as a percentage of all CPUs.", 100 * share);
     }
   }
 }

@@ -49,13 +49,17 @@ public final class KvMetrics {
     operations();
     label(
         "etcd_server_version",
-        "Version of etcd whose behaviour is served",
+        "Version of etcd that this server is compatible with",
         "server_version",
         version);
     String cluster = version.substring(0, version.lastIndexOf('.'));
-    label("etcd_cluster_version", "Its major and minor version", "cluster_version", cluster);
+    label(
+        "etcd_cluster_version",
+        "Major and minor version of etcd that the cluster is compatible with",
+        "cluster_version",
+        cluster);
     String id = Long.toHexString(from.node().view().self().value());
-    label("etcd_server_id", "The member id of this node", "server_id", id);
+    label("etcd_server_id", "Member ID of this node", "server_id", id);
   }
 
   /** A gauge that is always 1, and carries its information in a label. */
@@ -78,9 +82,14 @@ public final class KvMetrics {
     counter("etcd_debugging_mvcc_events", "Events sent to watches.", Counter.WATCH_EVENTS);
     counter("etcd_debugging_lease_granted", "Leases granted.", Counter.LEASES_GRANTED);
     counter("etcd_debugging_lease_revoked", "Leases revoked or expired.", Counter.LEASES_REVOKED);
-    counter("etcd_debugging_lease_renewed", "Leases renewed as leader.", Counter.LEASES_RENEWED);
     counter(
-        "etcd_debugging_server_lease_expired", "Leases expired as leader.", Counter.LEASES_EXPIRED);
+        "etcd_debugging_lease_renewed",
+        "Lease renewals handled while this node was the leader.",
+        Counter.LEASES_RENEWED);
+    counter(
+        "etcd_debugging_server_lease_expired",
+        "Leases that expired while this node was the leader.",
+        Counter.LEASES_EXPIRED);
   }
 
   private void counter(String name, String help, Counter counter) {
@@ -94,12 +103,12 @@ public final class KvMetrics {
         s -> s.node().view().leader() == null ? 0 : 1);
     gauge(
         "etcd_server_is_leader",
-        "Whether this node leads, 1 or 0.",
+        "Whether this node is the leader, 1 or 0.",
         s -> s.node().view().role() == Role.LEADER ? 1 : 0);
     gauge("etcd_server_is_learner", "Whether this node is a learner, 1 or 0.", _ -> 0);
     counter(
         "etcd_server_leader_changes_seen",
-        "Changes of leader seen.",
+        "Leader changes observed.",
         s -> s.node().metrics().leaderChanges());
     // etcd counts committed and applied as gauges, with _total in their names.
     gauge(
@@ -112,31 +121,37 @@ public final class KvMetrics {
         s -> s.node().applied());
     gauge(
         "etcd_server_proposals_pending",
-        "Proposals made here that have no outcome yet.",
+        "Proposals submitted on this node that are still pending.",
         s -> s.node().metrics().pending());
     counter(
         "etcd_server_proposals_failed",
-        "Proposals made here that ended without a known outcome, or were given up.",
+        "Proposals submitted on this node that were abandoned or have an unknown outcome.",
         s -> s.node().metrics().failed());
-    counter("trimaran_proposals", "Proposals accepted here.", s -> s.node().metrics().proposals());
+    counter(
+        "trimaran_proposals",
+        "Proposals accepted by this node.",
+        s -> s.node().metrics().proposals());
     counter(
         "trimaran_proposals_refused",
-        "Proposals refused for overload.",
+        "Proposals rejected because the node was overloaded.",
         s -> s.node().metrics().refused());
-    counter("trimaran_reads", "Linearizable reads asked for.", s -> s.node().metrics().reads());
+    counter("trimaran_reads", "Linearizable reads requested.", s -> s.node().metrics().reads());
     gauge(
         "trimaran_disk_full",
-        "Whether writes are refused because the disk is nearly full, 1 or 0.",
+        "Whether writes are rejected because the disk is nearly full, 1 or 0.",
         s -> s.node().isDiskFull() ? 1 : 0);
-    gauge("trimaran_raft_term", "The current term.", s -> s.node().view().term());
-    gauge("trimaran_inbox_depth", "Events waiting.", s -> s.node().metrics().inboxDepth());
+    gauge("trimaran_raft_term", "Current Raft term.", s -> s.node().view().term());
+    gauge(
+        "trimaran_inbox_depth",
+        "Inputs waiting in the Raft node's inbox.",
+        s -> s.node().metrics().inboxDepth());
     counter(
         "trimaran_frames_dropped",
-        "Frames from peers that were malformed or found the inbox full.",
+        "Frames from peers that were dropped because they were malformed or the inbox was full.",
         s -> s.node().metrics().framesDropped());
     counter(
         "trimaran_snapshots_taken",
-        "Snapshots taken here.",
+        "Snapshots taken by this node.",
         s -> s.node().metrics().snapshotsTaken());
     counter(
         "trimaran_snapshots_installed",
@@ -147,36 +162,39 @@ public final class KvMetrics {
   private void store() {
     gauge(
         "etcd_server_quota_backend_bytes",
-        "Size of the store at which writes are refused.",
+        "Store size at which writes are rejected, in bytes.",
         Sources::quotaBytes);
     gauge(
         "etcd_mvcc_db_total_size_in_bytes",
-        "Bytes of keys and values kept.",
+        "Size of the stored keys and values, in bytes.",
         s -> s.reader().reportedSizeBytes());
     gauge(
         "etcd_mvcc_db_total_size_in_use_in_bytes",
-        "Bytes of keys and values kept.",
+        "Size of the stored keys and values, in bytes.",
         s -> s.reader().reportedSizeBytes());
     gauge(
         "etcd_debugging_mvcc_db_total_size_in_bytes",
-        "Bytes of keys and values kept.",
+        "Size of the stored keys and values, in bytes.",
         s -> s.reader().reportedSizeBytes());
-    gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.", s -> s.reader().keyCount());
-    gauge("etcd_debugging_mvcc_current_revision", "The revision.", s -> s.reader().revision());
+    gauge("etcd_debugging_mvcc_keys_total", "Number of live keys.", s -> s.reader().keyCount());
+    gauge(
+        "etcd_debugging_mvcc_current_revision",
+        "Current revision of the store.",
+        s -> s.reader().revision());
     gauge(
         "etcd_debugging_mvcc_compact_revision",
-        "The last compaction, -1 before the first.",
+        "Revision of the last compaction, or -1 if there was none.",
         s -> s.reader().compactedRevision());
     gauge(
         "etcd_debugging_mvcc_watch_stream_total",
         "Open watch streams.",
         s -> s.api().watchStreams());
-    gauge("etcd_debugging_mvcc_watcher_total", "Watches.", s -> s.api().watchCounts()[0]);
+    gauge("etcd_debugging_mvcc_watcher_total", "Number of watches.", s -> s.api().watchCounts()[0]);
     gauge(
         "etcd_debugging_mvcc_slow_watcher_total",
-        "Watches that lag.",
+        "Number of watches that lag behind the store.",
         s -> s.api().watchCounts()[1]);
-    gauge("trimaran_alarms", "Alarms raised.", s -> s.reader().alarms().size());
+    gauge("trimaran_alarms", "Number of active alarms.", s -> s.reader().alarms().size());
   }
 
   private void gauge(String name, String help, ToDoubleFunction<Sources> value) {
@@ -207,7 +225,7 @@ public final class KvMetrics {
     }
     return HistogramSnapshot.builder()
         .name("etcd_disk_wal_fsync_duration_seconds")
-        .help("Writes of the log with their sync.")
+        .help("Time to write and fsync a batch of log entries, in seconds.")
         .dataPoint(
             HistogramDataPointSnapshot.builder()
                 .classicHistogramBuckets(buckets.build())

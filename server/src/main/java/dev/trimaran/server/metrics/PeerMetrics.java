@@ -83,9 +83,15 @@ public final class PeerMetrics implements Network, MultiCollector {
     Samples samples = new Samples("etcd_network_peer_");
     peers.forEach((peer, counts) -> {
       String id = peer.toString();
-      samples.counter("sent_bytes", "Bytes of frames to a peer.", counts.sent().sum(), "To", id);
-      samples.counter("received_bytes", "Bytes from one.", counts.received().sum(), "From", id);
-      samples.counter("sent_failures", "Frames dropped.", counts.failures().sum(), "To", id);
+      samples.counter("sent_bytes", "Bytes sent to a peer.", counts.sent().sum(), "To", id);
+      samples.counter(
+          "received_bytes", "Bytes received from a peer.", counts.received().sum(), "From", id);
+      samples.counter(
+          "sent_failures",
+          "Frames that could not be sent to a peer.",
+          counts.failures().sum(),
+          "To",
+          id);
     });
     return samples.all();
   }

@@ -50,7 +50,7 @@ final class RedisMetrics implements MultiCollector {
   public MetricSnapshots collect() {
     Samples samples = new Samples("redis_");
     boolean up = !node.stopped().isDone();
-    samples.gauge("up", "Whether the cache runs, 1 or 0.", up ? 1 : 0);
+    samples.gauge("up", "Whether the cache is running, 1 or 0.", up ? 1 : 0);
     if (up) {
       ServerFigures figures = node.figures();
       figures.fields().forEach((field, value) -> field(samples, field, value));
@@ -58,7 +58,8 @@ final class RedisMetrics implements MultiCollector {
       figures.databases().forEach(database -> database(samples, database));
       memory(samples);
       int clustered = node.ring().isPresent() ? 1 : 0;
-      samples.gauge("cluster_enabled", "Whether it is in a cluster, 1 or 0.", clustered);
+      samples.gauge(
+          "cluster_enabled", "Whether the cache is part of a cluster, 1 or 0.", clustered);
       node.ring().ifPresent(ring -> cluster(samples, ring.numbers()));
     }
     return samples.all();
@@ -81,15 +82,21 @@ final class RedisMetrics implements MultiCollector {
   private static void command(Samples samples, ServerFigures.OfCommand command) {
     String[] of = {"cmd", command.name()};
     samples.counter("commands", "Calls of a command.", command.calls(), of);
-    samples.counter("commands_duration_seconds", "Time they took.", command.micros() / MICROS, of);
-    samples.counter("commands_rejected_calls", "Calls that were not run.", command.rejected(), of);
-    samples.counter("commands_failed_calls", "Calls that gave an error.", command.failed(), of);
+    samples.counter(
+        "commands_duration_seconds",
+        "Total time spent in a command, in seconds.",
+        command.micros() / MICROS,
+        of);
+    samples.counter(
+        "commands_rejected_calls", "Calls rejected before execution.", command.rejected(), of);
+    samples.counter("commands_failed_calls", "Calls that returned an error.", command.failed(), of);
   }
 
   private static void database(Samples samples, ServerFigures.OfDatabase database) {
     String[] of = {"db", "db" + database.number()};
-    samples.gauge("db_keys", "Keys of a database.", database.keys(), of);
-    samples.gauge("db_keys_expiring", "Those with a deadline.", database.expiring(), of);
+    samples.gauge("db_keys", "Number of keys in a database.", database.keys(), of);
+    samples.gauge(
+        "db_keys_expiring", "Number of keys with a TTL in a database.", database.expiring(), of);
   }
 
   private static void memory(Samples samples) {
@@ -111,9 +118,10 @@ final class RedisMetrics implements MultiCollector {
       return; // it has not looked at its table yet
     }
     long failed = unavailable * Slots.COUNT / vnodes;
-    samples.gauge("cluster_state", "0 when no slot has a primary.", failed < Slots.COUNT ? 1 : 0);
+    samples.gauge(
+        "cluster_state", "1 if any slot has a primary, otherwise 0.", failed < Slots.COUNT ? 1 : 0);
     samples.gauge("cluster_slots_ok", "Slots with a primary.", Slots.COUNT - failed);
-    samples.gauge("cluster_slots_fail", "Slots without one.", failed);
-    samples.gauge("cluster_known_nodes", "Nodes in the table.", nodes);
+    samples.gauge("cluster_slots_fail", "Slots without a primary.", failed);
+    samples.gauge("cluster_known_nodes", "Number of nodes in the cluster.", nodes);
   }
 }

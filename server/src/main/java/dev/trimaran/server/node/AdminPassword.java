@@ -54,12 +54,13 @@ final class AdminPassword {
         access.replaceDefaultPassword(config.adminPassword().get().value());
       } else if (access.hasDefaultPassword()) {
         LOG.warn(
-            "the event store listens on {} and serves this machine only, since the user admin has the"
-                + " default password; start a node with --events-admin-password-file, or change it",
+            "the event store listens on {} but accepts only local clients, because the admin user"
+                + " still has the default password; change the password, or start a node with"
+                + " --events-admin-password-file",
             config.listen());
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("the password of admin could not be looked after: {}; again soon", e.getMessage());
+      LOG.warn("could not check or set the admin password, and will retry: {}", e.getMessage());
       CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(this::start);
     }
   }

@@ -81,8 +81,8 @@ public final class CacheServer implements AutoCloseable {
       stopped.completeExceptionally(fault);
     } else {
       LOG.error(
-          "the cache has stopped by a fault, the other roles of this process go on; see to"
-              + " its disk and start the process again: {}",
+          "the cache stopped because of a fatal error, but the other roles of this process keep"
+              + " running; check the cache's disk and restart the process: {}",
           fault.toString());
       if (table != null) {
         table.shutdown(); // As the group's leader it would replace no dead node.

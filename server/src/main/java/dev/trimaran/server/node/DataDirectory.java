@@ -40,8 +40,8 @@ final class DataDirectory {
       throw new IOException(
           "the data directory "
               + directory
-              + " was not restored to the end, so it holds only a part of the backup. Run the same"
-              + " command with --restore-events BACKUP again; the restore starts over");
+              + " contains only part of a backup, because a restore was interrupted. Run the same"
+              + " command with --restore-events BACKUP again to restart the restore");
     }
   }
 
@@ -51,8 +51,8 @@ final class DataDirectory {
       throw new IOException(
           "the data directory "
               + directory
-              + " is not empty; a backup is restored into a new"
-              + " cluster: choose another --data-dir, or move this one away");
+              + " is not empty, and a backup can be restored only into a new cluster; choose"
+              + " another --data-dir, or move this directory away");
     }
   }
 

@@ -47,7 +47,7 @@ final class EventProbes {
   /** Whether it serves linearizable reads now. */
   CompletionStage<HttpReply> ready(String query) {
     if (draining) {
-      return CompletableFuture.completedFuture(HttpReply.text(NO, "the node is being stopped\n"));
+      return CompletableFuture.completedFuture(HttpReply.text(NO, "the node is shutting down\n"));
     }
     return node.raft()
         .readIndex()
@@ -55,7 +55,7 @@ final class EventProbes {
         .handle((_, failure) ->
             failure == null
                 ? yes(query)
-                : HttpReply.text(NO, "no majority of the nodes answers\n"));
+                : HttpReply.text(NO, "cannot reach a majority of the nodes\n"));
   }
 
   /** As {@link #ready}, and the other roles are ready too. */

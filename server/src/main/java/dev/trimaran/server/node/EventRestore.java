@@ -27,7 +27,8 @@ public final class EventRestore {
    */
   public static long run(ServerConfig config, Path source) throws IOException {
     if (!config.roles().contains(ServerConfig.Role.EVENTS)) {
-      throw new IOException("this node will serve no events; say --roles events, or kv,events");
+      throw new IOException(
+          "this node does not have the events role; pass --roles events or --roles kv,events");
     }
     Path directory = config.member().dataDir().toAbsolutePath().normalize();
     DataDirectory.requireRestorable(directory);
@@ -38,7 +39,8 @@ public final class EventRestore {
         throw new IOException(
             String.format(
                 Locale.ROOT,
-                "the next position would be %d and not that where the backup was taken",
+                "the restored log ends at position %d, which differs from the position at which the"
+                    + " backup was taken",
                 position));
       }
       DataDirectory.endRestore(directory);

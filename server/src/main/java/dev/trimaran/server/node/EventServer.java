@@ -185,8 +185,8 @@ public final class EventServer implements AutoCloseable {
     try {
       if (masters == null && Vault.isIn(host.world().disk())) {
         throw new IOException(
-            "this node has keys of subjects and no master key; start it with the"
-                + " --events-master-key-file that it had");
+            "this node stores encryption keys for data subjects, but no master key is configured;"
+                + " start it with the same --events-master-key-file as before");
       }
       return masters == null ? null : Vault.start(host.groups(), host.nodeConfig(), masters);
     } catch (IOException | RuntimeException e) {

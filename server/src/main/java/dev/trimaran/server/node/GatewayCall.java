@@ -118,7 +118,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     try {
       return PRINTER.print(message);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a reply without Any has a form in JSON", e);
+      throw new IllegalStateException("cannot convert the response to JSON", e);
     }
   }
 

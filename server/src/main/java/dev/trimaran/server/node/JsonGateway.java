@@ -162,7 +162,7 @@ final class JsonGateway implements HttpPostHandler {
     if (earlierRequests == MAX_REQUESTS_PER_BODY) {
       throw Status.RESOURCE_EXHAUSTED
           .withDescription(
-              "a body may hold %s requests; send the others in another HTTP request"
+              "a body may contain at most %s requests; send the rest in another HTTP request"
                   .formatted(MAX_REQUESTS_PER_BODY))
           .asException();
     }

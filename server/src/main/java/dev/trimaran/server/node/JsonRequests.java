@@ -94,7 +94,7 @@ final class JsonRequests implements AutoCloseable {
     OneofDescriptor oneof = field.getContainingOneof();
     if (oneof != null && message.hasOneof(oneof)) { // etcd picks one of them at random.
       String other = message.getOneofFieldDescriptor(oneof).getName();
-      throw expected(field, "left out when \"" + other + "\" is given");
+      throw expected(field, "omitted when \"" + other + "\" is given");
     }
     if (!field.isRepeated()) {
       message.setField(field, value(message, field, json, depth));
@@ -130,7 +130,7 @@ final class JsonRequests implements AutoCloseable {
         yield json.stringValue();
       }
       case INT, FLOAT, DOUBLE ->
-          throw new IllegalStateException("no request of etcd has a field like " + field);
+          throw new IllegalStateException("unexpected field type in an etcd request: " + field);
     };
   }
 

@@ -130,8 +130,8 @@ public final class KvServer implements AutoCloseable {
     long quota = config.store().quotaBytes();
     if (quota > carried) {
       LOG.info(
-          "the store may take {} MiB, which is what a heap of {} MiB carries; for more give the JVM"
-              + " more memory: TRIMARAN_JAVA_OPTS=-Xmx...",
+          "the key-value store is limited to {} MiB by the heap size of {} MiB; to raise the limit,"
+              + " enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...",
           carried >> 20,
           heap >> 20);
     }

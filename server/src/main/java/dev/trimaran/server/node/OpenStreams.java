@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OpenStreams implements ServerInterceptor {
 
   private static final Status STOPPING =
-      Status.UNAVAILABLE.withDescription("this server is stopping; ask another one");
+      Status.UNAVAILABLE.withDescription("this server is shutting down; retry on another node");
 
   /** Unary calls that may wait indefinitely, and are ended like streams. */
   private static final Set<String> WAITING =

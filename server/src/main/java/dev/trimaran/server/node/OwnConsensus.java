@@ -25,7 +25,7 @@ final class OwnConsensus {
     List<URL> places = new ArrayList<>();
     for (Path place : config.path()) {
       if (!Files.exists(place)) {
-        throw new IOException("--consensus-path names " + place + ", which does not exist");
+        throw new IOException("--consensus-path contains " + place + ", which does not exist");
       }
       places.add(place.toUri().toURL());
     }
@@ -42,8 +42,8 @@ final class OwnConsensus {
               + config.className()
               + " cannot be used ("
               + (e.getCause() == null ? e : e.getCause())
-              + "); name a public ConsensusFactory with a constructor without arguments, and"
-              + " where it is by --consensus-path",
+              + "); specify a public ConsensusFactory with a no-argument constructor, and give its"
+              + " location with --consensus-path",
           e);
     }
   }

@@ -161,7 +161,7 @@ final class Ports implements AutoCloseable {
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for clients on %s: %s; is another server running there? %s"
-              .formatted(door.listen(), reason(e), "Choose another by " + door.flag()),
+              .formatted(door.listen(), reason(e), "Choose another address with " + door.flag()),
           e);
     }
     try {
@@ -190,7 +190,7 @@ final class Ports implements AutoCloseable {
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for metrics on %s: %s; is another server running there? %s"
-              .formatted(address, reason(e), "Choose another by --listen-metrics"),
+              .formatted(address, reason(e), "Choose another address with --listen-metrics"),
           e);
     }
   }
