@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the requests of one connection, in their order: a request waits until the one before it
- * is answered, so that pipelined answers never overtake each other.
+ * Handles the requests of one HTTP/1.1 connection in order. Each request waits for the previous
+ * response, so that pipelined responses are never reordered.
  */
 final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
@@ -80,7 +80,10 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
             });
   }
 
-  /** What a web page sends is refused: it could write to the store of whoever looks at it. */
+  /**
+   * Handles a POST. Requests from web pages are rejected, because any page that a user visits could
+   * otherwise write to that user's store.
+   */
   private void post(ChannelHandlerContext ctx, FullHttpRequest request, String path) {
     byte[] body = ByteBufUtil.getBytes(request.content());
     Map<String, String> headers = new HashMap<>();
@@ -94,7 +97,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                   answer = next;
                   try {
                     if (!ctx.channel().isActive()) {
-                      return CompletableFuture.completedFuture(null); // Nobody would get a reply.
+                      return CompletableFuture.completedFuture(null); // The client is gone.
                     } else if (headers.containsKey("origin")) {
                       next.whole(HttpReply.text(403, "requests from web pages are not allowed\n"));
                     } else {
@@ -109,9 +112,10 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   /**
-   * A handler for the end of the pipeline that delays {@code Channel.close()}, which is how a
-   * stopping gRPC server ends its connections, until the requests received so far are answered.
-   * {@link SharedPort#close} and this class close connections past it.
+   * Returns a handler for the end of the pipeline that delays {@code Channel.close()} until all
+   * requests received so far are answered. The gRPC server closes its connections that way during
+   * shutdown. {@link SharedPort#close} and this class bypass the handler when they close a
+   * connection.
    */
   ChannelHandler gracefulClose() {
     return new ChannelOutboundHandlerAdapter() {
@@ -142,7 +146,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     super.channelWritabilityChanged(ctx);
   }
 
-  /** What the routes say; a fault becomes an answer too. */
+  /** Routes a request, and converts a failure into an error response. */
   static CompletionStage<HttpReply> answer(
       HttpRoutes routes, String method, String uri, String authorization) {
     return routes.answer(method, uri, authorization).exceptionally(HttpHandler::failed);
@@ -162,7 +166,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     };
   }
 
-  /** A reply of the routes, for either version of HTTP. */
+  /** Converts a reply into a response for either HTTP version. */
   static FullHttpResponse response(HttpReply reply, boolean head) {
     FullHttpResponse response = reply.response(head);
     if (reply.status() == HttpRoutes.MOVED_PERMANENTLY) {
@@ -183,7 +187,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     return ctx.writeAndFlush(response).addListener(_ -> ctx.close());
   }
 
-  /** A peer that resets its connection is its own affair. */
+  /** A connection reset by the client is not a server problem, so it is logged at debug level. */
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     LOG.debug("an HTTP connection failed: {}", cause.toString());

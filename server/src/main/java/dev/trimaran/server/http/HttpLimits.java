@@ -3,18 +3,18 @@ package dev.trimaran.server.http;
 import java.time.Duration;
 
 /**
- * What a client may cost before it has said anything useful.
+ * Limits on the resources that a client can use before its request is handled.
  *
- * @param firstBytes silence after which a new connection is closed
- * @param idle silence after which an HTTP/1.1 connection is closed
- * @param lineBytes longest request line; beyond it the answer is 414
- * @param headerBytes all headers of a request; beyond it the answer is 431
- * @param bodyBytes longest body; beyond it the answer is 413
+ * @param firstBytes how long a new connection may stay silent before it is closed
+ * @param idle how long an HTTP/1.1 connection may be idle before it is closed
+ * @param lineBytes the maximum length of the request line; a longer line gets status 414
+ * @param headerBytes the maximum total size of the headers; larger headers get status 431
+ * @param bodyBytes the maximum size of the body; a larger body gets status 413
  */
 public record HttpLimits(
     Duration firstBytes, Duration idle, int lineBytes, int headerBytes, int bodyBytes) {
 
-  /** The same, with bodies up to so many bytes. */
+  /** Returns a copy with a different maximum body size. */
   public HttpLimits withBodies(int bytes) {
     return new HttpLimits(firstBytes, idle, lineBytes, headerBytes, bytes);
   }

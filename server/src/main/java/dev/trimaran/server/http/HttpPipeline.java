@@ -25,7 +25,7 @@ final class HttpPipeline {
     this.limits = limits;
   }
 
-  /** Puts them after {@code ctx} and takes away everything that was there but encryption. */
+  /** Replaces every handler except {@code ctx} and the TLS handler with the HTTP/1.1 handlers. */
   void install(ChannelHandlerContext ctx) {
     ChannelPipeline pipeline = ctx.pipeline();
     List<ChannelHandler> others = new ArrayList<>();
@@ -52,7 +52,7 @@ final class HttpPipeline {
     pipeline.addLast(handler, handler.gracefulClose());
   }
 
-  /** For a port that speaks HTTP/1.1 alone. */
+  /** Returns the initializer for a TCP port that serves only HTTP/1.1. */
   ChannelInitializer<Channel> initializer() {
     return new ChannelInitializer<>() {
       @Override

@@ -8,7 +8,7 @@ import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** A port that speaks HTTP/1.1 alone. */
+/** A TCP port that serves only HTTP/1.1. */
 public final class HttpPort implements AutoCloseable {
 
   private final Channel channel;
@@ -18,9 +18,9 @@ public final class HttpPort implements AutoCloseable {
   }
 
   /**
-   * Binds and serves.
+   * Binds the address and starts serving.
    *
-   * @throws IOException when the address cannot be bound
+   * @throws IOException if the address cannot be bound
    */
   public static HttpPort open(
       EventLoopGroup loops,

@@ -2,10 +2,13 @@ package dev.trimaran.server.http;
 
 import java.util.Map;
 
-/** Answers POST requests, at once or piece by piece for as long as the client stays. */
+/**
+ * Handles POST requests, either with a single response or with a stream that lasts while the client
+ * is connected.
+ */
 public interface HttpPostHandler {
 
-  /** Nothing is served. */
+  /** A handler that serves no path. */
   HttpPostHandler NONE =
       new HttpPostHandler() {
         @Override
@@ -21,37 +24,40 @@ public interface HttpPostHandler {
 
   boolean serves(String path);
 
-  /** Begins to answer a path that is served; never blocks. */
+  /** Starts handling a request to a path that this handler serves. This method must not block. */
   void post(String path, byte[] body, ResponseStream answer);
 
   /**
-   * The same for a request with headers.
+   * Starts handling a request with headers.
    *
-   * @param headers by name in lower case
+   * @param headers the request headers, keyed by lowercase name
    */
   default void post(String path, Map<String, String> headers, byte[] body, ResponseStream answer) {
     post(path, body, answer);
   }
 
-  /** Where the answer goes; its methods may be called by any thread, one at a time. */
+  /** The destination of a response. Any thread may call its methods, but not concurrently. */
   interface ResponseStream {
 
-    /** All of it. */
+    /** Sends a complete response. */
     void whole(HttpReply reply);
 
-    /** A part, of JSON; the client gets it at once. */
+    /** Sends one chunk of a streamed JSON response, without buffering. */
     void piece(byte[] part);
 
-    /** No more parts come. */
+    /** Ends a streamed response. */
     void end();
 
-    /** Whether the client takes what it was sent. */
+    /** Returns whether the client is keeping up with the data sent so far. */
     boolean isReady();
 
-    /** Runs when the client takes more again. */
+    /** Registers a callback for when the client can accept more data. */
     void onReady(Runnable ready);
 
-    /** Runs once: when all is written, or the connection has ended. */
+    /**
+     * Registers a callback that runs once, when the response is fully written or the connection is
+     * closed.
+     */
     void onOver(Runnable over);
   }
 }

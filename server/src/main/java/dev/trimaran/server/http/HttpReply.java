@@ -9,11 +9,11 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An answer to an HTTP request.
+ * The response to an HTTP request.
  *
  * @param status the status code
- * @param contentType of the body
- * @param body its bytes
+ * @param contentType the media type of the body
+ * @param body the bytes of the body
  */
 public record HttpReply(int status, String contentType, byte[] body) {
 
@@ -29,9 +29,9 @@ public record HttpReply(int status, String contentType, byte[] body) {
   }
 
   /**
-   * What goes over the wire, of either version of HTTP.
+   * Converts this reply into a response for either HTTP version.
    *
-   * @param head without the body, whose length is told all the same
+   * @param head whether to omit the body, as for a HEAD request; its length is still reported
    */
   FullHttpResponse response(boolean head) {
     FullHttpResponse response =

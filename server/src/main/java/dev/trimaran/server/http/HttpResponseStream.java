@@ -16,14 +16,14 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.concurrent.CompletableFuture;
 
-/** The answer to one POST request. One that came in pieces ends its connection. */
+/** The response to one POST request. The connection is closed after a streamed response. */
 final class HttpResponseStream implements HttpPostHandler.ResponseStream {
 
   private final ChannelHandlerContext ctx;
   private final boolean keepAlive;
   private final HttpBackpressure reads;
 
-  /** HTTP/1.0 has no chunks: there the end of the connection ends the body. */
+  /** HTTP/1.0 has no chunked encoding, and marks the end of the body by closing the connection. */
   private final boolean chunked;
 
   private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -43,12 +43,14 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
     return complete;
   }
 
-  /** Completes when all is written, or the client has gone. */
+  /**
+   * Returns a future that completes when the response is fully written or the client disconnects.
+   */
   CompletableFuture<Void> done() {
     return done;
   }
 
-  /** The connection takes more again. */
+  /** Called when the connection becomes writable again. */
   void writable() {
     ready.run();
   }
@@ -114,7 +116,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
     end.addListener(ended);
     var unused =
         done.thenRun(() -> {
-          end.removeListener(ended); // A connection may have many more answers.
+          end.removeListener(ended); // The connection may serve many more requests.
           over.run();
         });
   }

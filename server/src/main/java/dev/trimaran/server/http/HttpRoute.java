@@ -2,14 +2,14 @@ package dev.trimaran.server.http;
 
 import java.util.concurrent.CompletionStage;
 
-/** What answers the requests of one path. */
+/** The handler for requests to one path. */
 @FunctionalInterface
 public interface HttpRoute {
 
   /**
-   * Answers, now or later; never blocks.
+   * Handles a request. This method must not block.
    *
-   * @param query what followed the question mark, or nothing
+   * @param query the query string without the question mark, or an empty string
    */
   CompletionStage<HttpReply> answer(String query);
 }

@@ -5,23 +5,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The paths that are served, by exact match.
+ * The HTTP routes of a TCP port, matched by exact path.
  *
- * @param routes what answers each path
- * @param guard asked before each answer
- * @param posts answers POST requests, over HTTP/1.1
+ * @param routes the handler for each path
+ * @param guard authorizes each request
+ * @param posts handles POST requests over HTTP/1.1
  */
 public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPostHandler posts) {
 
   /** The body of a reply with this status is the new location. */
   static final int MOVED_PERMANENTLY = 301;
 
-  /** Without POST requests. */
+  /** Creates routes that accept no POST requests. */
   public HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard) {
     this(routes, guard, HttpPostHandler.NONE);
   }
 
-  /** For everybody. */
+  /** Creates routes that require no authorization and accept no POST requests. */
   public HttpRoutes(Map<String, HttpRoute> routes) {
     this(routes, HttpGuard.OPEN);
   }
@@ -30,7 +30,7 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
     routes = Map.copyOf(routes);
   }
 
-  /** The same for everybody, without POST requests. */
+  /** Returns the same routes without authorization and without POST requests. */
   public HttpRoutes unguarded() {
     return new HttpRoutes(routes);
   }

@@ -9,17 +9,20 @@ import io.netty.channel.ChannelPromise;
 import java.security.SecureRandom;
 
 /**
- * Unpacks what a service says many messages at a time. gRPC takes a pack for one message and writes
- * a prefix before it; here, before HTTP/2 makes frames of it, that prefix and the mark behind it
- * are taken away, and what follows are messages with prefixes of their own. The mark begins with a
- * byte that no message of protobuf begins with, and nobody outside this process can guess the rest.
+ * Lets a service send many gRPC messages in a single write.
+ *
+ * <p>The service concatenates the messages, each with its own length prefix, and puts a marker in
+ * front. gRPC treats this pack as one message and adds another prefix. This handler removes that
+ * prefix and the marker before the data is split into HTTP/2 frames, so the client sees the
+ * individual messages. The marker cannot occur in an ordinary message: its first byte is invalid in
+ * protobuf, and the rest is random and never leaves this process.
  */
 @ChannelHandler.Sharable
 public final class MessageSplitter extends ChannelOutboundHandlerAdapter {
 
   static final MessageSplitter HANDLER = new MessageSplitter();
 
-  /** Whether it is compressed, u8, and its length, u32. */
+  /** The size of gRPC's message prefix: a compression flag (u8) and the length (u32). */
   private static final int PREFIX = 5;
 
   private final long first;
@@ -31,7 +34,7 @@ public final class MessageSplitter extends ChannelOutboundHandlerAdapter {
     second = random.nextLong();
   }
 
-  /** What a pack begins with, as two big-endian numbers. */
+  /** Returns the marker that starts a pack, as two big-endian numbers. */
   public static long[] mark() {
     return new long[] {HANDLER.first, HANDLER.second};
   }

@@ -11,10 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a connection speaks, makes way for it, and hands on every byte it saw. */
+/**
+ * Detects a connection's protocol, installs the handlers for it, and passes on the bytes read so
+ * far.
+ */
 final class ProtocolDetector extends ByteToMessageDecoder {
 
-  /** How the preface of HTTP/2 begins (RFC 9113 section 3.4); no method of HTTP/1.1 does. */
+  /**
+   * The start of the HTTP/2 connection preface (RFC 9113 section 3.4). No HTTP/1.1 method starts
+   * this way.
+   */
   private static final byte[] PREFACE = {'P', 'R', 'I', ' '};
 
   private final @Nullable SslContext tls;
@@ -59,7 +65,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
             TimeUnit.MILLISECONDS);
   }
 
-  /** The gRPC server says once that negotiation may begin; its own handlers are told later. */
+  /**
+   * Saves the gRPC server's one-time negotiation event, to replay it once the gRPC handlers are
+   * installed.
+   */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
     if (negotiation == null && !decided) {

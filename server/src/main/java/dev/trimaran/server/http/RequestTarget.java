@@ -25,7 +25,7 @@ record RequestTarget(String path, String query) {
     }
   }
 
-  /** The path without repeated slashes and without the segments {@code .} and {@code ..}. */
+  /** Returns the path without repeated slashes and without {@code .} and {@code ..} segments. */
   String canonicalPath() {
     Deque<String> segments = new ArrayDeque<>();
     for (String segment : path.split("/", -1)) {

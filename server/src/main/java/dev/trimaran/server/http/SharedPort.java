@@ -23,7 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a gRPC server's port answer HTTP requests too, of version 1.1 and 2. */
+/** Lets a gRPC server's TCP port also serve plain HTTP/1.1 and HTTP/2 requests. */
 public final class SharedPort implements AutoCloseable {
 
   private static final AsciiString HTTPS = AsciiString.cached("https");
@@ -32,20 +32,20 @@ public final class SharedPort implements AutoCloseable {
   private final HttpLimits limits;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
-  /** A port that answers these requests. */
+  /** Creates a shared port that serves the given routes. */
   public SharedPort(HttpRoutes routes, HttpLimits limits) {
     this.routes = routes;
     this.limits = limits;
   }
 
-  /** What to give to the builder of the gRPC server. */
+  /** Returns the credentials for the gRPC server's builder, without TLS. */
   public ServerCredentials plaintext() {
     return InternalNettyServerCredentials.create(new Negotiator(null));
   }
 
   /**
-   * Ends the connections that are left, without a word on the streams in them: the gRPC server
-   * would say that these were cancelled.
+   * Closes the remaining connections without sending a status on their streams. The gRPC server
+   * would report those streams as canceled.
    */
   @Override
   public void close() {
@@ -61,11 +61,11 @@ public final class SharedPort implements AutoCloseable {
   }
 
   /**
-   * As the other, encrypted.
+   * Returns the credentials for the gRPC server's builder, with TLS.
    *
-   * @param certificate and what leads to its root, PEM
-   * @param key private, PEM
-   * @throws IOException when the files are not what they should be
+   * @param certificate the PEM file with the certificate chain
+   * @param key the PEM file with the private key
+   * @throws IOException if a file is unreadable or invalid
    */
   public ServerCredentials tls(Path certificate, Path key) throws IOException {
     PemFile.Identity identity = PemFile.identity(certificate, key);

@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartupPort implements AutoCloseable {
 
-  /** Further connections are closed at once. */
+  /** The maximum number of connections. Further connections are closed immediately. */
   public static final int MAX_CONNECTIONS = 128;
 
-  /** What the port says. */
+  /** The handler for requests during startup. */
   @FunctionalInterface
   public interface Answers {
 
-    /** The reply to a request, or null to close the connection without one. */
+    /** Returns the reply to a request, or null to close the connection without a reply. */
     @Nullable HttpReply to(String method, String uri);
   }
 
@@ -53,10 +53,10 @@ public final class StartupPort implements AutoCloseable {
   }
 
   /**
-   * Binds and serves.
+   * Binds the address and starts serving.
    *
-   * @param identity the certificate and key for TLS; null for plain text
-   * @throws IOException when the address cannot be bound
+   * @param identity the certificate and key for TLS, or null for plain text
+   * @throws IOException if the address cannot be bound
    */
   public static StartupPort open(
       InetSocketAddress address,
@@ -79,7 +79,7 @@ public final class StartupPort implements AutoCloseable {
   private static ServerSocket encrypted(PemFile.Identity identity) throws IOException {
     try {
       char[] noPassword = {};
-      KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend time on a derived key.
+      KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would be slower: it derives a key.
       store.load(null, null);
       store.setKeyEntry(
           "node", identity.key(), noPassword, identity.chain().toArray(Certificate[]::new));
@@ -136,7 +136,10 @@ public final class StartupPort implements AutoCloseable {
     }
   }
 
-  /** The request line and the headers; empty if they are too long or incomplete. */
+  /**
+   * Reads the request line and the headers. Returns an empty string if they are too long or
+   * incomplete.
+   */
   private String head(InputStream in) throws IOException {
     var head = new StringBuilder();
     for (int next; head.length() < limits.headerBytes() && (next = in.read()) >= 0; ) {
@@ -165,7 +168,7 @@ public final class StartupPort implements AutoCloseable {
     }
   }
 
-  /** The address is free when this returns. */
+  /** Closes the listener. The address can be bound again once this method returns. */
   @Override
   public void close() {
     try {

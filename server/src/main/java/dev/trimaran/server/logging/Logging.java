@@ -12,8 +12,9 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * Logs to standard error, as text or JSON lines. In code, for a file of XML costs a second of every
- * start; one that is named by {@code -Dlogback.configurationFile} is obeyed all the same.
+ * Configures logging to standard error, as text or as JSON lines. The configuration is in code
+ * because parsing an XML file would add a second to every startup. A file specified with {@code
+ * -Dlogback.configurationFile} still takes precedence.
  */
 public final class Logging extends ContextAwareBase implements Configurator {
 
@@ -21,15 +22,18 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final String NODE = "trimaran.log.node";
   private static final String FORMAT = "trimaran.log.format";
 
-  /** gRPC logs by the JDK's logger: what clients do wrong is no news there. Held, or it is lost. */
+  /**
+   * gRPC's JDK logger, which reports routine client errors. This reference keeps the logger, and
+   * with it its level, from being garbage collected.
+   */
   private static final java.util.logging.Logger GRPC =
       java.util.logging.Logger.getLogger("io.grpc");
 
-  /** Tells of every client that leaves a subscription. */
+  /** The logger that would report every client that disconnects from a subscription. */
   private static final java.util.logging.Logger STREAMS =
       java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
 
-  /** Sets the level and format that the first logger will find. */
+  /** Sets the log level and format. Call it before the first logger is created. */
   public static void choose(String level, boolean json) {
     GRPC.setLevel(java.util.logging.Level.WARNING);
     STREAMS.setLevel(java.util.logging.Level.SEVERE);

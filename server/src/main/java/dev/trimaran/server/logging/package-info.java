@@ -1,4 +1,4 @@
-/** What is logged, and how. */
+/** The server's logging configuration. */
 @NullMarked
 package dev.trimaran.server.logging;
 

@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** The metrics of a cache; every number is read when it is scraped. */
+/** The metrics of a cache. Each value is read at scrape time. */
 public final class CacheMetrics {
 
   private final CacheNode node;
@@ -18,7 +18,7 @@ public final class CacheMetrics {
     this.node = node;
   }
 
-  /** Puts all metrics into a registry. */
+  /** Registers all metrics. */
   public void register(PrometheusRegistry registry) {
     gauge(registry, "clients", "Clients connected.", CacheStats::clients);
     counter(registry, "clients_accepted", "Clients accepted.", CacheStats::accepted);

@@ -12,7 +12,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.function.ToDoubleFunction;
 
-/** The metrics of an event store; every number is read when it is scraped. */
+/** The metrics of an event store. Each value is read at scrape time. */
 public final class EventMetrics {
 
   private static final double NANOS = 1e9;
@@ -29,7 +29,7 @@ public final class EventMetrics {
     this.kurrent = kurrent;
   }
 
-  /** Puts all metrics into a registry. */
+  /** Registers all metrics. */
   public void register(PrometheusRegistry registry) {
     gauge(
         registry,

@@ -10,7 +10,8 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * Metrics in Prometheus' text format, those of the JVM with them; registered at the first scrape.
+ * Renders metrics, including the JVM's, in the Prometheus text format. They are registered at the
+ * first scrape.
  */
 public final class Exposition {
 
@@ -21,13 +22,13 @@ public final class Exposition {
   private boolean registered;
 
   /**
-   * @param register puts all metrics into a registry
+   * @param register registers all metrics
    */
   public Exposition(Consumer<PrometheusRegistry> register) {
     this.register = register;
   }
 
-  /** All metrics as they are now. */
+  /** Returns the current values of all metrics. */
   public synchronized HttpReply scrape() {
     if (!registered) {
       registered = true;

@@ -18,12 +18,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Counts the calls of a gRPC server, under the names that Go's servers give them. A method has one
- * tracer for all its calls, so that a call costs a look-up and makes nothing.
+ * Counts the calls of a gRPC server, under the metric names that Go's gRPC servers use. All calls
+ * of a method share one tracer, so a call costs one lookup and no allocation.
  */
 public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
-  /** For what is not served: its names come from clients, and would grow without bound. */
+  /**
+   * The tracer for unknown methods. They are not counted, because clients could invent any number
+   * of names.
+   */
   private static final ServerStreamTracer UNKNOWN = new ServerStreamTracer() {};
 
   private static final String[] METHOD = {"grpc_method", "grpc_service", "grpc_type"};
@@ -32,7 +35,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
   private final LongAdder receivedBytes = new LongAdder();
   private final LongAdder sentBytes = new LongAdder();
 
-  /** Counts calls of these services. */
+  /** Creates counters for the methods of the given services. */
   public GrpcMetrics(List<ServerServiceDefinition> services) {
     for (ServerServiceDefinition service : services) {
       service
@@ -54,7 +57,9 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     return method;
   }
 
-  /** Holds no state of a call, as it is shared by all of them. */
+  /**
+   * The counters of one method. It has no per-call state, because all calls of the method share it.
+   */
   private final class Method extends ServerStreamTracer {
 
     private final String[] labels;
@@ -109,7 +114,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     };
   }
 
-  /** Puts the counters into a registry. */
+  /** Registers the counters. */
   public void register(PrometheusRegistry registry) {
     counter(registry, "grpc_server_started", "Calls started.", method -> method.started.sum());
     counter(
@@ -160,7 +165,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
         .register(registry);
   }
 
-  /** {@code NOT_FOUND} is NotFound in Go, and one is spelt otherwise. */
+  /** Returns Go's name for a status code, such as NotFound for {@code NOT_FOUND}. */
   private static String inGo(Status.Code code) {
     return switch (code) {
       case OK -> "OK";

@@ -34,7 +34,7 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   }
 
   void addTo(Samples samples) {
-    long over = ended.sum(); // first, so that the difference is never negative
+    long over = ended.sum(); // read first, so that the difference is never negative
     long all = started.sum();
     samples.gauge("current_incoming_grpc_calls", "Calls in progress.", all - over);
     String help = "Incoming gRPC calls: total, failed and unimplemented.";

@@ -14,10 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** The numbers of an event store under the names of KurrentDB 25. */
+/** The metrics of an event store, under the names that KurrentDB 25 uses. */
 public final class KurrentMetrics implements MultiCollector {
 
-  /** KurrentDB's word for each state of a projection. */
+  /** KurrentDB's name for each projection state. */
   private static final Map<String, String> STATUSES =
       Map.of("running", "Running", "failing", "Faulted", "stopped", "Stopped");
 
@@ -28,7 +28,7 @@ public final class KurrentMetrics implements MultiCollector {
   private final KurrentCalls calls = new KurrentCalls();
 
   /**
-   * @param directory of the node's data
+   * @param directory the node's data directory
    */
   public KurrentMetrics(
       EventNode node, PersistentGroups groups, ProjectionReports reports, Path directory) {
@@ -38,7 +38,9 @@ public final class KurrentMetrics implements MultiCollector {
     this.directory = directory;
   }
 
-  /** What the server of the event store must tell of its calls. */
+  /**
+   * Returns the tracer factory through which the event store's gRPC server must report its calls.
+   */
   public ServerStreamTracer.Factory calls() {
     return calls;
   }
@@ -97,7 +99,7 @@ public final class KurrentMetrics implements MultiCollector {
         of);
     samples.gauge(name + "parked_messages", "Parked messages.", group.parked(), of);
     samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), of);
-    // Clients see positions one higher than they are here, and revisions as they are.
+    // Positions that clients see are one higher than internal positions. Revisions are the same.
     int shift = group.key().all() ? 1 : 0;
     String place = group.key().all() ? "_event_commit_position" : "_event_number";
     samples.gauge(

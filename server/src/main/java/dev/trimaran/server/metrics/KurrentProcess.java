@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The process and its machine under KurrentDB's names. What a system does not tell is left out. */
+/**
+ * Process and machine metrics under KurrentDB's names. Values that the operating system does not
+ * provide are omitted.
+ */
 final class KurrentProcess {
 
   private static final double MILLIS = 1e3;
@@ -16,7 +19,9 @@ final class KurrentProcess {
   private KurrentProcess() {}
 
   /**
-   * @param directory whose disk is measured
+   * Adds the metrics to a scrape.
+   *
+   * @param directory a directory on the disk whose usage is reported
    */
   static void addTo(Samples samples, Path directory) {
     process(samples);
@@ -62,7 +67,7 @@ final class KurrentProcess {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     percent(samples, "proc_cpu", "CPU usage of the process", system.getProcessCpuLoad());
     percent(samples, "sys_cpu", "CPU usage of the machine", system.getCpuLoad());
-    // What Linux calls free leaves out the page cache, which it gives back when it is asked.
+    // Use MemAvailable, because Linux's "free" excludes the page cache, which can be reclaimed.
     Map<String, Long> memory = ProcessFiles.fields("meminfo");
     long total = memory.getOrDefault("MemTotal", system.getTotalMemorySize());
     long free = memory.getOrDefault("MemAvailable", system.getFreeMemorySize());

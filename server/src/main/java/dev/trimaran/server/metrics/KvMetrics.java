@@ -17,7 +17,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The metrics of one server; every number is read when it is scraped. */
+/** The metrics of a key-value store. Each value is read at scrape time. */
 public final class KvMetrics {
 
   private PrometheusRegistry registry = new PrometheusRegistry();
@@ -25,9 +25,9 @@ public final class KvMetrics {
   private final String version;
 
   /**
-   * Where the numbers are read.
+   * The objects that provide the values.
    *
-   * @param quotaBytes size of the store at which writes are refused
+   * @param quotaBytes the store size at which writes are rejected
    */
   public record Sources(RaftNode node, KvReader reader, KvApi api, long quotaBytes) {}
 
@@ -36,7 +36,7 @@ public final class KvMetrics {
     this.version = version;
   }
 
-  /** Puts all metrics into a registry. */
+  /** Registers all metrics. */
   public void register(PrometheusRegistry into) {
     registry = into;
     register();
@@ -62,7 +62,7 @@ public final class KvMetrics {
     label("etcd_server_id", "Member ID of this node", "server_id", id);
   }
 
-  /** A gauge that is always 1, and carries its information in a label. */
+  /** Registers a gauge that is always 1 and carries its information in a label. */
   private void label(String name, String help, String label, String value) {
     GaugeWithCallback.builder()
         .name(name)
@@ -110,7 +110,7 @@ public final class KvMetrics {
         "etcd_server_leader_changes_seen",
         "Leader changes observed.",
         s -> s.node().metrics().leaderChanges());
-    // etcd counts committed and applied as gauges, with _total in their names.
+    // etcd exports these two as gauges, although their names end in _total.
     gauge(
         "etcd_server_proposals_committed_total",
         "Index of the last committed entry.",
@@ -213,7 +213,7 @@ public final class KvMetrics {
         .register(registry);
   }
 
-  /** The node counts its syncs in buckets; they are handed on as they are. */
+  /** Exports the node's histogram of sync durations with its buckets unchanged. */
   private MetricSnapshot syncs() {
     NodeMetrics metrics = from.node().metrics();
     ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * A network that counts its frames, under the names of etcd. All Raft groups of a node share it, so
- * the numbers are of all.
+ * A {@link Network} decorator that exports peer traffic under etcd's metric names. All Raft groups
+ * of a node share the network, so the counts cover all of them.
  */
 public final class PeerMetrics implements Network, MultiCollector {
 
@@ -21,7 +21,7 @@ public final class PeerMetrics implements Network, MultiCollector {
   private final Network network;
   private final Map<NodeId, Counts> peers = new HashMap<>();
 
-  /** Counts what goes to these peers, and comes from them. */
+  /** Counts the traffic to and from the given peers. */
   public PeerMetrics(Network network, Set<NodeId> peers) {
     this.network = network;
     for (NodeId peer : peers) {

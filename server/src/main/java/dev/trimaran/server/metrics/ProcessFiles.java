@@ -9,14 +9,17 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers in Linux's {@code /proc}, see proc(5). Other systems have none. */
+/**
+ * Reads statistics from Linux's {@code /proc}; see proc(5). On other systems, the results are
+ * empty.
+ */
 final class ProcessFiles {
 
   private static final Pattern FIELD = Pattern.compile("(\\w+):\\s+(\\d{1,18})( kB)?");
 
   private ProcessFiles() {}
 
-  /** The lines {@code name: number} of a file; sizes are in bytes. */
+  /** Parses the {@code name: number} lines of a file. Sizes are converted to bytes. */
   static Map<String, Long> fields(String file) {
     Map<String, Long> fields = new HashMap<>();
     for (String line : lines(file)) {
@@ -29,7 +32,7 @@ final class ProcessFiles {
     return fields;
   }
 
-  /** The lines of a file; none when it cannot be read. */
+  /** Returns the lines of a file, or an empty list if it cannot be read. */
   static List<String> lines(String file) {
     try {
       return Files.readAllLines(Path.of("/proc", file));

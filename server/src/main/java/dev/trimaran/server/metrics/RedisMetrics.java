@@ -9,10 +9,12 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 
-/** The numbers of a cache under the names that redis_exporter gives those of Redis. */
+/** The metrics of a cache, under the names that redis_exporter uses for Redis. */
 final class RedisMetrics implements MultiCollector {
 
-  /** The exporter's names for fields of {@code INFO}; a gauge that is not here keeps its own. */
+  /**
+   * The exporter's names for {@code INFO} fields. A gauge that is not listed keeps its field name.
+   */
   private static final Map<String, String> GAUGES =
       Map.of(
           "maxclients", "max_clients",
@@ -22,7 +24,7 @@ final class RedisMetrics implements MultiCollector {
           "maxmemory_effective", "memory_max_bytes",
           "rdb_last_save_time", "rdb_last_save_timestamp_seconds");
 
-  /** Fields that the exporter has from {@code CONFIG GET} too. */
+  /** The fields that the exporter also reads with {@code CONFIG GET}. */
   private static final Map<String, String> SETTINGS = Map.of("maxclients", "config_maxclients");
 
   private static final Map<String, String> COUNTERS =
@@ -109,13 +111,13 @@ final class RedisMetrics implements MultiCollector {
     }
   }
 
-  /** As {@code CLUSTER INFO} has them. */
+  /** Adds the values that {@code CLUSTER INFO} reports. */
   private static void cluster(Samples samples, Map<String, Long> ring) {
     Long vnodes = ring.get("ring_vnodes");
     Long unavailable = ring.get("ring_vnodes_unavailable");
     Long nodes = ring.get("ring_nodes");
     if (vnodes == null || unavailable == null || nodes == null) {
-      return; // it has not looked at its table yet
+      return; // the node has not read the cluster table yet
     }
     long failed = unavailable * Slots.COUNT / vnodes;
     samples.gauge(

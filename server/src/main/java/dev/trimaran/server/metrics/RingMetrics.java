@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The numbers of {@code INFO ring} as metrics; there are none while the cache is alone. */
+/** Exports the fields of {@code INFO ring} as metrics. A standalone cache has none. */
 final class RingMetrics implements MultiCollector {
 
   private static final String PREFIX = "trimaran_cache_";

@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The numbers of one scrape. Labels are names and values in turn. */
+/** The samples of one scrape. Labels are passed as alternating names and values. */
 final class Samples {
 
   private final String prefix;
@@ -17,7 +17,7 @@ final class Samples {
   private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();
 
   /**
-   * @param prefix of all names
+   * @param prefix the prefix of all metric names
    */
   Samples(String prefix) {
     this.prefix = prefix;
@@ -29,7 +29,7 @@ final class Samples {
         .dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
 
-  /** Its series has {@code _total} after the name. */
+  /** Adds a counter sample. The exported name gets the suffix {@code _total}. */
   void counter(String name, String help, double value, String... labels) {
     counters
         .computeIfAbsent(name, _ -> CounterSnapshot.builder().name(prefix + name).help(help))

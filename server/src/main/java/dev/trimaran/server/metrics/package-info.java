@@ -1,4 +1,7 @@
-/** What monitoring scrapes, under the names of etcd, redis_exporter and KurrentDB too. */
+/**
+ * Prometheus metrics. They are also exported under the names that etcd, redis_exporter and
+ * KurrentDB use, for existing dashboards and alerts.
+ */
 @NullMarked
 package dev.trimaran.server.metrics;
 

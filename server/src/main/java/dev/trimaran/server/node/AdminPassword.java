@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the user {@code admin} of a new store the password that the configuration names, or says
- * that it still has the one that everybody knows. Where several nodes do so, the first one's
- * counts.
+ * Replaces the default password of the {@code admin} user with the configured password, or warns
+ * that the default password is still in use. If several nodes configure a password, the first write
+ * wins.
  */
 final class AdminPassword {
 
@@ -22,7 +22,10 @@ final class AdminPassword {
   private final Access access;
   private final ServerConfig.Events config;
 
-  /** Completes when this node has all that was committed, or has stopped. */
+  /**
+   * Supplies a future that completes when this node has applied all committed entries or has
+   * stopped.
+   */
   private final Supplier<CompletableFuture<Void>> ready;
 
   private final Supplier<Boolean> stopped;
@@ -38,7 +41,7 @@ final class AdminPassword {
     this.stopped = stopped;
   }
 
-  /** Does it as soon as that can be known and written. */
+  /** Schedules the check for when the store is ready. */
   void start() {
     if (config.adminPassword().isPresent() || config.ownPassword()) {
       var unused = ready.get().thenRunAsync(this::look, task -> Thread.ofVirtual().start(task));

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lets the heap follow what a cache holds. By itself the JVM keeps up to 70 % of its heap free and
- * returns nothing while it is idle, which costs more than all the records. A cache makes next to no
- * garbage, and its records lie in few large arrays: a small reserve is enough, and a collection in
- * an idle moment is cheap.
+ * Tunes the JVM so that the heap size follows the amount of cached data. By default, the JVM keeps
+ * up to 70% of its heap free and returns no memory while it is idle, which wastes more memory than
+ * the records use. The cache creates almost no garbage and stores its records in a few large
+ * arrays, so a small reserve is enough and an idle-time collection is cheap.
  */
 final class CacheHeap {
 
-  /** The lesser ratio comes first: it may never exceed the greater one. */
+  /** The minimum ratio is set first, because it must never exceed the maximum. */
   private static final List<Map.Entry<String, String>> SETTINGS =
       List.of(
           Map.entry("MinHeapFreeRatio", "5"),
@@ -23,7 +23,7 @@ final class CacheHeap {
 
   private CacheHeap() {}
 
-  /** Does nothing where one of the settings was chosen on the command line of the JVM. */
+  /** Applies the settings, unless any of them was set on the JVM's command line. */
   static void follow() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     if (vm == null) {

@@ -33,20 +33,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cache of a server: its node, its files, the group of its table, and probes of its own where
- * it is alone.
+ * The cache role of a server: the cache node, its files, and the Raft group of the cluster table.
+ * If the cache is the only role, it also serves its own health probes.
  */
 public final class CacheServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheServer.class);
 
-  /** Beside other roles the cache may fill two of so many parts of the heap. */
+  /** If the process has other roles, the cache may use two of this many parts of the heap. */
   private static final int PARTS = 3;
 
-  /** How often the node is looked at while it joins or leaves its cluster. */
+  /** The polling interval while the node joins or leaves its cluster. */
   private static final long POLL_MS = 20;
 
-  /** A node that is not ready says why after so many looks: every ten seconds. */
+  /**
+   * The number of polls (ten seconds' worth) between log messages about why the node is not ready.
+   */
   private static final int POLLS_TO_REPORT = 500;
 
   private final FileDisk disk;
@@ -85,16 +87,18 @@ public final class CacheServer implements AutoCloseable {
               + " running; check the cache's disk and restart the process: {}",
           fault.toString());
       if (table != null) {
-        table.shutdown(); // As the group's leader it would replace no dead node.
+        table.shutdown(); // If this node led the group, no failed node would be replaced.
       }
     }
   }
 
   /**
-   * Starts the cache. Alone it serves when this returns; in a cluster when it is {@link #ready}.
+   * Starts the cache. A standalone cache serves clients when this method returns, and a cluster
+   * node once it is {@link #ready}.
    *
-   * @param host null where the process has no Raft; a voter of a cluster needs it
-   * @throws IOException when its files or ports cannot be had; the message says what to do
+   * @param host the Raft host, which a voter requires, or null if the process runs no Raft group
+   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
+   *     suggests a remedy
    */
   public static CacheServer start(ServerConfig config, @Nullable RaftHost host, LinkFaults faults)
       throws IOException {
@@ -129,7 +133,7 @@ public final class CacheServer implements AutoCloseable {
     }
   }
 
-  /** Opens a port for probes and metrics, for a server that is nothing but a cache. */
+  /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
   public void probes(HostPort address) throws IOException {
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     probeLoop = loop;
@@ -153,7 +157,7 @@ public final class CacheServer implements AutoCloseable {
     return obstacle.isEmpty() ? HttpReply.text(200, "ok\n") : HttpReply.text(503, obstacle + "\n");
   }
 
-  /** Why the cache is not ready; empty where it is. */
+  /** Returns the reason why the cache is not ready, or an empty string if it is ready. */
   private String obstacle() {
     if (node.stopped().isDone()) {
       return "the cache has stopped";
@@ -161,13 +165,17 @@ public final class CacheServer implements AutoCloseable {
     return isLeaving ? "the cache is stopping" : node.ring().map(RingStatus::obstacle).orElse("");
   }
 
-  /** What it adds to {@code /readyz} of the other roles; a cache that is alone adds nothing. */
+  /**
+   * Returns the checks that the cache adds to the other roles' {@code /readyz}. A standalone cache
+   * adds none.
+   */
   public Map<String, Supplier<String>> checks() {
     return node.ring().isPresent() ? Map.of("cache", this::obstacle) : Map.of();
   }
 
   /**
-   * Completes when all keys have a primary and this node has its share; never if it stops first.
+   * Returns a future that completes when every key has a primary and this node has received its
+   * share of the data. The future never completes if the cache stops first.
    */
   public CompletableFuture<Void> ready() {
     CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -188,51 +196,62 @@ public final class CacheServer implements AutoCloseable {
     }
   }
 
-  /** The numbers to expose. */
+  /** Returns the cache's Prometheus metrics. */
   public CacheMetrics metrics() {
     return new CacheMetrics(node);
   }
 
-  /** The figures of this node. */
+  /** Returns this node's statistics. */
   public CacheStats stats() {
     return node.stats();
   }
 
-  /** False once the cache has stopped, even if the other roles of the process go on. */
+  /**
+   * Returns whether the cache is running. It can stop while the other roles of the process
+   * continue.
+   */
   public boolean isRunning() {
     return !node.stopped().isDone();
   }
 
-  /** How many nodes of its cluster this node considers alive, including itself. */
+  /** Returns the number of cluster nodes that this node considers alive, including itself. */
   public Optional<Long> ringNodesAlive() {
     return node.ring().map(ring -> ring.numbers().get("ring_nodes_alive"));
   }
 
-  /** Where Redis clients connect to. */
+  /** Returns the addresses that Redis clients connect to. */
   public List<InetSocketAddress> addresses() {
     return node.addresses();
   }
 
   /**
-   * Completes when the cache has stopped; exceptionally when a fault stopped it and nothing else
-   * runs in this process. Where other roles do, they go on without it, unless its cluster has
-   * refused it or the table's group has failed.
+   * Returns a future that completes when the cache has stopped. It fails if a fatal error stops the
+   * cache and the process has no other role. Other roles keep running without the cache, unless the
+   * cluster rejected this node or the cluster table's Raft group failed.
    */
   public CompletableFuture<Void> stopped() {
     return stopped;
   }
 
-  /** Whether {@link #close} writes a last snapshot now, which takes as long as there is data. */
+  /**
+   * Returns whether {@link #close} is writing the final snapshot, whose duration depends on the
+   * amount of data.
+   */
   public boolean isSaving() {
     return node.isSaving();
   }
 
-  /** Whether it gives its virtual nodes away now, which ends by a limit of its own. */
+  /**
+   * Returns whether the node is handing over its virtual nodes. The handover has its own timeout.
+   */
   public boolean isLeaving() {
     return isLeaving;
   }
 
-  /** In a cluster, begins to give the virtual nodes to others and then to close; does not wait. */
+  /**
+   * Starts handing over the virtual nodes and then closing the node, without waiting. Does nothing
+   * for a standalone cache.
+   */
   public synchronized void leave() {
     if (closing == null && node.ring().isPresent()) {
       isLeaving = true;
@@ -241,8 +260,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Waits until the virtual nodes are given away, which needs the table, and then closes the
-   * table's group: during a long last snapshot this node must not lead it.
+   * Waits for the handover, which needs the cluster table, and then closes the table's Raft group.
+   * This node must not lead that group while it writes a long final snapshot.
    */
   public synchronized void awaitLeft() {
     leave();

@@ -22,10 +22,10 @@ import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that read and write the connections of clients.
+ * The event loops that serve client connections.
  *
- * @param own their threads
- * @param type of the sockets that they listen on
+ * @param own the threads of the event loops
+ * @param type the type of the listening sockets
  */
 record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends ServerChannel> type)
     implements CallThreads, AutoCloseable {
@@ -34,7 +34,7 @@ record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends S
     boolean epoll = Epoll.isAvailable();
     IoHandlerFactory handlers =
         epoll ? EpollIoHandler.newFactory(0, BusyPolling.factory()) : NioIoHandler.newFactory();
-    // Half of the processors: the other half replicates and applies.
+    // Use half of the processors, and leave the rest for replicating and applying the log.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     var own = new EventLoopThreads("clients");
     var group = new MultiThreadIoEventLoopGroup(threads, own, handlers);
@@ -44,8 +44,8 @@ record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends S
   }
 
   /**
-   * Options of a connection by which the system finds out, after five minutes, that a silent client
-   * is gone: after half a minute, and then as often, it asks for a sign of life.
+   * Returns TCP keepalive options that detect a vanished client after five minutes. The first probe
+   * is sent after 30 seconds of silence, and further probes follow every 30 seconds.
    */
   Map<ChannelOption<Integer>, Integer> keepAlive() {
     boolean epoll = type.equals(EpollServerSocketChannel.class);
@@ -64,7 +64,10 @@ record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends S
             9);
   }
 
-  /** A task given to the loop of the caller runs when the sockets that were ready are read. */
+  /**
+   * Returns the caller's event loop. A task submitted to it runs after the ready sockets have been
+   * read.
+   */
   @Override
   public @Nullable Executor current() {
     return own.current();

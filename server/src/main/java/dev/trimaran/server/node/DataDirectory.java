@@ -10,15 +10,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A server's data directory as it is found: empty, in use, or half restored. A restore writes into
- * the directory itself, which may be a mounted disk or a link to one, so it can't be made elsewhere
- * and renamed; a mark keeps servers off until it is whole.
+ * Checks whether a server's data directory is empty, in use, or partly restored. The directory may
+ * be a mount point or a link, so a restore cannot build it elsewhere and rename it. Instead, the
+ * restore writes in place, and a marker file prevents servers from starting until it is complete.
  */
 final class DataDirectory {
 
   private static final String MARK = "restore.unfinished";
 
-  /** What an empty directory may have: the files of the disk port and of the file system itself. */
+  /**
+   * The entries that do not count as data, because the disk layer or the file system creates them.
+   */
   private static final Set<String> NO_DATA = Set.of(".lock", ".trash", "lost+found");
 
   private DataDirectory() {}
@@ -27,14 +29,17 @@ final class DataDirectory {
     return content(directory).isEmpty();
   }
 
-  /** Whether it has no more than the files of a cache, which may have been there first. */
+  /**
+   * Returns whether the directory is empty apart from the cache's files, which may have been
+   * created earlier.
+   */
   static boolean isEmptyBut(Path cache, Path directory) throws IOException {
     Path apart = cache.toAbsolutePath().normalize();
     return content(directory).stream()
         .allMatch(file -> apart.startsWith(file.toAbsolutePath().normalize()));
   }
 
-  /** Refuses a directory of which a restore has written only a part. */
+  /** Rejects a directory that an interrupted restore has left incomplete. */
   static void requireWhole(Path directory) throws IOException {
     if (Files.exists(directory.resolve(MARK))) {
       throw new IOException(
@@ -45,7 +50,7 @@ final class DataDirectory {
     }
   }
 
-  /** Refuses a directory that has anything but what an earlier restore has left unfinished. */
+  /** Rejects a directory that is neither empty nor left over from an interrupted restore. */
   static void requireRestorable(Path directory) throws IOException {
     if (!Files.exists(directory.resolve(MARK)) && !isEmpty(directory)) {
       throw new IOException(
@@ -56,7 +61,10 @@ final class DataDirectory {
     }
   }
 
-  /** Makes the directory when it is absent, marks it, and removes what an earlier try has left. */
+  /**
+   * Creates the directory if necessary, writes the marker, and removes the files of any earlier
+   * attempt.
+   */
   static void beginRestore(Path directory) throws IOException {
     try (FileDisk _ = FileDisk.open(directory, "restore")) {
       requireRestorable(directory);
@@ -70,7 +78,7 @@ final class DataDirectory {
     }
   }
 
-  /** All is written and durable: servers may start on it. */
+  /** Syncs the directory and removes the marker, which allows servers to start. */
   static void endRestore(Path directory) throws IOException {
     PrivateFiles.force(directory);
     Files.delete(directory.resolve(MARK));

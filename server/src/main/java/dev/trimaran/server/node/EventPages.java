@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.UUID;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the event store tells over HTTP, in the shapes that KurrentDB's clients and tools know. */
+/**
+ * The event store's HTTP status pages, in the formats that KurrentDB's clients and tools expect.
+ */
 final class EventPages {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -36,7 +38,7 @@ final class EventPages {
     this.config = config;
   }
 
-  /** {@code /info}. */
+  /** Returns the response for {@code /info}. */
   HttpReply info() {
     Map<String, Object> info = new LinkedHashMap<>();
     info.put("dbVersion", ApiConfig.PROTOCOL_VERSION);
@@ -50,10 +52,10 @@ final class EventPages {
     return json(info);
   }
 
-  /** {@code /gossip}. */
+  /** Returns the response for {@code /gossip}. */
   HttpReply gossip() {
     View view = node.raft().view();
-    long last = node.reader().nextPosition(); // as clients count them
+    long last = node.reader().nextPosition(); // clients count positions from 1
     List<Map<String, Object>> members = new ArrayList<>();
     for (ClusterView.Member each : cluster.members()) {
       if (each.host().isEmpty()) {
@@ -100,7 +102,7 @@ final class EventPages {
     return view.leader() == null ? "unknown" : "follower";
   }
 
-  /** {@code /stats}. */
+  /** Returns the response for {@code /stats}. */
   HttpReply stats() {
     Runtime runtime = Runtime.getRuntime();
     var system = ManagementFactory.getOperatingSystemMXBean();

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What probes ask of the event store, as KurrentDB answers it: 204 for yes, or the status that
- * {@code ?liveCode=} asks for, 503 for no.
+ * The event store's health probes. As in KurrentDB, success is status 204 or the status requested
+ * with {@code ?liveCode=}, and failure is status 503.
  */
 final class EventProbes {
 
@@ -26,7 +26,8 @@ final class EventProbes {
   private volatile boolean draining;
 
   /**
-   * @param others why another role of the process is not ready, or an empty text
+   * @param others readiness checks of the other roles, each returning a failure reason or an empty
+   *     string
    */
   EventProbes(EventNode node, Collection<Supplier<String>> others) {
     this.others = others;
@@ -37,14 +38,14 @@ final class EventProbes {
     draining = true;
   }
 
-  /** Whether the node runs, whatever becomes of the cluster. */
+  /** Reports whether the node is running, regardless of the state of the cluster. */
   CompletionStage<HttpReply> live(String query) {
     boolean running = !node.raft().stopped().isDone();
     return CompletableFuture.completedFuture(
         running ? yes(query) : HttpReply.text(NO, "the event store has stopped\n"));
   }
 
-  /** Whether it serves linearizable reads now. */
+  /** Reports whether the node can currently serve linearizable reads. */
   CompletionStage<HttpReply> ready(String query) {
     if (draining) {
       return CompletableFuture.completedFuture(HttpReply.text(NO, "the node is shutting down\n"));
@@ -58,7 +59,7 @@ final class EventProbes {
                 : HttpReply.text(NO, "cannot reach a majority of the nodes\n"));
   }
 
-  /** As {@link #ready}, and the other roles are ready too. */
+  /** Same as {@link #ready}, but also requires the other roles to be ready. */
   CompletionStage<HttpReply> allReady(String query) {
     for (Supplier<String> other : others) {
       String obstacle = other.get();

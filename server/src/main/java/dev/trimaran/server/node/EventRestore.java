@@ -9,21 +9,21 @@ import java.util.Locale;
 import java.util.concurrent.CompletionException;
 
 /**
- * Makes the data directory of a node from a backup of an event store, or from the directory of a
- * store that an application had inside, before the node is started. It is written in place, and no
- * server starts on it before all is durable.
+ * Creates a node's data directory from an event store backup or from the directory of an embedded
+ * event store. The directory is written in place, and no server can start on it until the restore
+ * is complete and durable.
  */
 public final class EventRestore {
 
   private EventRestore() {}
 
   /**
-   * Restores.
+   * Restores the events from {@code source}.
    *
-   * @param config of the node that will be started
+   * @param config the configuration of the node that will use the directory
    * @return the position that the next event will get
-   * @throws IOException when the source is damaged, not whole or in use, the directory has
-   *     something, or the disk fails; the message says what to do
+   * @throws IOException if the source is corrupt, incomplete or in use, if the data directory is
+   *     not empty, or if the disk fails; the message suggests a remedy
    */
   public static long run(ServerConfig config, Path source) throws IOException {
     if (!config.roles().contains(ServerConfig.Role.EVENTS)) {

@@ -55,19 +55,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event store of a server: its node, and one port for gRPC and HTTP/1.1, as KurrentDB has it.
+ * The event store role of a server: the event node and, as in KurrentDB, a single TCP port for gRPC
+ * and HTTP/1.1.
  */
 public final class EventServer implements AutoCloseable {
 
-  /** Calls at once on one connection: each open subscription is one. */
+  /**
+   * The maximum number of concurrent calls on one connection. Each open subscription counts as a
+   * call.
+   */
   private static final int MAX_CALLS = 10_000;
 
   /**
-   * As KurrentDB: a subscriber that has gone without a word holds memory, and a place in its group.
+   * The idle time before a keepalive ping, as in KurrentDB. It is short because a vanished
+   * subscriber occupies memory and a place in its consumer group.
    */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
-  /** What surrounds the events of the largest append in a message. */
+  /** The allowance for the protocol overhead around the events of the largest append. */
   private static final int MESSAGE_MARGIN = 1 << 20;
 
   private static final long RETRY_MS = 100;
@@ -75,7 +80,7 @@ public final class EventServer implements AutoCloseable {
   private final EventNode node;
   private final @Nullable Vault vault;
 
-  /** Reads events as clients see them, where there are keys of subjects. */
+  /** The reader that decrypts personal data for clients, or null if no master key is configured. */
   private final @Nullable DecryptingReader opening;
 
   private final EventProbes probes;
@@ -87,7 +92,7 @@ public final class EventServer implements AutoCloseable {
   private final EventWriter writer;
   private final ServerConfig.Events config;
 
-  /** What the dashboard reads and writes; the reader does not decrypt. */
+  /** The components that the dashboard uses. The reader does not decrypt personal data. */
   public record Parts(
       EventReader reader,
       LinkReader links,
@@ -273,10 +278,12 @@ public final class EventServer implements AutoCloseable {
   }
 
   /**
-   * Starts the store; it serves when this returns, though it may have no leader yet.
+   * Starts the event store. It accepts requests when this method returns, but may not have a leader
+   * yet.
    *
-   * @param others put metrics of what runs in the same process beside its own
-   * @throws IOException when its files or ports cannot be had; the message says what to do
+   * @param others callbacks that register the metrics of the other roles in this process
+   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
+   *     suggests a remedy
    */
   public static EventServer start(
       RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
@@ -285,9 +292,10 @@ public final class EventServer implements AutoCloseable {
   }
 
   /**
-   * As the other, in a process whose readiness depends on more.
+   * Starts the event store with additional readiness checks.
    *
-   * @param checks of {@code /readyz} by name: why one fails, or an empty text
+   * @param checks the checks for {@code /readyz} by name, each returning a failure reason or an
+   *     empty string
    */
   public static EventServer start(
       RaftHost host,
@@ -317,7 +325,10 @@ public final class EventServer implements AutoCloseable {
     return new HttpRoutes(routes, guard(access));
   }
 
-  /** Figures are for users; probes, and what clients ask before they log in, for everybody. */
+  /**
+   * Requires authentication for statistics and metrics. Probes and the pages that clients read
+   * before they authenticate are public.
+   */
   private static HttpGuard guard(Access access) {
     return (path, authorization) ->
         path.equals("/stats") || path.equals("/metrics")
@@ -334,17 +345,20 @@ public final class EventServer implements AutoCloseable {
     return new Parts(node.reader(), node.links(), node.heads(), writer, groups, reports);
   }
 
-  /** The numbers to expose. */
+  /** Returns the event store's Prometheus metrics. */
   public EventMetrics metrics() {
     return new EventMetrics(node, groups, kurrent);
   }
 
-  /** Where clients connect to. */
+  /** Returns the address that clients connect to. */
   public HostPort address() {
     return new HostPort(config.listen().host(), ports.clientPorts().getFirst());
   }
 
-  /** Completes when there is a leader and this node has all that was committed before. */
+  /**
+   * Returns a future that completes when there is a leader and this node has applied all previously
+   * committed entries.
+   */
   public CompletableFuture<Void> ready() {
     return node.raft()
         .readIndex()
@@ -358,7 +372,10 @@ public final class EventServer implements AutoCloseable {
         .thenCompose(next -> next);
   }
 
-  /** Completes when the node has stopped; exceptionally when a fault stopped it. */
+  /**
+   * Returns a future that completes when the node has stopped, or fails if a fatal error stopped
+   * it.
+   */
   public CompletableFuture<Void> stopped() {
     CompletableFuture<Void> events = node.raft().stopped();
     return vault == null
@@ -366,7 +383,10 @@ public final class EventServer implements AutoCloseable {
         : CompletableFuture.anyOf(events, vault.stopped()).thenCompose(_ -> events);
   }
 
-  /** Stops gracefully: not ready, leadership handed over, calls ended, files closed. */
+  /**
+   * Shuts down gracefully: fails readiness checks, closes client calls, transfers leadership and
+   * closes the files.
+   */
   @Override
   public void close() {
     probes.drain();

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Loses and delays the frames of Raft as {@link LinkFaults} says, by the names of peers. */
+/** Drops and delays Raft frames according to the {@link LinkFaults} for each peer name. */
 record FaultyNetwork(Network network, LinkFaults faults, Function<NodeId, String> names)
     implements Network {
 

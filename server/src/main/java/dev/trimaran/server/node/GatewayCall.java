@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * A call that is answered in JSON. The messages of a stream are wrapped, {@code {"result":...}}, a
- * line each.
+ * A gRPC call whose response is sent as JSON over HTTP. Each message of a stream is sent on its own
+ * line, wrapped as {@code {"result":...}}.
  */
 final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
@@ -44,7 +44,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   private volatile boolean cancelled;
 
   /**
-   * @param finalStatus what the client gets when the service ends the call with OK
+   * @param finalStatus the status that the client gets if the service closes the call with OK
    */
   GatewayCall(
       MethodDescriptor<Q, R> method,
@@ -57,7 +57,10 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     this.finalStatus = finalStatus;
   }
 
-  /** The response is written, or the client has gone; the service releases what the call took. */
+  /**
+   * Notifies the service that the response is written or the client has disconnected, so that it
+   * can release the call's resources.
+   */
   void over(Listener<Q> listener) {
     synchronized (this) {
       if (!closed) {
@@ -146,7 +149,10 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     return HttpReply.json(http(status.getCode()), ERRORS.writeValueAsString(error(status)));
   }
 
-  /** The last line of a stream has the fields of etcd 3.4 and those of any other error. */
+  /**
+   * Returns the final line of a failed stream. It has both etcd 3.4's stream error fields and the
+   * ordinary error fields.
+   */
   private static String streamError(Status status) {
     int http = http(status.getCode());
     Map<String, Object> error = new LinkedHashMap<>();
@@ -166,7 +172,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     return error;
   }
 
-  /** As etcd 3.4's gateway translates them. */
+  /** Maps a gRPC status code to an HTTP status, as etcd 3.4's gateway does. */
   private static int http(Status.Code code) {
     return switch (code) {
       case OK -> 200;

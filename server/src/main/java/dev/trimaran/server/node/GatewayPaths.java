@@ -3,7 +3,7 @@ package dev.trimaran.server.node;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The paths under which etcd answers its calls in JSON. */
+/** The URL paths of etcd's JSON gateway. */
 final class GatewayPaths {
 
   private static final String[] PREFIXES = {"/v3/", "/v3beta/"};
@@ -65,7 +65,7 @@ final class GatewayPaths {
 
   private GatewayPaths() {}
 
-  /** The full name of the method behind each path. */
+  /** Returns the full gRPC method name for each path. */
   static Map<String, String> methods() {
     Map<String, String> methods = new HashMap<>();
     PATHS

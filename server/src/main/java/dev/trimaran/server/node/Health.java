@@ -15,8 +15,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * What probes ask, as etcd 3.6 answers it. Alive says nothing of the cluster, or a partition would
- * restart its nodes; ready and healthy mean that this node serves linearizable reads now.
+ * The key-value store's health probes, compatible with etcd 3.6. Liveness does not depend on the
+ * cluster, because a network partition would otherwise get its nodes restarted. Readiness and
+ * health mean that this node can currently serve linearizable reads.
  */
 final class Health {
 
@@ -28,7 +29,8 @@ final class Health {
   private volatile boolean draining;
 
   /**
-   * @param others further checks of readiness by name: why one fails, or an empty text
+   * @param others additional readiness checks by name, each returning a failure reason or an empty
+   *     string
    */
   Health(RaftNode node, KvReader reader, Map<String, Supplier<String>> others) {
     this.others = others;
@@ -41,7 +43,8 @@ final class Health {
   }
 
   /**
-   * {@code /health}, {@code /livez} and {@code /readyz}, and a path for each check of the latter.
+   * Returns the routes {@code /health}, {@code /livez} and {@code /readyz}, and a subpath for each
+   * liveness and readiness check.
    */
   Map<String, HttpRoute> routes() {
     Map<String, Supplier<CompletionStage<String>>> alive = new LinkedHashMap<>();
@@ -70,7 +73,10 @@ final class Health {
         routes.put(path + "/" + name, query -> answer(Map.of(name, check), query)));
   }
 
-  /** With {@code exclude=NAME} a check is left out; with {@code verbose} all are listed. */
+  /**
+   * Runs the checks. The parameter {@code exclude=NAME} skips a check, and {@code verbose} lists
+   * every result.
+   */
   private static CompletionStage<HttpReply> answer(
       Map<String, Supplier<CompletionStage<String>>> checks, String query) {
     Map<String, List<String>> asked = parameters(query);
@@ -104,8 +110,8 @@ final class Health {
   }
 
   /**
-   * {@code exclude=NOSPACE} passes an alarm over; {@code serializable=true} asks for this node
-   * alone, without the cluster.
+   * Serves {@code /health}. The parameter {@code exclude=NOSPACE} ignores that alarm, and {@code
+   * serializable=true} checks only this node, without contacting the cluster.
    */
   private CompletionStage<HttpReply> health(String query) {
     Map<String, List<String>> asked = parameters(query);
@@ -137,7 +143,7 @@ final class Health {
     return new QueryStringDecoder(query, false).parameters();
   }
 
-  // ---- checks: why one fails, or nothing
+  // ---- checks; each returns a failure reason, or an empty string on success
 
   private static CompletionStage<String> holds(boolean holds, String failure) {
     return CompletableFuture.completedFuture(holds ? HOLDS : failure);
@@ -151,7 +157,7 @@ final class Health {
     return node.view().configuration().learners().contains(node.view().self());
   }
 
-  /** Waits no longer than any other read. */
+  /** Performs a linearizable read, with the usual read timeout. */
   private CompletionStage<String> linearizableRead() {
     if (node.view().leader() == null) {
       return holds(false, "etcdserver: no leader");

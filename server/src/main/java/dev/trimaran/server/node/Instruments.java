@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is built into a node for people who watch it, and break it.
+ * The tracing and fault injection hooks of a node.
  *
- * @param trace takes the lines of all Raft groups; null where none are kept
+ * @param trace receives the trace lines of all Raft groups, or null if tracing is disabled
  */
 public record Instruments(@Nullable Consumer<String> trace, LinkFaults faults) {
 
   public static final Instruments NONE = new Instruments(null, LinkFaults.NONE);
 
-  /** The time of a line of the trace. */
+  /** Returns the timestamp for a trace line, in microseconds since the Unix epoch. */
   public static long micros() {
     return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
   }

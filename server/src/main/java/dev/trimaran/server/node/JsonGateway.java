@@ -25,13 +25,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's calls as POST requests in JSON, for clients without gRPC (Patroni, APISIX, curl): the body
- * is the request in protobuf's mapping to JSON, with bytes in base64 and long numbers as strings.
- * The body of a watch or of a keep-alive may hold several requests, one after another.
+ * Serves etcd's API as JSON over HTTP POST, for clients that do not use gRPC (Patroni, APISIX,
+ * curl). The body is the request in protobuf's JSON mapping, with bytes in base64 and 64-bit
+ * integers as strings. The body of a watch or keep-alive call may contain several consecutive
+ * requests.
  */
 final class JsonGateway implements HttpPostHandler {
 
-  /** All requests of a body are served at once, so this bounds the responses that are buffered. */
+  /**
+   * All requests in a body are processed together, so this limit bounds the number of buffered
+   * responses.
+   */
   static final int MAX_REQUESTS_PER_BODY = 10_000;
 
   /** An HTTP header with this prefix is gRPC metadata, such as {@code hasleader}. */
@@ -55,8 +59,10 @@ final class JsonGateway implements HttpPostHandler {
   private final int maxMessageBytes;
 
   /**
-   * @param tracers count the calls, as they do those over gRPC
-   * @param maxMessageBytes largest request, in protobuf's binary encoding
+   * Creates the gateway.
+   *
+   * @param tracers the tracers that count calls, shared with the gRPC server
+   * @param maxMessageBytes the maximum size of a request in protobuf's binary encoding
    */
   JsonGateway(
       List<ServerServiceDefinition> services,
@@ -121,7 +127,7 @@ final class JsonGateway implements HttpPostHandler {
     listener.onHalfClose();
     answer.onOver(() -> call.over(listener));
     if (!requests.rest().isOk() && descriptor.equals(WatchGrpc.getWatchMethod())) {
-      call.abort(requests.rest()); // A watch stream never ends by itself.
+      call.abort(requests.rest()); // A watch stream would otherwise stay open.
     }
     if (timeout != null) {
       call.abortAfter(timeout);
@@ -129,14 +135,17 @@ final class JsonGateway implements HttpPostHandler {
   }
 
   /**
-   * The requests of a body.
+   * The requests in a body.
    *
-   * @param rest OK, or why the body cannot be served beyond the valid requests. The stream ends
-   *     with this error, where etcd would leave the client waiting.
+   * @param rest OK, or the error in the rest of the body after the valid requests. The stream is
+   *     closed with this error, whereas etcd would leave the client waiting.
    */
   private record Requests(List<Message> valid, Status rest) {}
 
-  /** As in etcd, a method with one request reads one JSON value, and none is an empty request. */
+  /**
+   * Parses a body. As in etcd, a method that takes a single request reads one JSON value, and an
+   * empty body is an empty request.
+   */
   private Requests read(MethodDescriptor<?, ?> method, byte[] body) throws StatusException {
     var marshaller = (PrototypeMarshaller<?>) method.getRequestMarshaller();
     var prototype = (Message) Objects.requireNonNull(marshaller.getMessagePrototype());

@@ -147,7 +147,7 @@ final class JsonRequests implements AutoCloseable {
     throw expected(field, (unsigned ? "an unsigned" : "a") + " 64-bit integer");
   }
 
-  /** A number that the enum lacks is passed on, as it is over gRPC. */
+  /** Parses an enum value. An unknown number is passed through, as it is over gRPC. */
   private static EnumValueDescriptor enumValue(FieldDescriptor field, JsonNode json)
       throws StatusException {
     EnumDescriptor type = field.getEnumType();
@@ -181,7 +181,7 @@ final class JsonRequests implements AutoCloseable {
     }
   }
 
-  /** Go's JSON library also takes bytes as an array of numbers. */
+  /** Parses bytes given as an array of numbers, which Go's JSON library also accepts. */
   private static ByteString byteArray(FieldDescriptor field, JsonNode json) throws StatusException {
     byte[] bytes = new byte[json.size()];
     for (int i = 0; i < bytes.length; i++) {

@@ -33,22 +33,22 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The key-value store of a server, and its ports. */
+/** The key-value store role of a server, with its TCP ports. */
 public final class KvServer implements AutoCloseable {
 
-  /** The etcd whose behaviour is served. */
+  /** The etcd version that this server is compatible with. */
   public static final String ETCD_VERSION = "3.4.23";
 
   private static final String VERSIONS =
       "{\"etcdserver\":\"" + ETCD_VERSION + "\",\"etcdcluster\":\"3.4.0\"}";
 
   /**
-   * Keys and values may take one part in so many of the heap: the log since the last snapshot may
-   * take as much again, and requests need the rest.
+   * Keys and values may use 1/N of the heap. The log since the last snapshot may use the same
+   * amount, and requests need the rest.
    */
   private static final int HEAP_SHARE_ALONE = 3;
 
-  /** The same where other roles of the process need the heap too. */
+  /** The corresponding divisor if the process has other roles that also need the heap. */
   private static final int HEAP_SHARE_WITH_OTHERS = 6;
 
   private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
@@ -121,8 +121,9 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * What the store may hold: the quota, or what the heap carries where that is less. A store that
-   * outgrew the heap would end all nodes at once, as they hold the same.
+   * Returns the effective quota, which is the configured quota or the store's share of the heap,
+   * whichever is less. A store that outgrew the heap would crash all nodes at the same time,
+   * because they hold the same data.
    */
   private static long quotaBytes(ServerConfig config) {
     long heap = Runtime.getRuntime().maxMemory();
@@ -151,10 +152,11 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * Starts the store; it serves when this returns, though it may have no leader yet.
+   * Starts the store. It accepts requests when this method returns, but may not have a leader yet.
    *
-   * @param others put metrics of what runs in the same process beside its own
-   * @throws IOException when its files or ports cannot be had; the message says what to do
+   * @param others callbacks that register the metrics of the other roles in this process
+   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
+   *     suggests a remedy
    */
   public static KvServer start(
       RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
@@ -163,9 +165,10 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * As the other, in a process whose readiness depends on more.
+   * Starts the store with additional readiness checks.
    *
-   * @param checks of {@code /readyz} by name: why one fails, or an empty text
+   * @param checks the checks for {@code /readyz} by name, each returning a failure reason or an
+   *     empty string
    */
   public static KvServer start(
       RaftHost host,
@@ -200,7 +203,7 @@ public final class KvServer implements AutoCloseable {
         config.client().progressInterval());
   }
 
-  /** Makes this node's name and addresses known to the cluster; needs a leader. */
+  /** Publishes this node's name and addresses to the cluster, which requires a leader. */
   public CompletableFuture<Void> publish() {
     return api.membership()
         .publish(
@@ -213,7 +216,7 @@ public final class KvServer implements AutoCloseable {
                 .build());
   }
 
-  /** Its id in the cluster, as headers and the member list show it. */
+  /** Returns this node's member ID, as shown in response headers and the member list. */
   public String memberId() {
     return topology.self().toString();
   }
@@ -222,22 +225,28 @@ public final class KvServer implements AutoCloseable {
     return Long.toHexString(topology.clusterId());
   }
 
-  /** Its calls in JSON. */
+  /** Returns the JSON gateway. */
   public HttpPostHandler gateway() {
     return gateway;
   }
 
-  /** Ports that clients can connect to. */
+  /** Returns the TCP ports that clients can connect to. */
   public List<Integer> clientPorts() {
     return ports.clientPorts();
   }
 
-  /** Completes when the node has stopped; exceptionally when a fault stopped it. */
+  /**
+   * Returns a future that completes when the node has stopped, or fails if a fatal error stopped
+   * it.
+   */
   public CompletableFuture<Void> stopped() {
     return node.stopped();
   }
 
-  /** Stops gracefully: not ready, leadership handed over, calls ended, files closed. */
+  /**
+   * Shuts down gracefully: fails readiness checks, closes client calls, transfers leadership and
+   * closes the files.
+   */
   @Override
   public void close() {
     health.drain();

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Ends the streams of a server that stops with {@code UNAVAILABLE}: clients open them anew at
- * another node. Left to themselves they would end as cancelled, and etcd's clients then give a
- * watch up for good.
+ * Closes open streams with {@code UNAVAILABLE} during shutdown, so that clients reopen them on
+ * another node. The streams would otherwise end as canceled, which makes etcd's clients abandon a
+ * watch permanently.
  */
 final class OpenStreams implements ServerInterceptor {
 
@@ -50,7 +50,7 @@ final class OpenStreams implements ServerInterceptor {
       public void onComplete() {
         open.remove(stream);
         if (stream.isCancelled()) {
-          super.onCancel(); // the service has not ended it
+          super.onCancel(); // the shutdown closed the call, not the service
         } else {
           super.onComplete();
         }
@@ -64,13 +64,13 @@ final class OpenStreams implements ServerInterceptor {
     };
   }
 
-  /** Ends all streams, and those that still begin. */
+  /** Closes all open streams, and any stream that is opened later. */
   void end() {
     stopping = true;
     open.forEach(Stream::end);
   }
 
-  /** A call of which the service may go on sending when it is over. */
+  /** A call that ignores messages which the service sends after the call was closed. */
   private static final class Stream<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     private boolean closed;

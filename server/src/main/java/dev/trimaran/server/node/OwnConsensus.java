@@ -11,15 +11,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the {@link ConsensusFactory} that {@code --consensus} names. */
+/** Loads the custom {@link ConsensusFactory} that {@code --consensus} specifies. */
 final class OwnConsensus {
 
   private OwnConsensus() {}
 
   /**
-   * Loads the class, and makes one.
+   * Loads the class and creates an instance.
    *
-   * @throws IOException when that cannot be done; the message says what to do
+   * @throws IOException if the class cannot be loaded or instantiated; the message suggests a
+   *     remedy
    */
   static ConsensusFactory load(ServerConfig.Consensus config) throws IOException {
     List<URL> places = new ArrayList<>();
@@ -29,7 +30,7 @@ final class OwnConsensus {
       }
       places.add(place.toUri().toURL());
     }
-    // Classes are loaded for as long as the process lives, so nobody closes this.
+    // The loader is never closed, because it may load classes for the lifetime of the process.
     var loader = new URLClassLoader(places.toArray(URL[]::new), RaftNode.class.getClassLoader());
     try {
       return Class.forName(config.className(), true, loader)

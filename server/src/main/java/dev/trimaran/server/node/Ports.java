@@ -24,13 +24,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The ports that clients and probes connect to. */
+/** The TCP ports that clients and health probes connect to. */
 final class Ports implements AutoCloseable {
 
-  /** Pings of clients are taken from this distance on; other servers' defaults hang up on them. */
+  /**
+   * The minimum allowed interval between client keepalive pings. gRPC's default would disconnect
+   * clients that ping this often.
+   */
   private static final long PING_SECONDS = 5;
 
-  /** An HTTP/1.1 connection never completes a handshake of gRPC; it has limits of its own. */
+  /**
+   * Effectively disables gRPC's handshake timeout. An HTTP/1.1 connection never completes that
+   * handshake, and has its own timeouts.
+   */
   private static final long HANDSHAKE_DAYS = 365;
 
   private final ClientLoops loops;
@@ -53,17 +59,17 @@ final class Ports implements AutoCloseable {
   }
 
   /**
-   * What is opened.
+   * The options for a set of TCP ports.
    *
-   * @param flag that sets the addresses
-   * @param listen one address or several
-   * @param metrics a further address, for HTTP alone
-   * @param tls without it, connections are in clear
-   * @param blocking whether calls may block: each has a virtual thread then
-   * @param maxMessageBytes of a request
-   * @param maxCalls at once on one connection
-   * @param tracers are told of every call
-   * @param silence after which a client is asked whether it is still there
+   * @param flag the flag that sets the addresses, for error messages
+   * @param listen one or more addresses to listen on
+   * @param metrics an additional address that serves only HTTP
+   * @param tls the certificate and key; if empty, connections are unencrypted
+   * @param blocking whether calls may block, in which case each runs on a virtual thread
+   * @param maxMessageBytes the maximum size of a request
+   * @param maxCalls the maximum number of concurrent calls on one connection
+   * @param tracers observes every call
+   * @param silence the idle time after which a client gets a keepalive ping
    */
   record PortOptions(
       String flag,
@@ -76,7 +82,7 @@ final class Ports implements AutoCloseable {
       Optional<ServerStreamTracer.Factory> tracers,
       Duration silence) {
 
-    /** As etcd: clients that have gone are noticed after hours. */
+    /** Creates options with etcd's keepalive interval of two hours. */
     PortOptions(
         String flag,
         List<HostPort> listen,
@@ -100,9 +106,10 @@ final class Ports implements AutoCloseable {
   }
 
   /**
-   * Listens.
+   * Binds the addresses and starts serving.
    *
-   * @param loops closed with the ports, and when they cannot be opened
+   * @param loops the event loops, which are closed together with the ports, or immediately if
+   *     binding fails
    */
   static Ports open(
       ClientLoops loops,
@@ -127,8 +134,7 @@ final class Ports implements AutoCloseable {
     HttpLimits limits =
         routes.posts() == HttpPostHandler.NONE
             ? HttpLimits.DEFAULT
-            : HttpLimits.DEFAULT.withBodies(
-                2 * door.maxMessageBytes()); // base64 takes a third more
+            : HttpLimits.DEFAULT.withBodies(2 * door.maxMessageBytes()); // base64 adds a third
     SharedPort shared = new SharedPort(routes, limits);
     ServerCredentials credentials = credentials(door, shared);
     OpenStreams streams = new OpenStreams();
@@ -211,7 +217,7 @@ final class Ports implements AutoCloseable {
         .toList();
   }
 
-  /** Takes no new calls, and ends the streams that are open. */
+  /** Stops accepting new calls, and closes the open streams. */
   void drain() {
     grpc.shutdown();
     streams.end();
