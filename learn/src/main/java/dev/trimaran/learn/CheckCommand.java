@@ -20,19 +20,26 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "check",
-    description = "Compiles your class and grades it, up to the first failure.")
+    description = "Compiles your class and grades it, stopping at the first failing step.",
+    footer = {"%nExample:", "  trimaran learn check --week 1 --step split-vote"})
 final class CheckCommand extends ProjectVerb {
 
-  @Option(names = "--week", paramLabel = "N", description = "Default: that of the last init.")
+  @Option(
+      names = "--week",
+      paramLabel = "N",
+      description = "Week to grade. Default: the week of the most recent init.")
   private @Nullable Integer number;
 
   @Option(
       names = "--step",
       paramLabel = "NAME",
-      description = "Only this step, with its whole trace.")
+      description = "Runs only this step, and prints its full trace if it fails.")
   private @Nullable String only;
 
-  @Option(names = "--seed", paramLabel = "N", description = "Only this seed of that step.")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Runs only this seed of the step given by --step, to replay a failure.")
   private @Nullable Long seed;
 
   @Override
@@ -41,7 +48,7 @@ final class CheckCommand extends ProjectVerb {
     Week week = week(number == null ? project.number("week") : number);
     List<Step> steps = only == null ? Course.steps(week) : List.of(Lab.step(week, only));
     if (seed != null && (only == null || steps.getFirst().gate() != Gate.SEEDS)) {
-      throw wrongUse("--seed needs --step with a step that runs seeds");
+      throw wrongUse("--seed needs --step, and that step must be one that runs random seeds");
     }
     say("Week %d: %s", week.number(), week.title());
     String name = "lab." + week.exercise();

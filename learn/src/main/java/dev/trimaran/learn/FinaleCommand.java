@@ -12,7 +12,10 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "finale",
-    description = "Lets your Raft lead two production nodes, as real processes that get killed.")
+    description =
+        "Runs your Raft as the leader of two production nodes, in real processes that are killed"
+            + " and restarted.",
+    footer = {"%nExample:", "  trimaran learn finale --dir ~/lab"})
 final class FinaleCommand extends ProjectVerb {
 
   private static final String CONSENSUS = "lab.Finale";
@@ -21,7 +24,9 @@ final class FinaleCommand extends ProjectVerb {
   public Integer call() throws IOException, InterruptedException {
     Project project = project();
     if (!Files.exists(project.root().resolve(Project.source("Finale")))) {
-      throw new LearnException("the finale ends week 4\n  next: trimaran learn init 4 DIR");
+      throw new LearnException(
+          "the finale is the last part of week 4, which this project does not have yet\n"
+              + "  next: trimaran learn init 4 DIR");
     }
     Path classes = project.output().resolve("finale");
     Compilation.compile(project.sources(), classes, List.of(CONSENSUS)).close();

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-@Command(name = "hint", description = "Gives one more hint for the last failure.")
+@Command(name = "hint", description = "Shows the next of three hints for the most recent failure.")
 final class HintCommand extends ProjectVerb {
 
   private static final List<String> KINDS = List.of("Ask yourself", "Look at", "Read");

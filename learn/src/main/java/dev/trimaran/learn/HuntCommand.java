@@ -14,28 +14,49 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "hunt", description = "Shows a run of a Raft with one bug. Find it.")
+@Command(
+    name = "hunt",
+    description = "Shows the trace of a Raft cluster with one planted bug for you to find.",
+    footer = {
+      "%nExamples:",
+      "  trimaran learn hunt 1",
+      "  trimaran learn hunt 1 --rule c --line 7"
+    })
 final class HuntCommand extends Verb {
 
-  @Parameters(arity = "0..1", paramLabel = "HUNT", description = "Its number; without one, a list.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "HUNT",
+      description = "Number of the hunt. If omitted, all hunts are listed.")
   private @Nullable Integer number;
 
-  @Option(names = "--rule", paramLabel = "LETTER", description = "Your answer: the broken rule.")
+  @Option(
+      names = "--rule",
+      paramLabel = "LETTER",
+      description = "Your answer: the letter of the rule that is violated first.")
   private @Nullable String rule;
 
-  @Option(names = "--line", paramLabel = "N", description = "Your answer: where it first breaks.")
+  @Option(
+      names = "--line",
+      paramLabel = "N",
+      description = "Your answer: the number of the line in which that rule is first violated.")
   private @Nullable Integer line;
 
-  @Option(names = "--reveal", description = "Gives the answer.")
+  @Option(names = "--reveal", description = "Shows the answer and explains the bug.")
   private boolean reveal;
 
-  @Option(names = "--seed", paramLabel = "N", description = "Other delays (default: 1).")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Random seed that determines the message delays. Default: 1.")
   private long seed = 1;
 
   @Option(
       names = "--trace",
       paramLabel = "FILE",
-      description = "The file for the viewer (default: target/learn/hunt-N.ndjson).")
+      description =
+          "File to write the trace to, for 'trimaran trace open'. Default:"
+              + " target/learn/hunt-N.ndjson.")
   private @Nullable Path trace;
 
   @Override
@@ -44,7 +65,9 @@ final class HuntCommand extends Verb {
       for (int i = 0; i < Hunts.ALL.size(); i++) {
         say("%2d  %s", i + 1, Hunts.ALL.get(i).title());
       }
-      say("%nTen minutes each, and nothing to write. Begin: %s learn hunt 1", trimaran());
+      say(
+          "%nEach hunt takes about ten minutes and needs no code. Start with: %s learn hunt 1",
+          trimaran());
       return 0;
     }
     if (number < 1 || number > Hunts.ALL.size()) {
@@ -56,7 +79,8 @@ final class HuntCommand extends Verb {
         played
             .finding()
             .orElseThrow(() ->
-                new LearnException("with this seed the bug does no harm\n  next: try another"));
+                new LearnException(
+                    "the bug has no visible effect with this seed\n  next: try another --seed"));
     if (reveal) {
       explain(hunt, played, finding);
     } else if (rule == null && line == null) {
@@ -69,8 +93,8 @@ final class HuntCommand extends Verb {
 
   private void pose(int which, Hunt hunt, Story story) throws IOException {
     say("Hunt %d: %s (seed %d)", which, hunt.title(), seed);
-    say("Three nodes run Raft with one bug. After => stands the node's state. A log shows the");
-    say("term of each entry, and 3@2 is the entry at index 3, of term 2.\n");
+    say("Three nodes run Raft with one bug. The text after => is the node's new state. A log is");
+    say("shown as the term of each entry, and 3@2 means the entry at index 3 with term 2.\n");
     List<String> lines = story.lines();
     for (int i = 0; i < lines.size(); i++) {
       say("%2d %s", i + 1, lines.get(i));
@@ -90,7 +114,7 @@ final class HuntCommand extends Verb {
     int choice =
         rule == null || rule.length() != 1 ? -1 : Character.toLowerCase(rule.charAt(0)) - 'a';
     if (line == null || choice < 0 || choice >= Hunt.CHOICES.size()) {
-      throw wrongUse("an answer has --rule with a letter from the list, and --line");
+      throw wrongUse("an answer needs both --rule, with a letter from the list, and --line");
     }
     boolean rightRule = Hunt.CHOICES.get(choice).equals(finding.violation().rule());
     if (rightRule && line == finding.line()) {
@@ -99,11 +123,13 @@ final class HuntCommand extends Verb {
       return 0;
     }
     if (rightRule) {
-      say("That is the rule, but it first breaks %s.", line < finding.line() ? "later" : "earlier");
+      say(
+          "That is the right rule, but it is first broken in %s line.",
+          line < finding.line() ? "a later" : "an earlier");
     } else if (line == finding.line()) {
-      say("That is the line, but another rule breaks there.");
+      say("That is the right line, but another rule is broken there.");
     } else {
-      say("Neither. Follow one node at a time, and compare what it gets with what it knows.");
+      say("Neither is right. Follow one node at a time, and compare each message with its state.");
     }
     say("Try again, or add --reveal.");
     return 1;

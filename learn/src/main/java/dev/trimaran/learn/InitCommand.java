@@ -10,13 +10,19 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "init",
-    description = "Makes a Maven project for a week, or adds the week to one. Your code stays.")
+    description =
+        "Creates a Maven project for a week, or adds the week to your project. Existing files are"
+            + " never overwritten.",
+    footer = {"%nExample:", "  trimaran learn init 1 ~/lab"})
 final class InitCommand extends Verb {
 
-  @Parameters(index = "0", paramLabel = "WEEK", description = "1 to 12.")
+  @Parameters(index = "0", paramLabel = "WEEK", description = "Number of the week, from 1 to 12.")
   private int number;
 
-  @Parameters(index = "1", paramLabel = "DIR", description = "A new directory, or your project.")
+  @Parameters(
+      index = "1",
+      paramLabel = "DIR",
+      description = "A new or empty directory, or your existing project.")
   private Path directory = Path.of(".");
 
   @Override
@@ -25,7 +31,9 @@ final class InitCommand extends Verb {
     Project project = Project.init(directory, week);
     Path lesson = launcher().resolveSibling(week.page());
     say("Week %d: %s (about %d hours)", number, week.title(), week.hours());
-    say("  read   %s", Files.exists(lesson) ? shown(lesson) : week.page() + " of Trimaran");
+    say(
+        "  read   %s",
+        Files.exists(lesson) ? shown(lesson) : week.page() + " in the Trimaran repository");
     say("  write  %s", shown(project.root().resolve(Project.source(week.exercise()))));
     say("  run    %s", command("check", project));
     return 0;

@@ -41,7 +41,7 @@ public final class Lab {
                     + week.number()
                     + " has no step "
                     + name
-                    + ", only "
+                    + "; its steps are "
                     + steps(week.number())));
   }
 }

@@ -4,7 +4,7 @@ import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.week.Course;
 import picocli.CommandLine.Command;
 
-@Command(name = "list", description = "Lists the weeks.")
+@Command(name = "list", description = "Lists the weeks of the course.")
 final class ListCommand extends Verb {
 
   @Override
@@ -16,7 +16,7 @@ final class ListCommand extends Verb {
           "%4d  %-40s %-14s %5d  %5d  %s",
           number, week.title(), week.exercise(), week.steps().size(), week.hours(), week.page());
     }
-    say("%nTo warm up:  %s learn hunt%nTo begin:    %1$s learn init 1 DIR", trimaran());
+    say("%nTo warm up:  %s learn hunt%nTo start:    %1$s learn init 1 DIR", trimaran());
     return 0;
   }
 }

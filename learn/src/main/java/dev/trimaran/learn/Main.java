@@ -16,8 +16,15 @@ import picocli.CommandLine.Command;
     name = "trimaran learn",
     mixinStandardHelpOptions = true,
     scope = CommandLine.ScopeType.INHERIT,
-    description = "Twelve weeks of distributed systems: lessons, exercises and their grader.",
-    footer = "%nBegin with `trimaran learn hunt`, or with docs/learn/README.md.",
+    description =
+        "Runs a twelve-week course on distributed systems, with lessons, exercises and a grader.",
+    footer = {
+      "%nExamples:",
+      "  trimaran learn hunt 1          # a ten-minute puzzle",
+      "  trimaran learn init 1 ~/lab    # set up the first week",
+      "  trimaran learn check --dir ~/lab",
+      "%nThe course is described in docs/learn/README.md."
+    },
     subcommands = {
       ListCommand.class,
       HuntCommand.class,

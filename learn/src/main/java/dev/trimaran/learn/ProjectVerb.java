@@ -12,7 +12,7 @@ abstract class ProjectVerb extends Verb {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "The exercise (default: the current directory).")
+      description = "Directory of your project. Default: the current directory.")
   private Path directory = Path.of(".");
 
   final Project project() throws IOException {
@@ -25,7 +25,7 @@ abstract class ProjectVerb extends Verb {
       return command("finale", project);
     }
     return week == Course.WEEKS
-        ? "nothing: this was the last week"
+        ? "nothing; you have completed the course"
         : trimaran() + " learn init " + (week + 1) + " " + shown(project.root());
   }
 }

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-@Command(name = "status", description = "Shows how far the last check of each week came.")
+@Command(
+    name = "status",
+    description = "Shows your progress in each week, as of its most recent check.")
 final class StatusCommand extends ProjectVerb {
 
   @Override

@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** Each check is a process of its own, so that an endless loop ends with it. */
-@Command(name = "watch", description = "Checks again whenever you save a file, until Ctrl-C.")
+@Command(
+    name = "watch",
+    description = "Runs the check every time you save a file, until you press Ctrl-C.")
 final class WatchCommand extends ProjectVerb {
 
   private static final long POLL_MILLIS = 300;
@@ -32,7 +34,7 @@ final class WatchCommand extends ProjectVerb {
                 launcher().toString(), "learn", "check", "--dir", project.root().toString());
         check.environment().put("TRIMARAN_NO_BUILD", "1");
         check.inheritIO().start().waitFor();
-        say("%n--- Watching %s. Ctrl-C ends. ---", shown(project.sources()));
+        say("%n--- Watching %s. Press Ctrl-C to stop. ---", shown(project.sources()));
       }
       Thread.sleep(POLL_MILLIS);
     }

@@ -45,7 +45,7 @@ public class LabConsensus implements ConsensusFactory {
       Restored restored,
       Randomness randomness) {
     Checks.argument(
-        restored.retention() == Retention.COMPACT, "a learner's Raft runs no event store");
+        restored.retention() == Retention.COMPACT, "a learner's Raft cannot run the event store");
     return new Adapter(new LabNode(self, initial, limits, restored, randomness), raft, guarded);
   }
 }

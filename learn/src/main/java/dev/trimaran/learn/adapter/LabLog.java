@@ -54,11 +54,14 @@ final class LabLog implements Log {
   public void append(Entry entry) {
     if (entry.index() != lastIndex() + 1) {
       throw new IllegalArgumentException(
-          "append of entry " + entry.index() + ", but the log ends at " + lastIndex());
+          "cannot append entry " + entry.index() + ", because the log ends at " + lastIndex());
     }
     if (entry.term() < lastTerm()) {
       throw new IllegalArgumentException(
-          "append of an entry of term " + entry.term() + " after one of term " + lastTerm());
+          "cannot append an entry of term "
+              + entry.term()
+              + " after an entry of term "
+              + lastTerm());
     }
     log.append(entry);
   }
@@ -68,7 +71,10 @@ final class LabLog implements Log {
     within("truncateFrom", index, 1, lastIndex() + 1);
     if (index <= commitIndex()) {
       throw new IllegalArgumentException(
-          "truncateFrom(" + index + "), but entries up to " + commitIndex() + " are committed");
+          "truncateFrom("
+              + index
+              + ") would remove committed entries; the commit index is "
+              + commitIndex());
     }
     if (index <= lastIndex()) {
       log.truncateFrom(index);
@@ -89,7 +95,12 @@ final class LabLog implements Log {
   private void within(String call, long index, long first, long last) {
     if (index < first || index > last) {
       throw new IllegalArgumentException(
-          call + "(" + index + "), but the log has " + lastIndex() + " entries, from index 1");
+          call
+              + "("
+              + index
+              + ") is out of range; the log has "
+              + lastIndex()
+              + " entries, starting at index 1");
     }
   }
 }

@@ -119,7 +119,7 @@ final class LabNode implements Node {
 
   private NodeId peer(NodeId to) {
     if (!peers.contains(to)) {
-      throw new IllegalArgumentException("send to node " + to + ", which is not among peers()");
+      throw new IllegalArgumentException("cannot send to node " + to + ", which is not in peers()");
     }
     return to;
   }
@@ -136,7 +136,7 @@ final class LabNode implements Node {
 
   @Override
   public void resetElectionTimer(int ticks) {
-    Checks.argument(ticks > 0, "an election timeout is at least one tick");
+    Checks.argument(ticks > 0, "an election timeout must be at least one tick");
     timer = ticks;
     timerWasReset = true;
   }

@@ -108,17 +108,17 @@ public final class Finale {
     try (writers) {
       lead(writers, "your Raft leads two production nodes");
       kill(1);
-      lead(writers, "n2 is killed, your Raft goes on with n3");
+      lead(writers, "n2 is killed; your Raft continues with n3");
       start(1);
       kill(0);
       write(writers);
-      report(writers, "n2 is back, your node is killed, the others go on");
+      report(writers, "your node is killed; n2 and n3 continue");
       start(0);
       kill(2);
-      lead(writers, "your node is back, n3 is killed, your Raft leads");
+      lead(writers, "your node restarts and leads; n3 is killed");
       kill(0, 1);
       start(0, 1, 2);
-      lead(writers, "all were dead at once, your Raft leads again");
+      lead(writers, "all nodes are killed; your Raft leads again");
     }
     Set<String> keys = writers.acknowledged();
     for (ServerProcess server : servers) {
@@ -129,7 +129,7 @@ public final class Finale {
         keys.size()
             + " acknowledged writes ("
             + (byEtcdctl.isPresent() ? byEtcdctl.getAsInt() + " by etcdctl" : "no etcdctl found")
-            + "), all read back from every node: none is lost.");
+            + "), all read back from every node: no write was lost.");
   }
 
   private void start(int... nodes) throws InterruptedException {
@@ -139,7 +139,7 @@ public final class Finale {
     }
     for (int node : nodes) {
       await(
-          "n" + (node + 1) + " knows no leader",
+          "n" + (node + 1) + " did not find a leader",
           () -> probes.get(node).status().filter(status -> status.getLeader() != 0).isPresent());
     }
   }
@@ -157,7 +157,7 @@ public final class Finale {
   /** Makes n1 the leader, until one of its terms has seen a whole stage of writes. */
   private void lead(Writers writers, String stage) throws InterruptedException {
     for (int tries = 0; tries < 5; tries++) {
-      await("your node does not become the leader", this::handOver);
+      await("your node did not become the leader", this::handOver);
       long term = termLedBy(0);
       write(writers);
       if (term != 0 && termLedBy(0) == term) {
@@ -165,7 +165,7 @@ public final class Finale {
         return;
       }
     }
-    throw new NoService("your node lost its leadership five times, though nothing failed");
+    throw new NoService("your node lost its leadership five times, although no fault was injected");
   }
 
   private long termLedBy(int node) {
@@ -207,7 +207,7 @@ public final class Finale {
     int goal = writers.count() + WRITES_A_STAGE;
     int before = writers.byEtcdctl().orElse(0);
     await(
-        "writes are not acknowledged",
+        "the writes were not acknowledged",
         () -> writers.count() >= goal && writers.byEtcdctl().orElse(before + 1) > before);
   }
 
@@ -222,7 +222,7 @@ public final class Finale {
     while (!condition.getAsBoolean()) {
       for (ServerProcess server : running) {
         if (!server.isAlive()) {
-          throw new NoService(server.member().name() + " stopped by itself:\n" + server.tail());
+          throw new NoService(server.member().name() + " exited unexpectedly:\n" + server.tail());
         }
       }
       if (System.nanoTime() - deadline > 0) {
@@ -247,9 +247,9 @@ public final class Finale {
     if (!lost.isEmpty()) {
       throw new NoService(
           member.name()
-              + " lacks "
+              + " is missing "
               + lost.size()
-              + " acknowledged keys: "
+              + " acknowledged keys, such as "
               + lost.iterator().next());
     }
   }

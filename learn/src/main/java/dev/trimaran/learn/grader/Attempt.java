@@ -46,7 +46,8 @@ public final class Attempt {
       return solution.getConstructor(parameters);
     } catch (NoSuchMethodException _) {
       String list = parameters.length == 0 ? "" : parameters[0].getSimpleName();
-      throw new Violation(CodeRules.SHAPE, "there is no public " + name + "(" + list + ")");
+      throw new Violation(
+          CodeRules.SHAPE, "the public constructor " + name + "(" + list + ") is missing");
     }
   }
 

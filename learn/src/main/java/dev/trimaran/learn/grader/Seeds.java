@@ -42,7 +42,8 @@ public final class Seeds {
         attempt.running(seed, true);
         play.play(seed, shortest, attempt.story());
         throw new Violation(
-            CodeRules.DETERMINISM, "this seed broke " + rule.get().name() + ", and then passed");
+            CodeRules.DETERMINISM,
+            "this seed violated " + rule.get().name() + ", but passed when it was replayed");
       }
     }
     attempt.note("%d %s", seeds, seeds == 1 ? "seed" : "seeds");

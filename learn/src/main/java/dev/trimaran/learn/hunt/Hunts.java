@@ -18,9 +18,11 @@ public final class Hunts {
               Setup.SCRIPTED,
               Hunts::threeCandidates,
               List.of(
-                  "A candidate that loses becomes a follower, and this core then forgets its vote.",
-                  "It had voted for itself, so a late request gets a second vote in that term.",
-                  "With two votes from one node, two candidates can both reach a majority."),
+                  "When a candidate loses and becomes a follower, this implementation forgets its"
+                      + " vote.",
+                  "The node had voted for itself, so a late request gets a second vote in the same"
+                      + " term.",
+                  "If one node votes twice, two candidates can both reach a majority."),
               "Raft paper, section 5.2; figure 2, votedFor."),
           new Hunt(
               "The node that was away",
@@ -28,8 +30,9 @@ public final class Hunts {
               Setup.SCRIPTED,
               Hunts::nodeThatWasAway,
               List.of(
-                  "This core votes without a look at the candidate's log.",
-                  "So a node that lacks committed entries leads, and will write over them."),
+                  "This implementation grants votes without checking the candidate's log.",
+                  "A node that is missing committed entries can therefore win, and overwrite"
+                      + " them."),
               "Raft paper, section 5.4.1."),
           new Hunt(
               "A slow disk",
@@ -37,17 +40,20 @@ public final class Hunts {
               Setup.SCRIPTED,
               Hunts::slowDisk,
               List.of(
-                  "This core answers before its disk has synced.",
-                  "The power fails, the vote is forgotten, and the node votes again in that term."),
+                  "This implementation replies before it has synced its vote to disk.",
+                  "After a power failure, the node has forgotten the vote and votes again in that"
+                      + " term."),
               "Raft paper, figure 2, persistent state."),
           new Hunt(
-              "Two who think they lead",
+              "Two nodes think they are the leader",
               PlantedBug.READ_WITHOUT_QUORUM,
               Setup.SCRIPTED,
               cluster -> oldLeaderReads(cluster, () -> cluster.links().separate(1)),
               List.of(
-                  "Two leaders of different terms are no bug. But this core answers a read without",
-                  "hearing from a majority first, so the old leader returns an old value."),
+                  "Two leaders in different terms are not a bug. But this implementation serves a"
+                      + " read",
+                  "without first hearing from a majority, so the old leader returns a stale"
+                      + " value."),
               "Raft paper, section 8."),
           new Hunt(
               "The old leader returns",
@@ -55,8 +61,9 @@ public final class Hunts {
               Setup.SCRIPTED,
               Hunts::oldLeaderReturns,
               List.of(
-                  "This core does not compare prevLogTerm with its own entry at prevLogIndex.",
-                  "It keeps an entry that no other node has, and commits it."),
+                  "This implementation does not compare prevLogTerm with its own entry at"
+                      + " prevLogIndex.",
+                  "The follower keeps an entry that no other node has, and commits it."),
               "Raft paper, section 5.3; figure 2, AppendEntries RPC, step 2."),
           new Hunt(
               "A long pause",
@@ -64,17 +71,21 @@ public final class Hunts {
               Setup.SCRIPTED,
               cluster -> oldLeaderReads(cluster, () -> cluster.pause(1, 35)),
               List.of(
-                  "This core trusts a lease: by its own ticks it has heard a majority just now.",
-                  "A frozen process counts no ticks. Its lease has long run out for all others."),
-              "Raft paper, section 8, its last sentences."),
+                  "This leader relies on a lease: by its own tick count, it has just heard from a"
+                      + " majority.",
+                  "But a paused process counts no ticks. For all other nodes, the lease expired"
+                      + " long ago."),
+              "Raft paper, end of section 8."),
           new Hunt(
               "A leader in a hurry",
               PlantedBug.READ_BEFORE_OWN_TERM_COMMIT,
               Setup.SCRIPTED,
               Hunts::leaderInAHurry,
               List.of(
-                  "A new leader has all committed entries, but does not know which they are.",
-                  "This core reads before an entry of its own term is committed, and misses one."),
+                  "A new leader has all committed entries, but does not yet know which are"
+                      + " committed.",
+                  "This leader serves a read before it commits an entry of its own term, and misses"
+                      + " a write."),
               "Raft paper, section 8."),
           new Hunt(
               "A second term",
@@ -82,8 +93,10 @@ public final class Hunts {
               Setup.ONE_BY_ONE,
               Hunts::secondTerm,
               List.of(
-                  "This core commits an entry of an earlier term because a majority has it.",
-                  "But n3 has a later term at that index. It could still be elected, and replace it."),
+                  "This leader commits an entry from an earlier term because a majority has stored"
+                      + " it.",
+                  "But n3 has a later term at that index, so n3 could still win and overwrite the"
+                      + " entry."),
               "Raft paper, section 5.4.2 and figure 8."),
           new Hunt(
               "The leader loses power",
@@ -91,8 +104,10 @@ public final class Hunts {
               Setup.SCRIPTED,
               Hunts::leaderLosesPower,
               List.of(
-                  "The core is sound, but its log reports a write before the disk has synced it.",
-                  "So the leader counts a copy that it loses, and a node without the entry wins."),
+                  "The Raft logic is correct, but the log reports a write as durable before it is"
+                      + " synced.",
+                  "The leader counts its own replica, then loses it, and a node without the entry"
+                      + " wins."),
               "Raft paper, section 5.3; Ongaro's dissertation, section 10.2.1."));
 
   private Hunts() {}

@@ -34,7 +34,7 @@ public final class Compilation {
     JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
     if (javac == null) {
       throw new LearnException(
-          "this Java has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK");
+          "this Java runtime has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK");
     }
     String libraries =
         Libraries.paths().stream()
@@ -47,7 +47,7 @@ public final class Compilation {
       Path file = sources.resolve(name.replace('.', '/') + ".java");
       if (!Files.exists(file)) {
         throw new LearnException(
-            file + " is missing\n  next: `trimaran learn init WEEK DIR` writes it");
+            file + " is missing\n  next: run `trimaran learn init WEEK DIR` to create it");
       }
       arguments.add(file.toString());
     }

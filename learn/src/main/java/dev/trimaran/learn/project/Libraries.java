@@ -37,7 +37,7 @@ final class Libraries {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the class path has no place for " + type, e);
+      throw new IllegalStateException("cannot locate " + type + " on the class path", e);
     }
   }
 

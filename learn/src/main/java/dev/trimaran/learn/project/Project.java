@@ -45,7 +45,9 @@ public final class Project {
     throw new LearnException(
         "there is no exercise in "
             + directory.toAbsolutePath().normalize()
-            + "\n  next: make one with `trimaran learn init 1 DIR`, then go there or give --dir");
+            + "\n"
+            + "  next: create a project with `trimaran learn init 1 DIR`, then change to DIR or"
+            + " pass --dir");
   }
 
   /** Makes a project, or adds a week to one; that week becomes the current one. */
@@ -53,7 +55,7 @@ public final class Project {
     Path root = directory.toAbsolutePath().normalize();
     if (Files.exists(root) && !Files.exists(root.resolve(PROGRESS)) && !isEmptyDirectory(root)) {
       throw new LearnException(
-          root + " is neither empty nor an exercise\n  next: name a new directory");
+          root + " is neither empty nor an exercise project\n  next: choose a new directory");
     }
     var project = new Project(root);
     project.set("week", week.number());
@@ -135,7 +137,9 @@ public final class Project {
   private LearnException damaged() {
     return new LearnException(
         root.resolve(PROGRESS)
-            + " is damaged\n  next: empty it, and run `trimaran learn init` again. Your code stays");
+            + " is damaged\n"
+            + "  next: empty that file, and run `trimaran learn init` again; your code is not"
+            + " affected");
   }
 
   public void set(String key, Object value) {

@@ -191,13 +191,13 @@ public final class Cluster {
   /** From now on a sync of this node takes so long. At first it takes no time. */
   public void slowDisk(int node, int millis) {
     machine(node).syncMillis = millis;
-    tell("the disk of n" + node + " takes " + millis + " ms for a sync");
+    tell("the disk of n" + node + " takes " + millis + " ms per sync");
   }
 
   /** The node stands still: it counts no ticks, and messages to it are lost. */
   public void pause(int node, int millis) {
     machine(node).pausedUntil = now + millis;
-    tell("n" + node + " is frozen for " + millis + " ms");
+    tell("n" + node + " is paused for " + millis + " ms");
   }
 
   /** The node's election timer runs out now, unless it leads. */

@@ -72,7 +72,7 @@ final class Invariants {
     if (node.view().term() < node.stored.term()) {
       broken(
           RaftRules.TERMS,
-          "n%d starts in term %d, but had saved term %d",
+          "n%d started in term %d, although it had saved term %d",
           node.number,
           node.view().term(),
           node.stored.term());
@@ -89,7 +89,7 @@ final class Invariants {
     }
     View now = node.view();
     if (now.term() < before.term()) {
-      broken(RaftRules.TERMS, "n%d went back from term %d", node.number, before.term());
+      broken(RaftRules.TERMS, "the term of n%d decreased from %d", node.number, before.term());
     }
     if (now.role() == Role.LEADER) {
       leading(node, before);
@@ -131,7 +131,7 @@ final class Invariants {
       }
     }
     if (binding && now.term() < message.term()) {
-      broken(RaftRules.TERMS, "n%d saw term %d and stayed behind", node.number, message.term());
+      broken(RaftRules.TERMS, "n%d saw term %d but did not adopt it", node.number, message.term());
     }
     boolean votesNow =
         from.equals(now.vote()) && (before.term() != now.term() || !from.equals(before.vote()));
@@ -158,7 +158,7 @@ final class Invariants {
       if (leader != null && leader.node() != node.number) {
         broken(
             RaftRules.ELECTION_SAFETY,
-            "n%d and n%d both lead term %d",
+            "n%d and n%d are both leaders of term %d",
             leader.node(),
             node.number,
             term);
@@ -180,7 +180,7 @@ final class Invariants {
     if (count <= machines.size() / 2) {
       broken(
           RaftRules.MAJORITY,
-          "n%d leads term %d with %d of %d votes",
+          "n%d became the leader of term %d with only %d of %d votes",
           node.number,
           term,
           count,
@@ -188,7 +188,11 @@ final class Invariants {
     }
     for (int i = 0; i < committed.size(); i++) {
       if (committedIn.get(i) < term && Machine.termAt(node.log, i + 1) != committed.get(i).term()) {
-        broken(RaftRules.COMPLETENESS, "n%d leads without committed entry %d", node.number, i + 1);
+        broken(
+            RaftRules.COMPLETENESS,
+            "n%d became the leader without committed entry %d",
+            node.number,
+            i + 1);
       }
     }
   }
@@ -203,7 +207,8 @@ final class Invariants {
       if (elsewhere != null && elsewhere != before) {
         broken(
             RaftRules.LOG_MATCHING,
-            "before entry %d@%d, n%d has an entry of term %d and another node one of term %d",
+            "just before entry %d@%d, n%d has an entry of term %d, but another node has an entry of"
+                + " term %d",
             entry.index(),
             entry.term(),
             node.number,
@@ -257,7 +262,7 @@ final class Invariants {
     } else if (node.stored.term() < reply.term() || Machine.termAt(node.disk, index) != term) {
       broken(
           RaftRules.DURABLE,
-          "n%d acknowledged index %d in term %d, and its disk lacks the term or the entry",
+          "n%d acknowledged index %d in term %d before the term or the entry was on its disk",
           node.number,
           index,
           reply.term());
@@ -273,7 +278,7 @@ final class Invariants {
     if (ready.index() < least) {
       broken(
           RaftRules.FRESH_READS,
-          "n%d answers a read from index %d, but %d was committed before the read began",
+          "n%d served a read at index %d, but index %d was committed before the read began",
           node.number,
           ready.index(),
           least);
@@ -291,7 +296,7 @@ final class Invariants {
         if (copies(entry) <= machines.size() / 2) {
           broken(
               RaftRules.COMMIT,
-              "n%d committed entry %d@%d, which is on %d of %d disks",
+              "n%d committed entry %d@%d, which is on only %d of %d disks",
               node.number,
               index,
               entry.term(),
@@ -302,7 +307,8 @@ final class Invariants {
           || !Arrays.equals(committed.get(index - 1).data(), entry.data())) {
         broken(
             RaftRules.STATE_MACHINE,
-            "n%d committed entry %d@%d, and another node a different one, of term %d",
+            "n%d committed entry %d@%d, but another node committed a different entry of term %d at"
+                + " that index",
             node.number,
             index,
             entry.term(),
@@ -317,7 +323,7 @@ final class Invariants {
         && copies(last) < machines.size()) {
       broken(
           RaftRules.OWN_TERM,
-          "n%d leads term %d and committed entry %d@%d by counting its copies",
+          "n%d, the leader of term %d, committed entry %d@%d by counting its replicas",
           node.number,
           now.term(),
           last.index(),

@@ -41,7 +41,7 @@ public final class Links {
         cut[from][to] = inside[from] != inside[to];
       }
     }
-    story.accept("the network separates" + names + " from the rest");
+    story.accept("a network partition separates" + names + " from the other nodes");
   }
 
   /** Cuts one direction of one link. */
@@ -77,14 +77,20 @@ public final class Links {
     repeatPercent = repeat;
     delayMillis = maxDelayMillis;
     story.accept(
-        "links lose " + loss + "%, repeat " + repeat + "%, take up to " + maxDelayMillis + " ms");
+        "links lose "
+            + loss
+            + "% of messages, duplicate "
+            + repeat
+            + "%, and take up to "
+            + maxDelayMillis
+            + " ms");
   }
 
   /** Ends all faults of the network. */
   public void calm() {
     heal();
     if (lossPercent + repeatPercent > 0 || delayMillis != CALM_DELAY_MILLIS) {
-      story.accept("links work well again");
+      story.accept("all links are reliable again");
     }
     lossPercent = 0;
     repeatPercent = 0;

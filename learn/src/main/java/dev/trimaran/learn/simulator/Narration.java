@@ -69,7 +69,7 @@ final class Narration {
           && !(message instanceof Message.AppendRequest)) {
         receivers.merge(message(message), " n" + to, String::concat);
       } else if (effect instanceof Effect.ReadReady ready) {
-        text.append(", answers the read from index ").append(ready.index());
+        text.append(", serves the read at index ").append(ready.index());
       }
     }
     String sender = input instanceof Input.Received received ? " n" + received.from() : "";
@@ -90,7 +90,7 @@ final class Narration {
       case Input.Proposed _ -> "gets a command";
       case Input.ReadRequested _ -> "gets a read";
       case Input.Persisted _ -> "has synced its disk";
-      default -> "gets a timer's tick";
+      default -> "gets a timer tick";
     };
   }
 

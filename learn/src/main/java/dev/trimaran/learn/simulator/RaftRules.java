@@ -9,38 +9,44 @@ public final class RaftRules {
       new Rule(
           "Election Safety",
           "A term has at most one leader.",
-          "Two majorities share a node. What did that node do?",
+          "Any two majorities have a node in common. How did that node vote?",
           "Look at every line that makes your node a leader or changes its term.",
           "Raft paper, section 5.2 and figure 3.");
 
   public static final Rule MAJORITY =
       new Rule(
           "Majority Vote",
-          "A candidate leads once a majority of nodes has voted for it in this term.",
-          "Which nodes voted for it, how often, and in which term?",
-          "onVoteReply: replies can be late or repeated. What does a new election start from?",
+          "A candidate becomes the leader once a majority of nodes has voted for it in this term.",
+          "Which nodes voted for the candidate, how often, and in which term?",
+          "In onVoteReply, replies can be late or duplicated. Do you reset the votes for a new"
+              + " election?",
           "Raft paper, section 5.2, the paragraph that begins \"A candidate wins\".");
 
   public static final Rule ONE_VOTE =
       new Rule(
           "One Vote",
-          "A node votes for one candidate in a term: the first that it may vote for.",
-          "Whom had this node voted for in this term? Did it still know?",
+          "A node votes for at most one candidate per term: the first eligible candidate that"
+              + " asks.",
+          "Which candidate had this node already voted for in this term? Did it still remember that"
+              + " vote?",
           "Look at every line that sets votedFor, the constructor included.",
           "Raft paper, figure 2, RequestVote RPC; section 5.2.");
 
   public static final Rule TERMS =
       new Rule(
           "Terms",
-          "A node adopts a later term and follows. It refuses an earlier one, and never goes back.",
-          "Which term did the message have, and which the node?",
-          "All four handlers of messages need the same first check, those of replies too.",
+          "A node that sees a higher term adopts it and becomes a follower. It rejects messages"
+              + " from lower terms, and its term never decreases.",
+          "What was the term of the message, and what was the term of the node?",
+          "All four message handlers must start with the same term check, including the two for"
+              + " replies.",
           "Raft paper, section 5.1; figure 2, rules for all servers.");
 
   public static final Rule DURABLE =
       new Rule(
           "Durable Before Sent",
-          "Term, vote and entries are on disk before a message relies on them.",
+          "The term, the vote and log entries must be on disk before a node sends a message that"
+              + " relies on them.",
           "If the power failed right after this message, what would the node remember?",
           "Compare each change of the term or the vote with your calls of save, and their order.",
           "Raft paper, figure 2, persistent state.");
@@ -49,24 +55,30 @@ public final class RaftRules {
       new Rule(
           "Election Restriction",
           "A node votes only for a candidate whose log is at least as up to date as its own.",
-          "Which is newer: a long log of old terms, or a short one that ends in a later term?",
-          "onRequestVote compares two pairs of numbers. Which of the two decides first?",
+          "Which log is more up to date: a long log with old terms, or a short log that ends in a"
+              + " later term?",
+          "onRequestVote must compare both the last terms and the last indexes. Which comparison"
+              + " comes first?",
           "Raft paper, section 5.4.1, its last paragraph.");
 
   public static final Rule LOG_MATCHING =
       new Rule(
           "Log Matching",
-          "Two logs with the same term at one index are equal up to that index.",
+          "If two logs have the same term at an index, they are identical up to that index.",
           "What did the follower have at prevLogIndex, and what did the leader have?",
-          "onAppendEntries: what is checked before an entry is taken, and what on a conflict?",
+          "In onAppendEntries, what do you check before you accept an entry, and what do you do on"
+              + " a conflict?",
           "Raft paper, section 5.3; figure 2, AppendEntries RPC, steps 2 to 4.");
 
   public static final Rule ACKNOWLEDGED =
       new Rule(
           "Honest Acknowledgement",
-          "A follower acknowledges only entries that match the leader's, and keeps them.",
-          "How much of the follower's log has this request proven? Could it be an old request?",
-          "onAppendEntries: look at the index in your reply, and at when you truncate.",
+          "A follower acknowledges only entries that match the leader's log, and then keeps those"
+              + " entries.",
+          "How much of the follower's log has this request proven to match? Could it be a delayed,"
+              + " old request?",
+          "In onAppendEntries, check the index in your reply, and the condition under which you"
+              + " truncate the log.",
           "Raft paper, figure 2, AppendEntries RPC, step 3: only a conflict removes entries.");
 
   public static final Rule APPEND_ONLY =
@@ -88,15 +100,17 @@ public final class RaftRules {
   public static final Rule COMMIT =
       new Rule(
           "Commit Needs a Majority",
-          "An entry is committed when a majority has it on disk, and not before.",
-          "Which nodes had this entry? Why did your node believe that more had it?",
-          "Leader: which replies change matchIndex, and when is it reset? Follower: up to where?",
+          "An entry is committed only after a majority of nodes has it on disk.",
+          "Which nodes had this entry? Why did your node believe that more nodes had it?",
+          "On the leader, check which replies change matchIndex and when you reset it. On a"
+              + " follower, check how far you commit.",
           "Raft paper, figure 2: the leader's last rule, and AppendEntries RPC, step 5.");
 
   public static final Rule OWN_TERM =
       new Rule(
           "Commit in Own Term",
-          "A leader counts copies only for entries of its own term. Older ones follow with them.",
+          "A leader commits by counting replicas only for entries of its own term. Older entries"
+              + " are committed indirectly, along with them.",
           "A majority has this entry. Could a node without it still win an election?",
           "Where you advance the commit index, look at the term of the entry.",
           "Raft paper, section 5.4.2 and figure 8.");
@@ -105,40 +119,45 @@ public final class RaftRules {
       new Rule(
           "State Machine Safety",
           "No two nodes commit different entries at one index.",
-          "Had the leader's request proven that this entry matches its own?",
-          "onAppendEntries: the follower's log may go on beyond what the request covers.",
+          "Had the leader's request proven that this entry matches the leader's log?",
+          "In onAppendEntries, remember that the follower's log may extend beyond the entries in"
+              + " the request.",
           "Raft paper, figure 2, AppendEntries RPC, step 5; section 5.4.3.");
 
   public static final Rule FRESH_READS =
       new Rule(
           "Fresh Reads",
           "A read sees every entry that was committed before the read began.",
-          "How did the node know that it still leads, and how far the log is committed?",
-          "Look at status(): does it say LEADER only while the node leads that term?",
+          "How did the node know that it was still the leader, and how much of the log was"
+              + " committed?",
+          "Look at status(). Does it return LEADER only while the node is the leader of that term?",
           "Raft paper, section 8.");
 
   public static final Rule LEADER_ELECTED =
       new Rule(
           "A Leader Is Elected",
-          "Where a majority can talk, a leader is soon elected, and all follow it.",
-          "Does every node that needs a timeout get one? Do all get it at the same moment?",
+          "If a majority of nodes can communicate, they soon elect a leader and follow it.",
+          "Is the election timer running on every node that needs it? Do all timers expire at the"
+              + " same moment?",
           "Look at each call of resetElectionTimer, and at a leader that becomes a follower.",
           "Raft paper, section 5.2, the paragraphs on split votes and random timeouts.");
 
   public static final Rule PROGRESS =
       new Rule(
           "Commands Are Committed",
-          "Where all nodes can talk, a command is soon committed on all of them.",
-          "Which node is behind? What does the leader send it, and what does it answer?",
-          "Follow nextIndex through a refusal and a success. Who hears of the commit index?",
+          "If all nodes can communicate, a command is soon committed on all of them.",
+          "Which node is behind? What does the leader send to it, and what does it reply?",
+          "Follow nextIndex through a rejected and a successful request. Do the followers learn the"
+              + " commit index?",
           "Raft paper, section 5.3; figure 2, rules for leaders.");
 
   public static final Rule NO_STORM =
       new Rule(
           "No Message Storm",
-          "Messages die down when there is nothing new to say.",
-          "Which reply causes a request, whose reply causes another?",
-          "onAppendReply: a repeated reply brings no news. Does it make you send?",
+          "Nodes must not keep exchanging messages that carry no new information.",
+          "Which reply triggers a request whose reply triggers yet another request?",
+          "In onAppendReply, a duplicate reply carries no new information. Do you send a request in"
+              + " response?",
           "Raft paper, section 5.3.");
 
   private RaftRules() {}

@@ -28,25 +28,31 @@ final class AggregateWeek {
   private static final Rule DECISION =
       new Rule(
           "Rules of the Show",
-          "A command causes the events that the Javadoc of ShowCommand names, or is refused.",
-          "Which facts of the past does this decision need? Does your state have them?",
-          "decide reads the state, and evolve must have put it there, for every kind of event.",
+          "A command either produces the events described in the Javadoc of ShowCommand, or is"
+              + " rejected.",
+          "Which facts from the past does this decision need? Does your state contain them?",
+          "decide can use only what evolve has stored in the state. Check evolve for every event"
+              + " type.",
           "The Javadoc of this command in ShowCommand.");
 
   private static final Rule PURE =
       new Rule(
           "States Don't Change",
-          "evolve returns a new state, and decide changes none. An old state stays as it was.",
-          "A snapshot, or a writer that lost a race, holds an old state. Who else holds its parts?",
-          "evolve: copy a collection before you change it. Keep no fields in the decider.",
+          "States are immutable: evolve returns a new state, and neither evolve nor decide modifies"
+              + " an existing state.",
+          "A snapshot, or a writer that lost a race, may still hold an old state. Does that state"
+              + " share a collection with a newer state?",
+          "In evolve, copy a collection before you change it. Don't keep state in the decider's"
+              + " fields.",
           SOURCE);
 
   private static final Rule FACTS =
       new Rule(
           "Events Are Facts",
-          "evolve takes every event, even one that today's rules would not allow.",
-          "The event was stored years ago. What could a refusal change now?",
-          "Checks belong in decide, and none in evolve.",
+          "evolve must accept every stored event, even an event that today's rules would not"
+              + " allow.",
+          "The event was stored years ago. What would rejecting it achieve now?",
+          "Validate in decide, never in evolve.",
           SOURCE);
 
   private record Action(ShowCommand command, int lookBack) {}
@@ -70,7 +76,7 @@ final class AggregateWeek {
       try {
         states.add(decider.evolve(states.getLast(), event));
       } catch (Refused e) {
-        throw new Violation(FACTS, "evolve refused " + event + ": " + e.getMessage());
+        throw new Violation(FACTS, "evolve rejected " + event + ": " + e.getMessage());
       }
     }
 
@@ -84,7 +90,7 @@ final class AggregateWeek {
       }
       if (story.isRecording()) {
         String old = events < stream.size() ? " on the old state after " + events + " events" : "";
-        story.add("%s%s gives %s", command, old, words(actual));
+        story.add("%s%s returns %s", command, old, words(actual));
       }
       Optional<List<ShowEvent>> right = new Hall(stream.subList(0, events)).outcome(command);
       if (!right.equals(actual)) {
@@ -101,7 +107,7 @@ final class AggregateWeek {
     }
 
     private static String words(Optional<List<ShowEvent>> outcome) {
-      return outcome.map(String::valueOf).orElse("a refusal");
+      return outcome.map(String::valueOf).orElse("a rejection");
     }
   }
 
@@ -114,7 +120,7 @@ final class AggregateWeek {
         "MyShow",
         3,
         List.of(
-            example("open", "opens once", new Open(0), new Open(5), new Open(5)),
+            example("open", "opens the sale only once", new Open(0), new Open(5), new Open(5)),
             example(
                 "reserve",
                 "never sells a seat twice",
@@ -127,7 +133,7 @@ final class AggregateWeek {
                 new Reserve("bob", 2)),
             example(
                 "cancel",
-                "frees seats, and resizes",
+                "cancels reservations and resizes the show",
                 new Open(5),
                 new Reserve("ann", 4),
                 new Cancel("bob"),
@@ -139,7 +145,7 @@ final class AggregateWeek {
                 new Reserve("bob", 4)),
             example(
                 "retries",
-                "takes a repeated command once",
+                "ignores a retried command",
                 new Open(2),
                 new Reserve("ann", 2),
                 new Reserve("ann", 2),
@@ -148,8 +154,9 @@ final class AggregateWeek {
                 new Cancel("ann"),
                 new Reserve("ann", 2)),
             Step.story("race", "lets one of two writers win", AggregateWeek::race),
-            Step.story("old-events", "reads what older rules wrote", AggregateWeek::oldEvents),
-            Step.seeds("box-office", "keeps its rules in any order", AggregateWeek::seeds)));
+            Step.story(
+                "old-events", "accepts events written under older rules", AggregateWeek::oldEvents),
+            Step.seeds("box-office", "handles commands in any order", AggregateWeek::seeds)));
   }
 
   private static Step example(String name, String goal, ShowCommand... commands) {

@@ -66,7 +66,7 @@ final class Bench {
     long term = view().term();
     voteReply(2, term, true);
     voteReply(3, term, true);
-    RaftRules.MAJORITY.expect("the role after three votes of five", Role.LEADER, view().role());
+    RaftRules.MAJORITY.expect("the role after three of five votes", Role.LEADER, view().role());
   }
 
   View view() {
@@ -111,7 +111,7 @@ final class Bench {
     cluster.deliver(from, 1, request);
     T reply = sent(answer).get(from);
     if (reply == null) {
-      throw new Violation(RaftRules.TERMS, "the reply has a term before the one that was saved");
+      throw new Violation(RaftRules.TERMS, "the term of the reply is lower than the saved term");
     }
     return reply;
   }

@@ -32,25 +32,32 @@ final class ElectionWeeks {
   private static final Rule STAND =
       new Rule(
           "Stand for Election",
-          "After a timeout a node enters the next term as a candidate, and asks all others.",
+          "After an election timeout, a node increments its term, becomes a candidate, and requests"
+              + " votes from all other nodes.",
           "What are the four things that a node does when it becomes a candidate?",
-          "onElectionTimeout: node.peers() has the others, and node.send takes a RequestVote.",
+          "In onElectionTimeout, use node.peers() to find the other nodes, and node.send to send"
+              + " each a RequestVote.",
           "Raft paper, figure 2, rules for candidates.");
 
   private static final Rule HEARTBEATS =
       new Rule(
           "Heartbeats",
-          "A leader keeps sending AppendEntries, and whoever gets one follows it and waits.",
-          "How does a follower know that there is a leader, and that it is still alive?",
-          "onHeartbeatTimer sends. onAppendEntries changes the role, the leader and the timer.",
-          "Raft paper, section 5.2, its first paragraph and the one on a candidate that waits.");
+          "A leader sends AppendEntries regularly. A node that receives it follows that leader and"
+              + " does not start an election.",
+          "How does a follower know that there is a leader, and that the leader is still alive?",
+          "Send heartbeats in onHeartbeatTimer. In onAppendEntries, update the role, the leader and"
+              + " the election timer.",
+          "Raft paper, section 5.2: the first paragraph, and the paragraph on a candidate that is"
+              + " waiting for votes.");
 
   private static final Rule TIMER =
       new Rule(
           "Election Timer",
-          "The timer starts anew when a node stands, grants a vote or hears its leader.",
-          "A candidate that can't win keeps asking. When does the node that could win stand?",
-          "Look at each call of resetElectionTimer: does a refused request reach one?",
+          "A node resets its election timer when it starts an election, grants a vote, or hears"
+              + " from its leader.",
+          "A candidate that can't win keeps requesting votes. When does a node that could win get"
+              + " to start an election?",
+          "Look at each call of resetElectionTimer. Can a rejected request reach any of them?",
           "Raft paper, figure 2, rules for followers.");
 
   private static final List<Kind> NETWORK =
@@ -65,14 +72,18 @@ final class ElectionWeeks {
         "MyRaft",
         4,
         List.of(
-            Step.example("stand", "stands for election after a timeout", ElectionWeeks::stand),
-            Step.example("vote", "gives one vote in a term", ElectionWeeks::vote),
-            Step.example("count", "leads with a majority", ElectionWeeks::count),
-            Step.example("heartbeat", "sends and follows heartbeats", ElectionWeeks::heartbeat),
-            Step.example("terms", "steps down for a later term", ElectionWeeks::terms),
-            Step.story("split-vote", "elects one leader, and keeps it", ElectionWeeks::splitVote),
-            Step.story("failover", "replaces a leader that is cut off", ElectionWeeks::failover),
-            Step.seeds("bad-network", "stays safe on a bad network", ElectionWeeks::badNetwork)));
+            Step.example("stand", "starts an election after a timeout", ElectionWeeks::stand),
+            Step.example("vote", "grants one vote per term", ElectionWeeks::vote),
+            Step.example("count", "becomes the leader with a majority", ElectionWeeks::count),
+            Step.example("heartbeat", "sends and handles heartbeats", ElectionWeeks::heartbeat),
+            Step.example("terms", "steps down when it sees a higher term", ElectionWeeks::terms),
+            Step.story(
+                "split-vote",
+                "resolves a split vote and keeps the leader",
+                ElectionWeeks::splitVote),
+            Step.story("failover", "replaces a partitioned leader", ElectionWeeks::failover),
+            Step.seeds(
+                "bad-network", "stays safe on an unreliable network", ElectionWeeks::badNetwork)));
   }
 
   static Week second() {
@@ -82,10 +93,12 @@ final class ElectionWeeks {
         "MyRaft",
         4,
         List.of(
-            Step.example("remember", "keeps term and vote in a crash", ElectionWeeks::remember),
-            Step.example("up-to-date", "votes for no stale log", ElectionWeeks::upToDate),
-            Step.example("timer", "resets its timer only for a reason", ElectionWeeks::timer),
-            Step.story("slow-disk", "saves before it sends", ElectionWeeks::slowDisk),
+            Step.example(
+                "remember", "keeps its term and vote across a crash", ElectionWeeks::remember),
+            Step.example(
+                "up-to-date", "rejects candidates with stale logs", ElectionWeeks::upToDate),
+            Step.example("timer", "resets its timer only when it should", ElectionWeeks::timer),
+            Step.story("slow-disk", "saves its state before it sends", ElectionWeeks::slowDisk),
             Step.seeds("crashes", "stays safe when nodes crash", ElectionWeeks::crashes)));
   }
 
@@ -111,8 +124,10 @@ final class ElectionWeeks {
     Message.VoteResponse first = bench.requestVote(2, 1, 0, 0);
     ONE_VOTE.expect("a vote for the first candidate", true, first.granted());
     TERMS.expect("the term of the reply", 1L, first.term());
-    ONE_VOTE.expect("a vote for a second one", false, bench.requestVote(3, 1, 0, 0).granted());
-    ONE_VOTE.expect("a vote for the first again", true, bench.requestVote(2, 1, 0, 0).granted());
+    ONE_VOTE.expect(
+        "a vote for a second candidate", false, bench.requestVote(3, 1, 0, 0).granted());
+    ONE_VOTE.expect(
+        "a repeated vote for the first candidate", true, bench.requestVote(2, 1, 0, 0).granted());
     ONE_VOTE.expect("a vote in a new term", true, bench.requestVote(3, 2, 0, 0).granted());
     Message.VoteResponse late = bench.requestVote(3, 1, 0, 0);
     TERMS.expect("a vote in an earlier term", false, late.granted());
@@ -120,7 +135,7 @@ final class ElectionWeeks {
 
     bench = Bench.candidate(attempt, 1);
     ONE_VOTE.expect(
-        "a candidate's vote for a rival", false, bench.requestVote(2, 1, 0, 0).granted());
+        "a candidate's vote for another candidate", false, bench.requestVote(2, 1, 0, 0).granted());
   }
 
   private static void count(Attempt attempt) {
@@ -182,7 +197,8 @@ final class ElectionWeeks {
       message.accept(bench);
       bench.expectState(TERMS, Role.FOLLOWER, 5);
       TERMS.require(
-          !new NodeId(1).equals(bench.view().leader()), "its status still names itself as leader");
+          !new NodeId(1).equals(bench.view().leader()),
+          "the node's status still names it as the leader");
       bench = Bench.candidate(attempt, 2);
       message.accept(bench);
       bench.expectState(TERMS, Role.FOLLOWER, 5);
@@ -199,8 +215,8 @@ final class ElectionWeeks {
     long term = cluster.view(leader).term();
     int elected = cluster.now();
     boolean changed = cluster.runUntil(2000, () -> !cluster.all(view -> view.term() == term));
-    HEARTBEATS.require(!changed, "nothing has failed, and yet there is a new election");
-    attempt.note("a leader after %d ms", elected);
+    HEARTBEATS.require(!changed, "a new election started although nothing failed");
+    attempt.note("leader elected after %d ms", elected);
   }
 
   private static void failover(Attempt attempt) {
@@ -224,7 +240,7 @@ final class ElectionWeeks {
     cluster.links().separate(last);
     LEADER_ELECTED.require(
         cluster.runUntil(5000, () -> cluster.view(last).role() == Role.CANDIDATE),
-        "n%d has stepped down, hears no leader for 5 s, and never stands again",
+        "n%d stepped down and heard from no leader for 5 s, but never started an election",
         last);
   }
 
@@ -239,17 +255,19 @@ final class ElectionWeeks {
 
   private static void remember(Attempt attempt) {
     Bench bench = Bench.follower(attempt, 3);
-    TERMS.expect("the term after a start", 3L, bench.view().term());
+    TERMS.expect("the term after startup", 3L, bench.view().term());
     bench.requestVote(2, 3, 0, 0);
-    DURABLE.expect("the disk", new HardState(3, new NodeId(2)), bench.cluster.stored(1));
+    DURABLE.expect(
+        "the saved term and vote", new HardState(3, new NodeId(2)), bench.cluster.stored(1));
     bench.cluster.crash(1);
     bench.cluster.start(1);
     bench.expectState(TERMS, Role.FOLLOWER, 3);
     ONE_VOTE.expect("a second vote in term 3", false, bench.requestVote(3, 3, 0, 0).granted());
     bench.heartbeat(4, 7);
-    DURABLE.expect("the term on the disk", 7L, bench.cluster.stored(1).term());
+    DURABLE.expect("the saved term", 7L, bench.cluster.stored(1).term());
     bench.cluster.timeOut(1);
-    DURABLE.expect("the disk", new HardState(8, new NodeId(1)), bench.cluster.stored(1));
+    DURABLE.expect(
+        "the saved term and vote", new HardState(8, new NodeId(1)), bench.cluster.stored(1));
   }
 
   /** The candidate has the leader's log of figure 7; the voters have the logs (a) to (f). */
@@ -280,13 +298,15 @@ final class ElectionWeeks {
       pestered.heartbeat(3, 1);
       stood = pestered.cluster.runUntil(50, () -> pestered.view().role() == Role.CANDIDATE);
     }
-    TIMER.require(stood, "for 2 s it hears only requests that it refuses, and never stands");
+    TIMER.require(
+        stood,
+        "the node received only requests that it rejected for 2 s, but never started an election");
 
     Bench voter = Bench.impatient(attempt, 2);
     for (long term = 3; term < 23; term++) {
       voter.requestVote(2, term, 0, 0);
       boolean early = voter.cluster.runUntil(50, () -> voter.view().role() == Role.CANDIDATE);
-      TIMER.require(!early, "it stands within 50 ms of giving its vote");
+      TIMER.require(!early, "the node started an election within 50 ms of granting its vote");
     }
   }
 

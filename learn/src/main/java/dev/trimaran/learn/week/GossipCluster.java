@@ -29,33 +29,38 @@ final class GossipCluster {
   static final Rule NEWER_WINS =
       new Rule(
           "Newer Rumour Wins",
-          "A later incarnation wins; within one, DEAD beats SUSPECT, and SUSPECT beats ALIVE.",
-          "An ALIVE that was sent before the suspicion arrives after it. How can you tell?",
-          "Let one method decide between two rumours, and let every change go through it.",
+          "A higher incarnation wins. Within one incarnation, DEAD overrides SUSPECT, and SUSPECT"
+              + " overrides ALIVE.",
+          "An ALIVE rumour that was sent before the suspicion may arrive after it. How can you tell"
+              + " that it is outdated?",
+          "Write one method that chooses between two rumours, and use it for every update.",
           "SWIM paper, section 4.2, the order of preference.");
 
   static final Rule REFUTE =
       new Rule(
           "Refutation",
-          "A member denies a rumour of its death by a later incarnation. Nobody else raises it.",
-          "Which rumour would beat the one that this member has heard about itself?",
-          "onMessage: a rumour about node.self() is a case of its own.",
+          "A member refutes a rumour of its own failure by increasing its incarnation. No other"
+              + " member may increase it.",
+          "Which rumour would override the rumour that this member has heard about itself?",
+          "In onMessage, handle a rumour about node.self() as a special case.",
           "SWIM paper, section 4.2, incarnation numbers.");
 
   static final Rule NO_FALSE_DEATH =
       new Rule(
           "No False Death",
-          "A lost message or a short pause kills nobody.",
-          "How long was the member a suspect? Could it have heard of it, and answered?",
-          "onPeriod: count suspicionPeriods() from the moment that this suspicion began.",
+          "A lost message or a short pause must not get a live member declared dead.",
+          "How long was the member suspected? Did it have time to learn of the suspicion and refute"
+              + " it?",
+          "In onPeriod, count suspicionPeriods() from the start of the current suspicion.",
           "SWIM paper, section 4.2.");
 
   static final Rule LOAD =
       new Rule(
           "Constant Load",
-          "A member sends a few messages in a period, however large the group is.",
-          "How many members must one member ping in a period? When does it need relays?",
-          "onPeriod pings one. onAckTimeout asks up to three, and only if no ack has come.",
+          "A member sends only a few messages per period, regardless of the size of the group.",
+          "How many members must a member ping in each period? When does it need relays?",
+          "onPeriod pings one member. onAckTimeout asks up to three relays, and only if no ack has"
+              + " arrived.",
           "SWIM paper, section 3.1.");
 
   private static final int MAX_MESSAGES_A_MEMBER = 200;
@@ -124,7 +129,7 @@ final class GossipCluster {
 
     @Override
     public void send(String to, Probe probe) {
-      Checks.argument(peers.contains(to), "send to a member that is not among peers()");
+      Checks.argument(peers.contains(to), "cannot send to a member that is not in peers()");
       if (++messages > MAX_MESSAGES_A_MEMBER * names.size() * (period + 1)) {
         throw new Violation(LOAD, messages + " messages in " + (period + 1) + " periods");
       }
@@ -167,7 +172,7 @@ final class GossipCluster {
 
   void pause(int member, int periods) {
     silentUntil[member] = Math.max(silentUntil[member], period + 1 + periods);
-    tell(names.get(member) + " is frozen for " + periods + " periods");
+    tell(names.get(member) + " is paused for " + periods + " periods");
   }
 
   /** Separates the first members from the others; 0 heals the network. */
@@ -178,7 +183,10 @@ final class GossipCluster {
       }
     }
     mayDeclareLivingDead |= first > 0;
-    tell(first == 0 ? "the network is whole" : names.subList(0, first) + " are cut off");
+    tell(
+        first == 0
+            ? "the network heals"
+            : names.subList(0, first) + " are partitioned from the others");
   }
 
   void runPeriod() {
@@ -248,7 +256,7 @@ final class GossipCluster {
             name
                 + " believes "
                 + now
-                + (source < 0 ? "" : ", after a message of m" + (source + 1)));
+                + (source < 0 ? "" : ", after a message from m" + (source + 1)));
       }
       beliefs[member][other] = requireNonNull(now, "about returned null");
       NEWER_WINS.require(
@@ -268,7 +276,7 @@ final class GossipCluster {
           now);
       NO_FALSE_DEATH.require(
           now.health() != Health.DEAD || isCrashed(other) || mayDeclareLivingDead,
-          "%s believes %s, who lives",
+          "%s believes %s, but that member is alive",
           name,
           now);
     }

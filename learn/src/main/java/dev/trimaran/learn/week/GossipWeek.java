@@ -28,26 +28,34 @@ final class GossipWeek {
   private static final Rule PROBES =
       new Rule(
           "Probe Path",
-          "A ping gets an ack. A relay passes a request on as a ping, and the ack back.",
+          "The target answers a ping with an ack. A relay forwards a ping request as a ping, and"
+              + " forwards the ack to the prober.",
           "Is this member the prober, the target, or a relay between them?",
-          "onMessage: the picture in the Javadoc of Probe has all four arrows.",
+          "Compare onMessage with the diagram in the Javadoc of Probe, which shows all four"
+              + " messages.",
           "SWIM paper, section 3.1 and figure 1.");
 
   private static final Rule INDIRECT =
       new Rule(
           "Second Opinion",
-          "A member that others can reach is no suspect.",
-          "Your ping got no ack. Whose fault can that be, and who could tell?",
-          "onAckTimeout sends PING_REQUEST. Suspect only when the period has ended without an ack.",
+          "A member must not be suspected while other members can reach it.",
+          "Your ping got no ack. Did the target fail, or only the link to it? Which members could"
+              + " find out?",
+          "Send PING_REQUEST in onAckTimeout. Suspect a member only if the period ends without an"
+              + " ack.",
           "SWIM paper, section 3.1.");
 
   private static final Rule TRUTH =
       new Rule(
           "All Learn the Truth",
-          "Once the faults end, every member soon knows who lives and who is dead.",
-          "Who still believes something wrong? Which message could correct it, and who sends that?",
-          "onPeriod: who gets suspected, who is declared dead, and is a dead one ever pinged?",
-          "SWIM paper, sections 4.1 and 4.3. For the dead that live, see the lesson.");
+          "Once the faults stop, every member soon knows which members are alive and which are"
+              + " dead.",
+          "Which member still has a wrong belief? Which message could correct it, and who would"
+              + " send that message?",
+          "In onPeriod, check which members you suspect, which you declare dead, and whether you"
+              + " ever ping a dead member.",
+          "SWIM paper, sections 4.1 and 4.3. The lesson covers members that were wrongly declared"
+              + " dead.");
 
   private static final int FAULT_PERIODS = 20;
   private static final int PATIENCE_PERIODS = 300;
@@ -71,14 +79,14 @@ final class GossipWeek {
         5,
         List.of(
             Step.example("ack", "answers a ping", GossipWeek::ack),
-            Step.example("relay", "relays for others", GossipWeek::relay),
+            Step.example("relay", "relays probes for other members", GossipWeek::relay),
             Step.example("merge", "keeps the newer rumour", GossipWeek::merge),
-            Step.example("refute", "denies its own death", GossipWeek::refute),
-            Step.story("crash", "finds a dead member", GossipWeek::crash),
-            Step.story("bad-link", "asks for a second opinion", GossipWeek::badLink),
-            Step.story("pause", "lets a suspect answer", GossipWeek::pause),
-            Step.story("partition", "reunites two halves", GossipWeek::partition),
-            Step.seeds("rumours", "finds the truth under faults", GossipWeek::seeds)));
+            Step.example("refute", "refutes rumours of its own failure", GossipWeek::refute),
+            Step.story("crash", "detects a crashed member", GossipWeek::crash),
+            Step.story("bad-link", "probes indirectly when a link fails", GossipWeek::badLink),
+            Step.story("pause", "gives a suspect time to respond", GossipWeek::pause),
+            Step.story("partition", "recovers from a network partition", GossipWeek::partition),
+            Step.seeds("rumours", "converges under random faults", GossipWeek::seeds)));
   }
 
   private static GossipCluster cluster(Attempt attempt, int size) {
@@ -166,7 +174,8 @@ final class GossipWeek {
           "the ack of m1 does not carry %s",
           own);
       whisper(cluster, rumour);
-      REFUTE.expect("m1 after the same old rumour", own, cluster.member(0).about("m1"));
+      REFUTE.expect(
+          "m1's belief after it hears the old rumour again", own, cluster.member(0).about("m1"));
     }
   }
 
@@ -175,7 +184,7 @@ final class GossipWeek {
     cluster.runUntil(PATIENCE_PERIODS, () -> cluster.error().isEmpty());
     TRUTH.require(
         cluster.error().isEmpty(),
-        "after %d calm periods %s",
+        "after %d periods without faults, %s",
         PATIENCE_PERIODS,
         cluster.error().orElse(""));
     return cluster.period - start;
@@ -187,11 +196,11 @@ final class GossipWeek {
       GossipCluster cluster = cluster(attempt, size);
       cluster.runUntil(5, () -> false);
       double load = cluster.messages / (5.0 * size);
-      LOAD.require(load <= 4, "%.1f messages a member and period, though nothing fails", load);
+      LOAD.require(load <= 4, "%.1f messages per member and period, although nothing failed", load);
       cluster.crash(2);
       times.add(awaitTruth(cluster) + " periods with " + size);
     }
-    attempt.note("all know after %s members", String.join(", ", times));
+    attempt.note("detected by all after %s members", String.join(", ", times));
   }
 
   private static void badLink(Attempt attempt) {
@@ -213,8 +222,8 @@ final class GossipWeek {
     }
     long denials = cluster.member(3).about("m4").incarnation();
     NO_FALSE_DEATH.require(
-        denials > 0, "m4 was frozen twelve times, and never had to deny anything");
-    attempt.note("m4 denied %d suspicions", denials);
+        denials > 0, "m4 was paused twelve times, but never had to refute a suspicion");
+    attempt.note("m4 refuted %d suspicions", denials);
   }
 
   private static void partition(Attempt attempt) {
@@ -223,7 +232,7 @@ final class GossipWeek {
     cluster.runUntil(60, () -> false);
     TRUTH.expect("m5, as m1 sees it", Health.DEAD, cluster.member(0).about("m5").health());
     cluster.separate(0);
-    attempt.note("one group again after %d periods", awaitTruth(cluster));
+    attempt.note("converged after %d periods", awaitTruth(cluster));
   }
 
   private static void seeds(Attempt attempt) {

@@ -6,6 +6,6 @@ final class Outage extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   Outage() {
-    super("an outage", null, false, false);
+    super("simulated outage", null, false, false);
   }
 }

@@ -19,30 +19,35 @@ import java.util.stream.Stream;
 /** Week 11: a projection. */
 final class ProjectionWeek {
 
-  private static final String SOURCE = "docs/internals/toolkit.md, \"Projections\".";
+  private static final String SOURCE = "docs/internals/toolkit.md, on projections.";
 
   private static final Rule FOLD =
       new Rule(
           "Table Equals Fold",
-          "The table shows exactly the events up to the checkpoint.",
-          "Which number does this event change, and by how much? Does the event alone say?",
-          "handle: Resized has the new size, not the difference. You may keep more tables.",
-          "docs/events/read-models.md, \"In SQL alone\".");
+          "The table reflects exactly the events up to the checkpoint.",
+          "Which number does this event change, and by how much? Does the event alone tell you?",
+          "In handle, note that Resized carries the new size, not the difference. You may use"
+              + " additional tables.",
+          "docs/events/read-models.md, on projections into SQL tables.");
 
   private static final Rule ONCE =
       new Rule(
           "Each Event Once",
-          "Only the event after the checkpoint changes the tables, and it moves the checkpoint.",
-          "Delivery is at least once. How do you tell an event that is due from any other?",
-          "handle: compare the position with the checkpoint, for too early and too late.",
+          "Only the event that directly follows the checkpoint changes the tables, and it advances"
+              + " the checkpoint.",
+          "Events are delivered at least once. How can you tell the next event from a duplicate or"
+              + " an early event?",
+          "In handle, compare the position with the checkpoint. An event can be too early or too"
+              + " late.",
           SOURCE);
 
   private static final Rule TOGETHER =
       new Rule(
           "Checkpoint With the Data",
-          "Rows and checkpoint agree after an outage at any moment.",
-          "The process dies between two commits, or a commit fails. What is true then?",
-          "handle: count your commits. Is there a field that runs ahead of the database?",
+          "The rows and the checkpoint must stay consistent, no matter when an outage occurs.",
+          "What does the database contain if the process crashes between two commits, or if a"
+              + " commit fails?",
+          "Count the commits in handle. Does any of your fields get ahead of the database?",
           SOURCE);
 
   private enum Kind {
@@ -101,7 +106,7 @@ final class ProjectionWeek {
       }
       database.failing(commit, kind == Kind.CRASH_AFTER, () -> handle(before + 1));
       if (kind != Kind.AWAY) {
-        story.add("the process crashes, and starts again");
+        story.add("the process crashes and restarts");
         projection = factory.apply(database);
       }
       long now = projection.checkpoint();
@@ -120,7 +125,7 @@ final class ProjectionWeek {
         }
       }
       rule.expect(
-          "the table free at checkpoint " + checkpoint,
+          "the table \"free\" at checkpoint " + checkpoint,
           right,
           database.tables.getOrDefault("free", Map.of()));
     }
@@ -136,10 +141,11 @@ final class ProjectionWeek {
         3,
         List.of(
             Step.example("opened", "writes its first row", attempt -> run(attempt).deliver(0)),
-            Step.example("fold", "follows all kinds of events", attempt -> run(attempt).finish()),
-            Step.example("repeats", "takes each event once", ProjectionWeek::repeats),
-            Step.story("outages", "survives an outage in every commit", ProjectionWeek::outages),
-            Step.seeds("at-least-once", "always equals the fold", ProjectionWeek::seeds)));
+            Step.example("fold", "handles every event type", attempt -> run(attempt).finish()),
+            Step.example("repeats", "applies each event exactly once", ProjectionWeek::repeats),
+            Step.story("outages", "survives an outage during any commit", ProjectionWeek::outages),
+            Step.seeds(
+                "at-least-once", "stays correct under random faults", ProjectionWeek::seeds)));
   }
 
   private static Run run(Attempt attempt) {

@@ -26,33 +26,41 @@ final class QuorumWeek {
   private static final Rule WRITE_QUORUM =
       new Rule(
           "Write Quorum",
-          "A put goes to all three replicas, and succeeds exactly when two confirm it.",
-          "How many replicas have confirmed? Was each of them asked?",
-          "put: count what write returns, and don't stop at the first failure or at two.",
+          "A put is sent to all three replicas, and succeeds if and only if at least two"
+              + " acknowledge it.",
+          "How many replicas acknowledged the write? Did you send it to all of them?",
+          "In put, count the calls of write that return true. Don't stop at the first failure, or"
+              + " after two successes.",
           "Dynamo paper, section 4.5.");
 
   private static final Rule READ_QUORUM =
       new Rule(
           "Read Quorum",
-          "A get succeeds exactly when two replicas answer, and returns their newest value.",
-          "Two have the write, and two answer the read. Why is one of them in both groups?",
-          "get: a replica without a value has answered too. The first answer need not be the newest.",
+          "A get succeeds if and only if at least two replicas respond, and returns the newest of"
+              + " their values.",
+          "Two replicas have the write, and two respond to the read. Why must one replica be in"
+              + " both groups?",
+          "In get, a replica that has no value still counts as a response. The first response may"
+              + " not be the newest.",
           "Dynamo paper, section 4.5: R + W > N.");
 
   private static final Rule READ_REPAIR =
       new Rule(
           "Read Repair",
-          "A get writes its result to each replica that answered with an older value, and no other.",
-          "The read has seen that a replica is behind. Who else will ever notice?",
-          "get: keep each replica's answer until you know the newest.",
+          "A get writes its result to each replica that responded with an older value, and to no"
+              + " other replica.",
+          "The read has found that a replica is stale. If the read does not repair it, what will?",
+          "In get, keep each replica's response until you know the newest value.",
           "Dynamo paper, section 5, on read repair.");
 
   private static final Rule HINTS =
       new Rule(
           "Hinted Handoff",
-          "A write that a replica has missed is delivered later, and then forgotten.",
-          "What must you remember to deliver it? What if the replica is still away then?",
-          "put and handOff: two hints for one replica and key can come in any order.",
+          "The coordinator later delivers each write that a replica missed, and then discards its"
+              + " hint.",
+          "What must you store to deliver the write later? What if the replica is still unreachable"
+              + " then?",
+          "In put and handOff, two hints for the same replica and key can arrive in either order.",
           "Dynamo paper, section 4.6.");
 
   private static final List<String> NODES = List.of("a", "b", "c", "d");
@@ -97,7 +105,8 @@ final class QuorumWeek {
 
     @Override
     public boolean write(String node, String key, Versioned value) {
-      Checks.argument(of(key).contains(node), "write to a node that is no replica of the key");
+      Checks.argument(
+          of(key).contains(node), "cannot write to a node that is not a replica of the key");
       writes++;
       if (!away.contains(node) && value.isNewerThan(held(node, key))) {
         data.put(node + key, value);
@@ -107,7 +116,8 @@ final class QuorumWeek {
 
     @Override
     public Optional<Versioned> read(String node, String key) {
-      Checks.argument(of(key).contains(node), "read from a node that is no replica of the key");
+      Checks.argument(
+          of(key).contains(node), "cannot read from a node that is not a replica of the key");
       return away.contains(node) ? Optional.empty() : Optional.of(held(node, key));
     }
 
@@ -119,7 +129,8 @@ final class QuorumWeek {
       away.clear();
       unconfirming.clear();
       away.addAll(List.of(missing));
-      story.add("%s reaches all nodes%s", name, away.isEmpty() ? "" : " but " + List.of(missing));
+      story.add(
+          "%s can reach all nodes%s", name, away.isEmpty() ? "" : " except " + List.of(missing));
     }
 
     private List<String> reachable(String key) {
@@ -129,7 +140,7 @@ final class QuorumWeek {
     private void tell(String deed, Object result, String key) {
       if (story.isRecording()) {
         story.add(
-            "%s: %s gives %s  => %s",
+            "%s: %s returns %s  => %s",
             name, deed, result, of(key).stream().map(n -> n + " has " + held(n, key)).toList());
       }
     }
@@ -159,7 +170,7 @@ final class QuorumWeek {
       READ_QUORUM.expect("the result of get", newest, result);
       if (repairs && newest.isPresent()) {
         for (String node : reachable(key)) {
-          READ_REPAIR.expect("the value of " + node, newest.get(), held(node, key));
+          READ_REPAIR.expect("the value on " + node, newest.get(), held(node, key));
         }
         long behind = answers.stream().filter(newest.get()::isNewerThan).count();
         READ_REPAIR.expect("the number of writes", behind, (long) writes);
@@ -186,10 +197,13 @@ final class QuorumWeek {
         3,
         List.of(
             Step.example("put", "writes to a quorum", QuorumWeek::put),
-            Step.example("get", "reads the newest of a quorum", attempt -> get(attempt, false)),
-            Step.example("repair", "repairs what it reads", attempt -> get(attempt, true)),
+            Step.example(
+                "get", "reads the newest value from a quorum", attempt -> get(attempt, false)),
+            Step.example(
+                "repair", "repairs stale replicas on a read", attempt -> get(attempt, true)),
             Step.story("hints", "delivers missed writes", QuorumWeek::hints),
-            Step.story("lost-update", "shows what quorums don't give", QuorumWeek::lostUpdate),
+            Step.story(
+                "lost-update", "shows that quorums can lose an update", QuorumWeek::lostUpdate),
             Step.seeds("partitions", "converges after partitions", QuorumWeek::seeds)));
   }
 
@@ -236,7 +250,7 @@ final class QuorumWeek {
     side.handOff();
     HINTS.expect("x on c", "green", side.held("c", "x").value());
     HINTS.expect("y on c", "blue", side.held("c", "y").value());
-    HINTS.expect("writes of a second handOff", 0, side.handOff());
+    HINTS.expect("the number of writes in a second handOff", 0, side.handOff());
   }
 
   /** A right coordinator loses an increment here. That is the lesson. */
@@ -253,7 +267,7 @@ final class QuorumWeek {
     confirmed += q.put("x", String.valueOf(second + 1), 3) ? 1 : 0;
     p.reach();
     String counter = p.get("x", true).orElseThrow().value();
-    attempt.note("%d increments were confirmed, and the counter is %s", confirmed, counter);
+    attempt.note("%d increments were acknowledged, but the counter is %s", confirmed, counter);
   }
 
   private static void seeds(Attempt attempt) {
@@ -293,7 +307,7 @@ final class QuorumWeek {
         }
         case LOSE_CONFIRMATIONS -> {
           side.unconfirming.add(action.node());
-          story.add("confirmations from %s to %s are lost", action.node(), side.name);
+          story.add("acknowledgments from %s to %s are lost", action.node(), side.name);
         }
         case MEND -> side.reach();
       }
@@ -305,7 +319,8 @@ final class QuorumWeek {
     confirmed.forEach((key, value) -> {
       for (String node : sides.getFirst().of(key)) {
         Versioned held = sides.getFirst().held(node, key);
-        HINTS.require(!value.isNewerThan(held), "%s of %s is %s, not %s", key, node, held, value);
+        HINTS.require(
+            !value.isNewerThan(held), "%s on %s is %s instead of %s", key, node, held, value);
       }
     });
   }

@@ -68,7 +68,7 @@ final class RaftRuns {
     if (!cluster.runUntil(PATIENCE_MILLIS, () -> isLed(cluster))) {
       throw new Violation(
           RaftRules.LEADER_ELECTED,
-          "after 10 s without faults, the nodes don't follow one leader" + cluster.states());
+          "after 10 s without faults, the nodes still do not agree on a leader" + cluster.states());
     }
     return cluster.leader();
   }
@@ -109,7 +109,8 @@ final class RaftRuns {
     }
     throw new Violation(
         RaftRules.PROGRESS,
-        "after 10 s without faults, a command is not committed everywhere" + cluster.states());
+        "after 10 s without faults, a command is still not committed on every node"
+            + cluster.states());
   }
 
   /**

@@ -20,55 +20,61 @@ import java.util.stream.Stream;
 /** Week 12: eventual consistency, and a rebuild beside the table in use. */
 final class RebuildWeek {
 
-  private static final String SOURCE = "docs/internals/toolkit.md, \"Rebuilds\".";
+  private static final String SOURCE = "docs/internals/toolkit.md, on rebuilding a read model.";
   private static final String VOGELS = "W. Vogels, \"Eventually Consistent\": client-side models.";
 
   private static final Rule TRUE_ANSWER =
       new Rule(
           "True as of Its Position",
-          "An answer may be old, but it is the fold of the events up to its position.",
+          "An answer may be stale, but it must reflect exactly the events up to its position.",
           "Do the count and the position come from the same table, and from the same commit?",
-          "work: each table needs a checkpoint of its own, which is committed with its rows.",
+          "In work, each table needs its own checkpoint, which is committed together with its"
+              + " rows.",
           SOURCE);
 
   private static final Rule OWN_WRITES =
       new Rule(
           "Read Your Writes",
-          "A query gets no answer from before the position that it names.",
-          "A client has just reserved a seat. How does it avoid a table that lacks it?",
-          "query: compare atLeast with the checkpoint.",
+          "A query never returns an answer that is older than the position that it requests.",
+          "A client has just reserved a seat. How does it avoid reading a table that does not"
+              + " include that reservation?",
+          "In query, compare atLeast with the checkpoint.",
           VOGELS);
 
   private static final Rule MONOTONIC =
       new Rule(
           "Monotonic Reads",
-          "What could be read once can be read again: the position never falls.",
-          "Which table answers during a rebuild? How far is the new one when it takes over?",
-          "rebuild must leave the table in use alone. work swaps, in one commit, and not too early.",
+          "Answers never go back in time: their position never decreases.",
+          "Which table serves queries during a rebuild? How far has the new table got when it takes"
+              + " over?",
+          "rebuild must not touch the active table. work must swap the tables in one commit, and"
+              + " only after the new table has caught up.",
           VOGELS);
 
   private static final Rule EVENTUALLY =
       new Rule(
           "Eventually Consistent",
-          "The table in use keeps following the events, also during a rebuild.",
-          "The rebuild takes an hour. What do clients see of new reservations meanwhile?",
-          "work has two tables to advance.",
+          "The active table keeps processing new events, even during a rebuild.",
+          "Suppose the rebuild takes an hour. Do clients see new reservations during that time?",
+          "During a rebuild, work must advance both tables.",
           VOGELS);
 
   private static final Rule SMALL_STEPS =
       new Rule(
           "Small Steps",
-          "work reads two pages at most; a query and the call of rebuild read none.",
-          "There are a billion events. How long may one call take?",
-          "Look for a loop around page.",
+          "work reads at most two pages per call. query and rebuild read no pages.",
+          "Suppose there are a billion events. How long would one call take?",
+          "Look for a loop that calls page.",
           SOURCE);
 
   private static final Rule REBUILT =
       new Rule(
           "A Rebuild Ends",
-          "After a rebuild the counts are right, and only one table of them is left.",
-          "After a crash, how does the new object know of the rebuild? What does a rebuild start on?",
-          "Keep in the database which table is in use and which is being built. Drop leftovers.",
+          "After a rebuild, the counts are correct and only one table of counts remains.",
+          "After a crash, how does the new instance know that a rebuild is in progress? Does a"
+              + " rebuild always start with an empty table?",
+          "Record in the database which table is active and which is being built. Drop leftover"
+              + " tables.",
           SOURCE);
 
   /** What a wrong release has added to the counts. */
@@ -111,7 +117,7 @@ final class RebuildWeek {
 
     @Override
     public List<Recorded> page(long fromPosition) {
-      SMALL_STEPS.require(--pagesLeft >= 0, "one call reads more pages than it may");
+      SMALL_STEPS.require(--pagesLeft >= 0, "a single call read too many pages");
       return season.page(fromPosition, PAGE);
     }
 
@@ -131,7 +137,7 @@ final class RebuildWeek {
     }
 
     void rebuild() {
-      story.add("a bug has added %d to all counts; rebuild", DAMAGE);
+      story.add("a bug has added %d to all counts, so rebuild is called", DAMAGE);
       sold()
           .forEach(name ->
               requireNonNull(database.tables.get(name)).replaceAll((_, count) -> count + DAMAGE));
@@ -144,7 +150,7 @@ final class RebuildWeek {
 
     void crash(int commit, boolean afterwards) {
       database.failing(commit, afterwards, this::work);
-      story.add("the process crashes, and starts again");
+      story.add("the process crashes and restarts");
       side = factory.apply(this);
     }
 
@@ -153,16 +159,18 @@ final class RebuildWeek {
       boolean whole = true;
       for (String show : Season.SHOWS) {
         Optional<ReadSide.Answer> found = side.query(show, -1);
-        MONOTONIC.require(found.isPresent(), "no answer for %s, though any would do", show);
+        MONOTONIC.require(
+            found.isPresent(), "no answer for %s, although the query accepts any position", show);
         ReadSide.Answer answer = found.orElseThrow();
         long position = answer.position();
-        MONOTONIC.require(position >= seen, "the position fell from %d to %d", seen, position);
-        TRUE_ANSWER.require(position < season.size(), "there is no position %d", position);
+        MONOTONIC.require(position >= seen, "the position decreased from %d to %d", seen, position);
+        TRUE_ANSWER.require(
+            position < season.size(), "position %d is beyond the last event", position);
         seen = position;
         long right = season.hall(show, position).sold();
         TRUE_ANSWER.require(
             answer.sold() >= right && (answer.sold() - right) % DAMAGE == 0,
-            "%s has sold %d at position %d, and the answer is %d",
+            "%s has sold %d seats at position %d, but the answer is %d",
             show,
             right,
             position,
@@ -174,7 +182,10 @@ final class RebuildWeek {
 
     void ownWrites() {
       look();
-      OWN_WRITES.expect("an answer at " + seen, true, side.query("aida", seen).isPresent());
+      OWN_WRITES.expect(
+          "whether position " + seen + " gets an answer",
+          true,
+          side.query("aida", seen).isPresent());
       OWN_WRITES.expect(
           "the answer for position " + (seen + 1), Optional.empty(), side.query("aida", seen + 1));
     }
@@ -189,9 +200,9 @@ final class RebuildWeek {
           return;
         }
       }
-      EVENTUALLY.expect("the position after much work", season.size() - 1L, seen);
-      REBUILT.require(done, "the counts are still wrong after much work");
-      throw new Violation(REBUILT, "these tables are left: " + sold());
+      EVENTUALLY.expect("the position after many calls of work", season.size() - 1L, seen);
+      REBUILT.require(done, "the counts are still wrong after many calls of work");
+      throw new Violation(REBUILT, "more than one table of counts remains: " + sold());
     }
   }
 
@@ -204,12 +215,16 @@ final class RebuildWeek {
         "MyReadSide",
         4,
         List.of(
-            Step.example("empty", "answers before any event", attempt -> run(attempt, 0).look()),
-            Step.example("catch-up", "follows the events", attempt -> run(attempt, 10).settle()),
+            Step.example(
+                "empty",
+                "answers queries before the first event",
+                attempt -> run(attempt, 0).look()),
+            Step.example(
+                "catch-up", "catches up with the events", attempt -> run(attempt, 10).settle()),
             Step.example("own-writes", "lets a client wait for its write", RebuildWeek::ownWrites),
-            Step.story("rebuild", "rebuilds while it answers", RebuildWeek::rebuild),
-            Step.story("interrupted", "goes on after a crash", RebuildWeek::interrupted),
-            Step.seeds("no-downtime", "never answers wrongly or older", RebuildWeek::seeds)));
+            Step.story("rebuild", "serves queries during a rebuild", RebuildWeek::rebuild),
+            Step.story("interrupted", "resumes a rebuild after a crash", RebuildWeek::interrupted),
+            Step.seeds("no-downtime", "stays correct under random faults", RebuildWeek::seeds)));
   }
 
   private static Run run(Attempt attempt, int events) {

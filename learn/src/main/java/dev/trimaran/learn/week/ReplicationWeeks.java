@@ -36,17 +36,23 @@ final class ReplicationWeeks {
   private static final Rule APPEND =
       new Rule(
           "Append",
-          "A follower appends the entries that it lacks, and says how far the logs now match.",
-          "The request has prevLogIndex and some entries. Which index has the last of them?",
-          "onAppendEntries: node.log() has append. The Javadoc of AppendReply explains its index.",
+          "A follower appends the entries that it is missing, and replies with the last index at"
+              + " which the logs match.",
+          "Given prevLogIndex and the number of entries in the request, what is the index of its"
+              + " last entry?",
+          "In onAppendEntries, use node.log().append. The Javadoc of AppendReply explains which"
+              + " index to return.",
           "Raft paper, figure 2, AppendEntries RPC, step 4.");
 
   private static final Rule SEND =
       new Rule(
           "Send Entries",
-          "A leader sends each follower its entries from nextIndex on, and names the one before.",
-          "Where does nextIndex start for a new leader? Which entry is \"prev\" then?",
-          "onNewEntries and onHeartbeatTimer can share one method. Log has entriesFrom and termAt.",
+          "A leader sends each follower the entries starting at its nextIndex, with the index and"
+              + " term of the preceding entry.",
+          "What is the initial nextIndex of a new leader? Which entry does prevLogIndex refer to"
+              + " then?",
+          "onNewEntries and onHeartbeatTimer can share one method. Use Log.entriesFrom and"
+              + " Log.termAt.",
           "Raft paper, figure 2, volatile state on leaders and rules for leaders.");
 
   private static final int MIXED_SEEDS = 200;
@@ -70,13 +76,16 @@ final class ReplicationWeeks {
         6,
         List.of(
             Step.example("append", "appends a leader's entries", ReplicationWeeks::append),
-            Step.example("check", "refuses entries that don't fit", ReplicationWeeks::check),
-            Step.example("conflict", "removes only conflicts", ReplicationWeeks::conflict),
+            Step.example(
+                "check", "rejects entries that don't match its log", ReplicationWeeks::check),
+            Step.example(
+                "conflict", "removes only conflicting entries", ReplicationWeeks::conflict),
             Step.example("follow-commit", "commits as a follower", ReplicationWeeks::follow),
             Step.example("send", "sends new entries", ReplicationWeeks::send),
             Step.example("commit", "commits as a leader", ReplicationWeeks::commit),
-            Step.story("figure-7", "repairs six logs", ReplicationWeeks::figure7),
-            Step.seeds("one-leader", "replicates on a bad network", ReplicationWeeks::oneLeader)));
+            Step.story("figure-7", "repairs the six logs of figure 7", ReplicationWeeks::figure7),
+            Step.seeds(
+                "one-leader", "replicates on an unreliable network", ReplicationWeeks::oneLeader)));
   }
 
   static Week fourth() {
@@ -86,12 +95,20 @@ final class ReplicationWeeks {
         "MyRaft",
         5,
         List.of(
-            Step.example("own-term", "counts only its own entries", ReplicationWeeks::ownTerm),
-            Step.example("late-replies", "forgets earlier terms", ReplicationWeeks::lateReplies),
-            Step.story("old-leader", "undoes a cut-off leader", ReplicationWeeks::oldLeader),
-            Step.story("figure-8", "survives figure 8", ReplicationWeeks::figure8),
+            Step.example(
+                "own-term", "counts replicas only for its own term", ReplicationWeeks::ownTerm),
+            Step.example(
+                "late-replies",
+                "ignores replies from earlier terms",
+                ReplicationWeeks::lateReplies),
+            Step.story(
+                "old-leader",
+                "overwrites a partitioned leader's entries",
+                ReplicationWeeks::oldLeader),
+            Step.story("figure-8", "survives the scenario of figure 8", ReplicationWeeks::figure8),
             Step.seeds("all-faults", "stays safe under all faults", ReplicationWeeks::allFaults),
-            Step.seeds("mixed", "works beside the production core", ReplicationWeeks::mixed)));
+            Step.seeds(
+                "mixed", "works together with the production core", ReplicationWeeks::mixed)));
   }
 
   private static void expectAccepted(Rule rule, long index, Message.AppendResponse reply) {
@@ -118,7 +135,8 @@ final class ReplicationWeeks {
         expectAccepted(ACKNOWLEDGED, 10, reply);
         bench.expectLog(ACKNOWLEDGED, Figure7.follower(i));
       }
-      RaftRules.TERMS.expect("the leader, success or not", new NodeId(2), bench.view().leader());
+      RaftRules.TERMS.expect(
+          "the leader in its status, even after a rejection", new NodeId(2), bench.view().leader());
     }
   }
 
@@ -131,7 +149,7 @@ final class ReplicationWeeks {
     bench.append(0, 0, 0, 1, 1, 1);
     Message.AppendResponse late = bench.append(0, 0, 0, 1);
     bench.expectLog(ACKNOWLEDGED, 1, 1, 1);
-    ACKNOWLEDGED.expect("success for a request that comes late", true, late.success());
+    ACKNOWLEDGED.expect("success for a delayed request", true, late.success());
     expectAccepted(APPEND, 4, bench.append(1, 1, 0, 1, 1, 1));
     bench.expectLog(APPEND, 1, 1, 1, 1);
   }
@@ -145,7 +163,7 @@ final class ReplicationWeeks {
 
     bench = Bench.follower(attempt, 3, 1, 2, 2);
     bench.append(3, 3, 3);
-    STATE_MACHINE.expect("the commit index after a refusal", 0L, bench.view().committed());
+    STATE_MACHINE.expect("the commit index after a rejected request", 0L, bench.view().committed());
     bench = Bench.follower(attempt, 3, 1, 2, 2);
     bench.append(1, 1, 3);
     STATE_MACHINE.expect("the commit index", 1L, bench.view().committed());
@@ -194,14 +212,15 @@ final class ReplicationWeeks {
     long first = propose(bench);
     long second = propose(bench);
     acknowledge(bench, 1, second, 2, 2);
-    COMMIT.expect("the commit index with two copies of five", 0L, bench.view().committed());
+    COMMIT.expect(
+        "the commit index when two of five nodes have the entries", 0L, bench.view().committed());
     bench.appendReply(4, 1, false, first);
     acknowledge(bench, 1, first, 3);
     COMMIT.expect("the commit index", first, bench.view().committed());
     bench.appendReply(2, 1, true, first);
     acknowledge(bench, 1, second, 3);
     PROGRESS.expect(
-        "the commit index, though an old reply of n2 came late", second, bench.view().committed());
+        "the commit index after a delayed old reply from n2", second, bench.view().committed());
     bench.cluster.takeSent();
     bench.waitABit();
     Message.AppendRequest next = bench.sent(Message.AppendRequest.class).get(3);
@@ -257,9 +276,12 @@ final class ReplicationWeeks {
     bench.win();
     long own = propose(bench);
     acknowledge(bench, 3, own, 2);
-    COMMIT.expect("the commit index; n4 acknowledged other entries", 0L, bench.view().committed());
+    COMMIT.expect(
+        "the commit index (n4 acknowledged only entries from term 1)",
+        0L,
+        bench.view().committed());
     acknowledge(bench, 1, own, 5);
-    COMMIT.expect("the commit index after a reply of term 1", 0L, bench.view().committed());
+    COMMIT.expect("the commit index after a reply from term 1", 0L, bench.view().committed());
   }
 
   private static void oldLeader(Attempt attempt) {

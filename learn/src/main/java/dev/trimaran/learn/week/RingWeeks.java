@@ -32,17 +32,22 @@ final class RingWeeks {
   private static final Rule CLOCKWISE =
       new Rule(
           "Clockwise",
-          "A key belongs to the first virtual node at or after it, round the ring.",
-          "Draw the positions on a circle. Where does a walk from the key arrive first?",
-          "owner: a TreeMap finds the next key. What if there is none, or the two are equal?",
+          "A key belongs to the first virtual node at or after its position, wrapping around at the"
+              + " end of the ring.",
+          "Draw the positions on a circle. Which virtual node do you reach first when you walk"
+              + " clockwise from the key?",
+          "In owner, a TreeMap can find the next position. What if there is no next position, or if"
+              + " it equals the key's position?",
           PARTITIONING);
 
   private static final Rule SAME_VIEW =
       new Rule(
           "Same Members, Same Ring",
-          "Rings with the same members agree, whatever order they joined and left in.",
-          "Two virtual nodes can have one position. What happens to the one that came first?",
-          "add and remove: can one member overwrite or delete what belongs to another?",
+          "Rings with the same members assign keys identically, regardless of the order in which"
+              + " members joined and left.",
+          "Two virtual nodes can have the same position. What happens to the virtual node that was"
+              + " added first?",
+          "In add and remove, can one member overwrite or delete another member's virtual node?",
           "The Javadoc of Ring has the rule for equal positions.");
 
   private static final Rule MINIMAL_MOVES =
@@ -50,31 +55,36 @@ final class RingWeeks {
           "Minimal Moves",
           "Keys move only to a member that joins, or from one that leaves.",
           "Does the owner of a key depend on how many members there are?",
-          "remove must take out all virtual nodes of one member, and no others.",
+          "remove must delete all virtual nodes of that member, and no others.",
           PARTITIONING);
 
   private static final Rule BALANCE =
       new Rule(
           "Balance",
-          "With 256 virtual nodes for each share, no member is 25% above or below its share.",
-          "How many positions has each member on your ring?",
-          "add: each virtual node has a number, and a position of its own.",
+          "With 256 virtual nodes per unit of weight, every member is within 25% of its fair share"
+              + " of the keys.",
+          "How many positions does each member have on your ring?",
+          "In add, each virtual node has its own number and therefore its own position.",
           PARTITIONING);
 
   private static final Rule REPLICAS =
       new Rule(
           "Preference List",
-          "A key's replicas are different members, clockwise, in different zones where possible.",
-          "The next virtual node may belong to a member or a zone that you have. What then?",
-          "replicas: the Javadoc describes two rounds. When does each end?",
+          "A key's replicas are distinct members in clockwise order, in different zones where"
+              + " possible.",
+          "What do you do if the next virtual node belongs to a member or a zone that you have"
+              + " already selected?",
+          "The Javadoc of replicas describes two passes around the ring. When does each pass end?",
           "Dynamo paper, sections 4.3 and 4.6.");
 
   private static final Rule COPIES =
       new Rule(
           "Copies Follow the Ring",
-          "Each new replica gets the key once, from a member that has it and is still there.",
-          "Which replicas lack the key? Which of the holders can still send?",
-          "transfers: compare two lists. The first holder may be the member that has left.",
+          "Each new replica receives the key exactly once, from a member that has the key and is"
+              + " still in the ring.",
+          "Which replicas are missing the key? Which of the previous replicas can still send it?",
+          "In transfers, compare the old and new replica lists. The first old replica may be the"
+              + " member that left.",
           "Dynamo paper, section 4.9.");
 
   private static final int KEYS = 40;
@@ -118,11 +128,12 @@ final class RingWeeks {
         3,
         List.of(
             Step.example("clockwise", "finds the next node", RingWeeks::clockwise),
-            Step.example("wrap", "closes the ring", RingWeeks::wrap),
-            Step.example("virtual", "has virtual nodes, and removes them", RingWeeks::virtual),
-            Step.example("collision", "survives equal positions", RingWeeks::collision),
-            Step.story("balance", "spreads keys by weight", RingWeeks::balance),
-            Step.seeds("churn", "moves few keys", attempt -> churn(attempt, false))));
+            Step.example("wrap", "wraps around at the end of the ring", RingWeeks::wrap),
+            Step.example("virtual", "adds and removes virtual nodes", RingWeeks::virtual),
+            Step.example("collision", "handles equal positions", RingWeeks::collision),
+            Step.story("balance", "distributes keys by weight", RingWeeks::balance),
+            Step.seeds(
+                "churn", "moves few keys when members change", attempt -> churn(attempt, false))));
   }
 
   static Week sixth() {
@@ -132,11 +143,12 @@ final class RingWeeks {
         "MyRing",
         3,
         List.of(
-            Step.example("replicas", "takes different members", RingWeeks::replicas),
-            Step.example("zones", "takes different zones", RingWeeks::zones),
-            Step.example("transfers", "plans the copies", RingWeeks::transfers),
+            Step.example("replicas", "selects distinct members", RingWeeks::replicas),
+            Step.example("zones", "selects distinct zones", RingWeeks::zones),
+            Step.example("transfers", "plans the data transfers", RingWeeks::transfers),
             Step.story("add-node", "copies only a new node's share", RingWeeks::addNode),
-            Step.seeds("keep-copies", "keeps three copies", attempt -> churn(attempt, true))));
+            Step.seeds(
+                "keep-copies", "maintains three replicas", attempt -> churn(attempt, true))));
   }
 
   private static Ring ring(Attempt attempt, Positions positions) {
@@ -150,7 +162,9 @@ final class RingWeeks {
     for (String member : members) {
       String[] words = member.split(" ", -1);
       var added = new Member(words[0], words[words.length - 1], words[0].split(",", -1).length);
-      attempt.story().add("add %s; the name has its positions", member.replace(" ", " in zone "));
+      attempt
+          .story()
+          .add("add %s (the name lists its positions)", member.replace(" ", " in zone "));
       ring.add(added);
     }
     return ring;
@@ -208,10 +222,10 @@ final class RingWeeks {
     double fullest = 0;
     for (int i = 0; i < members; i++) {
       double load = keys.getOrDefault("n" + i, 0) / (i == 0 ? 2.0 * share : share);
-      BALANCE.require(Math.abs(load - 1) <= 0.25, "n%d has %.2f of its share", i, load);
+      BALANCE.require(Math.abs(load - 1) <= 0.25, "n%d has %.2f times its fair share", i, load);
       fullest = Math.max(fullest, load);
     }
-    attempt.note("the fullest node has %.2f of its share", fullest);
+    attempt.note("the fullest node has %.2f times its fair share", fullest);
   }
 
   private static void holds(Ring ring, long key, int count, String... members) {
@@ -258,14 +272,17 @@ final class RingWeeks {
             .mapToObj(key -> List.copyOf(ring.replicas("key" + key, COUNT)))
             .toList();
     ring.add(new Member("n9", "z9", 64));
-    attempt.story().add("n9 joins nine members");
+    attempt.story().add("n9 joins a ring of nine members");
     int copied = 0;
     for (int key = 0; key < keys; key++) {
       copied += copies(ring, "key" + key, before.get(key), members);
     }
     double part = 100.0 * copied / (keys * COUNT);
-    MINIMAL_MOVES.require(part > 5 && part < 15, "a tenth node takes %.0f%% of all copies", part);
-    attempt.note("a tenth node takes %.1f%% of all copies", part);
+    MINIMAL_MOVES.require(
+        part > 5 && part < 15,
+        "the tenth node receives %.0f%% of all replicas instead of about 10%%",
+        part);
+    attempt.note("the tenth node receives %.1f%% of all replicas", part);
   }
 
   /** Checks the transfers of a key, and returns their number. */
@@ -276,13 +293,14 @@ final class RingWeeks {
     for (Transfer transfer : transfers) {
       COPIES.require(
           holders.contains(transfer.from()) && members.contains(transfer.from()),
-          "%s can't send %s, which %s held",
+          "%s can't send %s: the sender must still be in the ring and be one of %s",
           transfer.from(),
           key,
           holders);
-      COPIES.require(lacking.remove(transfer.to()), "%s needs no copy of %s", transfer.to(), key);
+      COPIES.require(
+          lacking.remove(transfer.to()), "%s does not need to receive %s", transfer.to(), key);
     }
-    COPIES.require(lacking.isEmpty(), "%s never get %s", lacking, key);
+    COPIES.require(lacking.isEmpty(), "the new replicas %s never receive %s", lacking, key);
     return transfers.size();
   }
 
@@ -332,7 +350,7 @@ final class RingWeeks {
     String owner = ring.owner(key);
     SAME_VIEW.require(
         right.equals(owner),
-        "%s at %d belongs to %s, and your ring says %s",
+        "%s at %d belongs to %s, but your ring returns %s",
         key,
         positions.ofKey(key),
         right,

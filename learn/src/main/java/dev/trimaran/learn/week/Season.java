@@ -30,7 +30,7 @@ final class Season {
   }
 
   List<Recorded> page(long from, int most) {
-    Checks.argument(from >= 0, "a position is not negative");
+    Checks.argument(from >= 0, "a position must not be negative");
     int first = (int) Math.min(from, size());
     return List.copyOf(events.subList(first, Math.min(size(), first + most)));
   }

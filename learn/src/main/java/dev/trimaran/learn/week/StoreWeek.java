@@ -19,46 +19,53 @@ import java.util.stream.Stream;
 /** Week 9: an event store's append. */
 final class StoreWeek {
 
-  private static final String SOURCE = "docs/internals/events.md, \"Deciding on an append\".";
+  private static final String SOURCE = "docs/internals/events.md, on how an append is decided.";
 
   private static final Rule NO_GAPS =
       new Rule(
           "No Gaps",
-          "Positions count all events from 0, revisions those of one stream. Reads return them so.",
-          "Which two numbers does the next event get? What is after the end of a stream?",
-          "append gives the numbers. The constructor must arrive at the same ones from the journal.",
-          "docs/events/README.md, \"By hand\".");
+          "Positions number all events, and revisions number the events of one stream. Both start"
+              + " at 0 and have no gaps, and reads return events in that order.",
+          "Which position and revision does the next event get? What does a read beyond the end of"
+              + " a stream return?",
+          "append assigns the numbers. The constructor must recover the same numbers from the"
+              + " journal.",
+          "docs/events/README.md, on positions and revisions.");
 
   private static final Rule EXPECTED =
       new Rule(
           "Expected Revision",
-          "An append takes effect exactly when the stream is where the writer expects it.",
-          "Two writers have read the same revision. What does the second one not know?",
-          "append: compare before you write. An empty stream is at revision -1.",
+          "An append succeeds if and only if the stream is at the revision that the writer"
+              + " expects.",
+          "Two writers have read the same revision. What does the second writer not know when it"
+              + " appends?",
+          "In append, compare the revisions before you write. An empty stream is at revision -1.",
           SOURCE);
 
   private static final Rule IDEMPOTENT =
       new Rule(
           "Idempotent Append",
-          "A retry writes nothing, and gets the answer of the first time.",
-          "The client never heard the answer. What does its retry expect, and where is the stream?",
-          "append: which check comes first? Does a restarted store still know the ids?",
+          "A retried append writes nothing, and returns the same result as the original append.",
+          "The client never received the result. Which revision does its retry expect, and what is"
+              + " the stream's revision now?",
+          "In append, which check must come first? Does the store still know the IDs after a"
+              + " restart?",
           SOURCE);
 
   private static final Rule DURABLE =
       new Rule(
           "Acknowledged Is Durable",
-          "When append returns, a crash can't take its events.",
-          "Where is a frame after write, and where after sync?",
-          "append: look at the last thing it does with the journal.",
-          "ARCHITECTURE.md, rule 2 of the house.");
+          "Once append has returned, its events survive a crash.",
+          "Where is a frame after write, and where is it after sync?",
+          "Look at the last call that append makes to the journal.",
+          "The Javadoc of Journal, and docs/internals/storage.md.");
 
   private static final Rule ATOMIC =
       new Rule(
           "All or Nothing",
           "After a crash, the store has all events of an append or none.",
-          "What is the largest thing that the journal never keeps a part of?",
-          "append: count your calls of write.",
+          "What is the largest unit that the journal writes atomically?",
+          "Count the calls of write in append.",
           "The Javadoc of Journal.");
 
   private enum Kind {
@@ -149,15 +156,15 @@ final class StoreWeek {
       Optional<StoredEvent> known = truth.stream().filter(e -> e.id().equals(lastId)).findAny();
       if (known.isPresent()) {
         IDEMPOTENT.expect(
-            "the answer", new AppendOutcome.Appended(known.get().revision()), outcome);
+            "the result", new AppendOutcome.Appended(known.get().revision()), outcome);
         IDEMPOTENT.expect("all events", truth, store.readAll(0));
       } else if (fits(request)) {
         take(request);
         Rule rule = outcome instanceof AppendOutcome.Conflict ? EXPECTED : NO_GAPS;
-        rule.expect("the answer", new AppendOutcome.Appended(revision(request.stream())), outcome);
+        rule.expect("the result", new AppendOutcome.Appended(revision(request.stream())), outcome);
       } else {
         EXPECTED.expect(
-            "the answer", new AppendOutcome.Conflict(revision(request.stream())), outcome);
+            "the result", new AppendOutcome.Conflict(revision(request.stream())), outcome);
         EXPECTED.expect("all events", truth, store.readAll(0));
       }
     }
@@ -184,7 +191,7 @@ final class StoreWeek {
 
     /** An append that fits, with a crash in one of its calls of the journal. Then a retry. */
     void crashDuring(Request request, int call, int survivors) {
-      story.add("append %s to %s, and no answer comes", request.ids(), request.stream());
+      story.add("append %s to %s, but a crash prevents the reply", request.ids(), request.stream());
       callsUntilCrash = call;
       try {
         store.append(request.stream(), request.expected(), request.ids());
@@ -216,12 +223,12 @@ final class StoreWeek {
         3,
         List.of(
             Step.example("append", "numbers its events", attempt -> filled(attempt)),
-            Step.example("read", "reads streams and all", StoreWeek::read),
-            Step.example("expect", "refuses a stale writer", StoreWeek::expect),
+            Step.example("read", "reads one stream or all streams", StoreWeek::read),
+            Step.example("expect", "rejects a stale writer", StoreWeek::expect),
             Step.example("retry", "recognizes a retry", StoreWeek::retry),
-            Step.story("restart", "starts from its journal", StoreWeek::restart),
-            Step.story("torn", "survives a crash in every call", StoreWeek::torn),
-            Step.seeds("power-failures", "loses and repeats nothing", StoreWeek::seeds)));
+            Step.story("restart", "recovers from its journal", StoreWeek::restart),
+            Step.story("torn", "survives a crash during any call", StoreWeek::torn),
+            Step.seeds("power-failures", "never loses or duplicates events", StoreWeek::seeds)));
   }
 
   private static Run filled(Attempt attempt) {

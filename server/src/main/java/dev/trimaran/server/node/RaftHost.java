@@ -63,8 +63,8 @@ public final class RaftHost implements AutoCloseable {
     World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
     LOG.info(
-        "{} is node {}; its Raft groups are 1 (key-value store), 2 (event store), 3 (keys of"
-            + " subjects) and 4 (cache cluster), as far as its roles need them",
+        "{} is node {}; depending on its roles, it runs the Raft groups 1 (key-value store), 2"
+            + " (event store), 3 (encryption keys) and 4 (cache cluster)",
         topology.name(topology.self()),
         topology.self());
     groups.decorate((group, usual) -> {
@@ -128,7 +128,7 @@ public final class RaftHost implements AutoCloseable {
       throw new IOException(
           "the data directory "
               + directory
-              + " is empty, and the cluster is said to exist already. Check --data-dir, and that its"
+              + " is empty, but --initial-cluster-state is existing. Check --data-dir, and that its"
               + " volume is mounted. If this member has lost its data and the other members are"
               + " running, start it with --initial-cluster-state rejoin. Use"
               + " --initial-cluster-state new only to create a cluster without any data; members"
@@ -156,7 +156,7 @@ public final class RaftHost implements AutoCloseable {
       // The member id follows from the advertised address, which defaults to this one.
       throw new IOException(
           e.getMessage()
-              + "; is another server running there? Free the port, or choose another by"
+              + "; is another server running there? Free the port, or choose another address with"
               + " --listen-peer. A node that already has data must keep its advertised peer address"
               + " (--advertise-peer "
               + topology.own().peers().getFirst()

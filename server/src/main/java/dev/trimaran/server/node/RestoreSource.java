@@ -73,8 +73,7 @@ final class RestoreSource implements EntrySource, Closeable {
       throw new IOException(
           "the backup in "
               + source
-              + " was broken off; run trimaran stream backup again, which goes"
-              + " on from there");
+              + " is incomplete; run trimaran stream backup again to resume it");
     }
     BackupReader reader = backup.read();
     return new RestoreSource(() -> page(reader), reader::close, backup.nextPosition());

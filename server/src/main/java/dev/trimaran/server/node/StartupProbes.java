@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartupProbes implements AutoCloseable {
 
-  private static final String STARTING = "this node is starting and still loads its data";
+  private static final String STARTING = "this node is starting and is still loading its data";
 
   /** Clients know from this error that nothing was done, and try another node. */
   private static final String NO_LEADER =

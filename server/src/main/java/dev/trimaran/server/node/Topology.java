@@ -32,7 +32,7 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
       }
     }
     if (self == null) {
-      throw new IllegalArgumentException("the configuration does not name this node");
+      throw new IllegalArgumentException("the initial cluster does not include this node");
     }
     return new Topology(Identities.cluster(specs.keySet()), self, specs);
   }
