@@ -31,7 +31,7 @@ final class FinaleCommand extends ProjectVerb {
     Path classes = project.output().resolve("finale");
     Compilation.compile(project.sources(), classes, List.of(CONSENSUS)).close();
     boolean passed = Finale.run(launcher(), CONSENSUS, classes, this::say);
-    project = project(); // a check may have run meanwhile
+    project = project(); // reload, because a check may have run in the meantime
     project.set("finale", passed ? 1 : 0);
     project.save();
     say("%nNext: %s", passed ? next(project, 4) : command("check", project) + " --week 4");

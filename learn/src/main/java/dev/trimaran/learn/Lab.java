@@ -9,12 +9,15 @@ import dev.trimaran.learn.week.Course;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The grader for the tests in a learner's project, so that Maven and an IDE can run it. */
+/**
+ * Runs the grader from the JUnit tests in a learner's project, so that it works in Maven and in an
+ * IDE.
+ */
 public final class Lab {
 
   private Lab() {}
 
-  /** The names of a week's steps, in their order. */
+  /** Returns the names of a week's steps, in order. */
   public static List<String> steps(int week) {
     return Course.steps(Course.week(week)).stream().map(Step::name).toList();
   }
@@ -22,7 +25,8 @@ public final class Lab {
   /**
    * Grades one step.
    *
-   * @throws AssertionError with the broken rule and its trace
+   * @throws AssertionError if the step fails; the message names the violated rule and includes the
+   *     trace
    */
   public static void check(int week, String step, Class<?> solution) {
     Verdict verdict = Grader.grade(step(Course.week(week), step), solution, OptionalLong.empty());

@@ -10,7 +10,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * {@code trimaran learn}: exit code 0 when all is right, 1 when not, 2 for a wrong command line.
+ * The entry point of {@code trimaran learn}. It exits with 0 on success, 1 on failure, and 2 for an
+ * invalid command line.
  */
 @Command(
     name = "trimaran learn",
@@ -42,7 +43,7 @@ public final class Main {
   public static void main(String[] args) {
     var out = new PrintWriter(System.out, true, UTF_8);
     var err = new PrintWriter(System.err, true, UTF_8);
-    // A learner's thread that never ends may go on printing.
+    // A thread that is stuck in the learner's code could otherwise keep printing.
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
     System.setErr(System.out);
     System.exit(run(out, err, args));

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** A verb that works on a learner's directory. */
+/** A subcommand that works on a learner's project directory. */
 abstract class ProjectVerb extends Verb {
 
   @Option(
@@ -19,7 +19,7 @@ abstract class ProjectVerb extends Verb {
     return Project.find(directory);
   }
 
-  /** What comes after a week whose steps all pass. */
+  /** Returns the suggested next command after all steps of a week pass. */
   static String next(Project project, int week) {
     if (week == 4 && project.number("finale") == 0) {
       return command("finale", project);

@@ -14,7 +14,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** What the verbs share: their output, and the words for a command that the reader can copy. */
+/**
+ * The base class of the subcommands. It prints their output and formats commands that the user can
+ * copy.
+ */
 abstract class Verb implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -41,7 +44,7 @@ abstract class Verb implements Callable<Integer> {
     }
   }
 
-  /** The command as the reader has called it. */
+  /** Returns the launcher's name as the user typed it. */
   static String trimaran() {
     return quoted(System.getProperty("trimaran.command", "trimaran"));
   }
@@ -50,7 +53,9 @@ abstract class Verb implements Callable<Integer> {
     return Path.of(System.getProperty("trimaran.launcher", "trimaran"));
   }
 
-  /** A path as a word of a shell: relative, if it lies below the current directory. */
+  /**
+   * Formats a path as a shell argument. The path is relative if it is inside the current directory.
+   */
   static String shown(Path path) {
     Path here = Path.of("").toAbsolutePath();
     Path full = path.toAbsolutePath().normalize();
@@ -63,7 +68,7 @@ abstract class Verb implements Callable<Integer> {
     return word.matches("[\\w./+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /** A verb's command for this project. */
+  /** Returns the command line that runs a subcommand on this project. */
   static String command(String verb, Project project) {
     String root = shown(project.root());
     return trimaran() + " learn " + verb + (root.equals(".") ? "" : " --dir " + root);

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-/** Each check is a process of its own, so that an endless loop ends with it. */
+/**
+ * Runs each check in a separate process, so that an endless loop in the learner's code stops with
+ * it.
+ */
 @Command(
     name = "watch",
     description = "Runs the check every time you save a file, until you press Ctrl-C.")
@@ -50,7 +53,7 @@ final class WatchCommand extends ProjectVerb {
               .map(file -> file + " " + file.toFile().lastModified() + " " + file.toFile().length())
               .collect(Collectors.joining("\n"));
     } catch (UncheckedIOException | NoSuchFileException _) {
-      return ""; // an editor is replacing a file; the next look sees it
+      return ""; // an editor is replacing a file, and the next poll will see it
     }
   }
 }

@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Hands each input to the learner's Raft, or to the part that does what the weeks leave out. */
+/**
+ * Routes each input either to the learner's Raft or to a helper for a feature that the course
+ * omits.
+ */
 final class Adapter implements Consensus {
 
   private final LabNode node;
@@ -82,12 +85,15 @@ final class Adapter implements Consensus {
       case Input.SnapshotChunkWritten i -> install.written(i);
       case Input.SnapshotInstalled i -> install.installed(i.meta());
       case Input.EntriesRead _, Input.EntriesUnreadable _, Input.Unreachable _ -> {
-        // The first two belong to a kept log, and the last is only a hint.
+        // The first two occur only with an uncompacted log, and the last is only a hint.
       }
     }
   }
 
-  /** A learner's node takes leadership over, but hands it to nobody. */
+  /**
+   * Returns why a leadership transfer fails, or null. A learner's node can receive leadership, but
+   * cannot transfer it.
+   */
   private @Nullable Refusal transferFailure(NodeId target) {
     if (!leads()) {
       return Refusal.NO_LEADER;
@@ -119,7 +125,7 @@ final class Adapter implements Consensus {
     reads.tick();
     node.catchUp.tick();
     if (guards.tick(status) && guarded) {
-      raft = factory.apply(node); // figure 2 has no other way to step down than a restart
+      raft = factory.apply(node); // in figure 2, only a restart makes this leader step down
       return;
     }
     if (node.tickTimer()) {
@@ -216,7 +222,10 @@ final class Adapter implements Consensus {
     return reply;
   }
 
-  /** The request without what the snapshot includes: that is committed, so it matches. */
+  /**
+   * Removes the entries that the snapshot covers from a request. They are committed, so they are
+   * known to match.
+   */
   private AppendEntries trimmed(Message.AppendRequest request) {
     long base = node.stored.snapshotIndex();
     if (request.prevIndex() >= base) {

@@ -13,10 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between a leading learner and the followers that figure 2 cannot serve. One that needs
- * compacted entries gets the snapshot (section 7). One that lost its disk gets the log from here,
- * because a learner's matchIndex never falls; the learner hears of it again once it holds the
- * barrier ({@link dev.trimaran.raft.core.replication.Rejoin}).
+ * Handles the followers that a learner's leader cannot serve with figure 2 alone.
+ *
+ * <p>A follower that needs compacted entries is sent the snapshot (section 7). A follower that lost
+ * its disk is sent the log by this class, because the learner's matchIndex never decreases. That
+ * follower's replies are hidden from the learner until it has the barrier entry ({@link
+ * dev.trimaran.raft.core.replication.Rejoin}).
  */
 final class CatchUp {
 
@@ -39,13 +41,13 @@ final class CatchUp {
     this.node = node;
   }
 
-  /** The leadership has ended. */
+  /** Resets all state when leadership changes. */
   void clear() {
     transfers.clear();
     rejoining.clear();
   }
 
-  /** Whether this follower's answers count towards a majority. */
+  /** Returns whether this follower's replies count toward a majority. */
   boolean counts(NodeId follower) {
     return !rejoining.containsKey(follower);
   }
@@ -71,7 +73,7 @@ final class CatchUp {
             node.rounds.context()));
   }
 
-  /** A request that every log matches. */
+  /** Sends an empty request that matches every log. */
   void heartbeat(NodeId to, long term) {
     node.sendDurable(
         to, new Message.AppendRequest(term, 0, 0, List.of(), 0, node.rounds.context()));
@@ -83,7 +85,10 @@ final class CatchUp {
         term, next - 1, log.termAt(next - 1), log.entriesFrom(next), log.commitIndex());
   }
 
-  /** Takes a reply of the leader's own term; returns whether the learner gets it too. */
+  /**
+   * Handles a reply from the leader's current term, and returns whether to pass it on to the
+   * learner.
+   */
   boolean passes(NodeId from, AppendReply reply) {
     if (transfers.containsKey(from)) {
       if (!reply.success() || reply.index() < node.log().base()) {
@@ -107,7 +112,9 @@ final class CatchUp {
     return false;
   }
 
-  /** A voter has lost its disk. Returns whether a barrier was appended for it. */
+  /**
+   * Handles a voter that has lost its disk. Returns whether a barrier entry was appended for it.
+   */
   boolean rejoin(NodeId from, long term) {
     Rejoining voter = rejoining.computeIfAbsent(from, _ -> new Rejoining());
     boolean fresh = voter.barrier <= node.log().commitIndex();
@@ -135,7 +142,7 @@ final class CatchUp {
     node.emit(new Effect.ReadSnapshotChunk(to, transfer.index, transfer.offset, bytes));
   }
 
-  /** Sends a chunk again when its answer is overdue. */
+  /** Resends a chunk whose reply is overdue. */
   void tick() {
     transfers.forEach((to, transfer) -> {
       if (++transfer.ticks >= 4 * node.limits.heartbeatTicks()) {
@@ -160,7 +167,7 @@ final class CatchUp {
     }
   }
 
-  /** Takes the answer to a chunk; returns whether the follower now holds the snapshot. */
+  /** Handles the reply to a chunk, and returns whether the follower has installed the snapshot. */
   boolean chunkAnswered(NodeId from, Message.SnapshotResponse answer) {
     Transfer transfer = transfer(from, answer.snapshotIndex());
     if (transfer == null) {

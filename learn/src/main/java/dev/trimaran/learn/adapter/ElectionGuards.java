@@ -8,8 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Pre-vote (dissertation 9.6) and check-quorum (6.2). The learner's election timeout comes only
- * when a majority would vote for it, and a leader that no majority answers steps down.
+ * Adds pre-vote (Raft dissertation, section 9.6) and check-quorum (section 6.2). The learner's
+ * election timeout fires only when a majority would vote for it, and a leader that hears from no
+ * majority steps down.
  */
 final class ElectionGuards {
 
@@ -31,7 +32,7 @@ final class ElectionGuards {
     heard.add(follower);
   }
 
-  /** Counts a tick; returns whether this node leads and has lost its majority. */
+  /** Counts a tick, and returns whether this node is a leader that has lost its majority. */
   boolean tick(Status status) {
     sinceLeader = Math.min(sinceLeader + 1, node.electionTicks());
     leadingTicks = status.role() == Role.LEADER ? leadingTicks + 1 : 0;
@@ -44,7 +45,7 @@ final class ElectionGuards {
     return lost;
   }
 
-  /** Asks for pre-votes, and sets the timer for the next try. */
+  /** Requests pre-votes, and sets the timer for the next attempt. */
   void canvass(long term) {
     node.resetElectionTimer(node.electionTicks() + node.random(node.electionTicks()));
     node.takeTimerReset();
@@ -56,7 +57,7 @@ final class ElectionGuards {
     node.peers().forEach(peer -> node.sendNow(peer, request));
   }
 
-  /** The learner has set its timer: it no longer wants to stand. */
+  /** Abandons the pre-vote round, because the learner has reset its election timer. */
   void endCanvass() {
     preVotes.clear();
   }

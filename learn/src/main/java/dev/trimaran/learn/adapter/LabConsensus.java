@@ -13,13 +13,16 @@ import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.ConsensusFactory;
 import java.util.function.Function;
 
-/** The consensus of a server, made of a learner's Raft. A subclass names the learner's class. */
+/**
+ * Runs a learner's Raft as a server's consensus implementation. A subclass supplies the learner's
+ * constructor.
+ */
 public class LabConsensus implements ConsensusFactory {
 
   private final Function<Node, Raft> raft;
   private final boolean guarded;
 
-  /** With all that a real cluster needs. */
+  /** Creates a factory that adds everything that a real cluster needs. */
   public LabConsensus(Function<Node, Raft> raft) {
     this(raft, true);
   }
@@ -30,8 +33,8 @@ public class LabConsensus implements ConsensusFactory {
   }
 
   /**
-   * Figure 2 alone: no pre-vote, no check-quorum, no entry that opens a term. These would hide
-   * mistakes from the grader.
+   * Returns a factory for figure 2 alone, without pre-vote, check-quorum or a no-op entry at the
+   * start of a term. Those features would hide mistakes from the grader.
    */
   public static LabConsensus bare(Function<Node, Raft> raft) {
     return new LabConsensus(raft, false);

@@ -7,8 +7,9 @@ import dev.trimaran.raft.core.model.RaftLimits;
 import java.util.List;
 
 /**
- * The production log as the learner sees it. It hides compaction: an entry before {@link #base}
- * seems to have the base's term, and {@link CatchUp} replaces a request that names one.
+ * The learner's view of the production log. It hides compaction: an entry before {@link #base}
+ * appears to have the term of the base entry, and {@link CatchUp} replaces any request that refers
+ * to such an entry.
  */
 final class LabLog implements Log {
 
@@ -20,7 +21,7 @@ final class LabLog implements Log {
     this.limits = limits;
   }
 
-  /** The first index whose term is known. */
+  /** Returns the first index whose term is known. */
   long base() {
     long before = log.firstIndex() - 1;
     return log.termAt(before) == RaftLog.UNKNOWN_TERM ? before + 1 : before;

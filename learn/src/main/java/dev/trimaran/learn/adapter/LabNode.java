@@ -20,12 +20,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the learner's calls into effects. To the learner a write seems to block: a message waits
- * here until all writes before it are durable.
+ * Converts the learner's calls into effects. Disk writes appear synchronous to the learner, because
+ * each message is held here until all earlier writes are durable.
  */
 final class LabNode implements Node {
 
-  /** More effects in one step are a loop that sends without end. */
+  /** The maximum number of messages in one step. More than that indicates an endless loop. */
   private static final int MAX_EFFECTS = 100_000;
 
   private record Held(long sequence, Effect.Send send) {}
@@ -141,7 +141,7 @@ final class LabNode implements Node {
     timerWasReset = true;
   }
 
-  /** Counts a tick; returns whether the election timer has just run out. */
+  /** Counts a tick, and returns whether the election timer has just expired. */
   boolean tickTimer() {
     return timer > 0 && --timer == 0;
   }
@@ -153,7 +153,7 @@ final class LabNode implements Node {
     return was;
   }
 
-  /** Runs an election that the leader asked for, so that voters who hear the leader answer too. */
+  /** Runs an election for a leadership transfer, so that even voters with a live leader respond. */
   void asTransfer(Runnable election) {
     transfer = true;
     election.run();
@@ -164,7 +164,7 @@ final class LabNode implements Node {
     effects.add(effect);
   }
 
-  /** Sends a message that promises nothing. */
+  /** Sends a message that does not depend on any durable state. */
   void sendNow(NodeId to, Message message) {
     emit(new Effect.Send(to, message));
   }
@@ -190,7 +190,9 @@ final class LabNode implements Node {
     }
   }
 
-  /** Releases the messages that waited for these writes, but for those of a past term. */
+  /**
+   * Releases the messages that were waiting for these writes, and drops any from an earlier term.
+   */
   void persisted(long sequence) {
     stored.persisted(sequence);
     durable = sequence;

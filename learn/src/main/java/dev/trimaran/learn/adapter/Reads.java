@@ -10,7 +10,10 @@ import dev.trimaran.raft.core.role.ForwardedReads;
 import dev.trimaran.raft.core.role.ReadRounds;
 import java.util.List;
 
-/** Linearizable reads by a read index (dissertation 6.4), on a leader and through a follower. */
+/**
+ * Serves linearizable reads with a read index (Raft dissertation, section 6.4), on leaders and
+ * followers.
+ */
 final class Reads {
 
   private final LabNode node;
@@ -19,7 +22,7 @@ final class Reads {
 
   Reads(LabNode node) {
     this.node = node;
-    // Random, so that no answer to a request from before a restart passes for a new one.
+    // Random, so that a reply to a request from before a restart cannot match a new request.
     context = node.randomness.nextLong();
   }
 
@@ -48,7 +51,7 @@ final class Reads {
     }
   }
 
-  /** A follower has answered in the leader's term. */
+  /** Records that a follower has replied in the leader's term. */
   void echoed(NodeId from, long echo) {
     if (node.rounds.echo(from, echo)) {
       confirm();
@@ -69,7 +72,7 @@ final class Reads {
     }
   }
 
-  /** Role, term or leader have changed: no read that waits can be answered any more. */
+  /** Rejects all pending reads after a change of role, term or leader. */
   void refuseAll() {
     refuse(forwarded.takeAll());
     answer(node.rounds.takeAll(), -1);

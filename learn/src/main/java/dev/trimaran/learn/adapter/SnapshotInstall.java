@@ -7,7 +7,10 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.state.IncomingSnapshot;
 
-/** The follower's side of InstallSnapshot (figure 13). The learner sees only heartbeats of it. */
+/**
+ * The follower's side of InstallSnapshot (Raft paper, figure 13). The learner sees each chunk only
+ * as a heartbeat.
+ */
 final class SnapshotInstall {
 
   private final LabNode node;
@@ -18,12 +21,15 @@ final class SnapshotInstall {
     this.node = node;
   }
 
-  /** While this holds, the log must not change and nothing is applied. */
+  /**
+   * Returns whether a snapshot is being installed. During that time, the log must not change and
+   * nothing is applied.
+   */
   boolean isInstalling() {
     return incoming.isInstalling();
   }
 
-  /** A chunk from the leader of the current term. */
+  /** Handles a chunk from the leader of the current term. */
   void received(NodeId from, Message.SnapshotChunk chunk) {
     SnapshotMeta meta = chunk.meta();
     if (isInstalling()) {
@@ -66,7 +72,7 @@ final class SnapshotInstall {
     }
   }
 
-  /** Installs a complete snapshot once the state machine rests, unless its term has passed. */
+  /** Installs a complete snapshot once the state machine is idle, unless the term has changed. */
   void flush(long currentTerm) {
     SnapshotMeta meta = incoming.meta();
     if (meta == null || incoming.phase() != IncomingSnapshot.Phase.COMPLETE) {

@@ -1,14 +1,17 @@
 /**
- * Makes a whole consensus of a learner's figure 2, so that it runs wherever the production core
- * does, and beside it.
+ * Extends a learner's implementation of figure 2 of the Raft paper to a complete consensus
+ * implementation. The result runs wherever the production core runs, and can share a cluster with
+ * it.
  *
  * <pre>
  *   Input -> Adapter -+-> the learner's Raft -> LabNode -> Effects
  *                     +-> ElectionGuards   pre-vote, check-quorum
  *                     +-> Reads            read index
- *                     +-> CatchUp          sends snapshots; voters that lost their disk
+ *                     +-> CatchUp          sends snapshots; helps voters that lost their disk
  *                     +-> SnapshotInstall  receives snapshots
  * </pre>
+ *
+ * See {@code docs/internals/consensus.md} for the features that the adapter adds.
  */
 @NullMarked
 package dev.trimaran.learn.adapter;

@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Starts three servers on free ports of loopback, n1 with the learner's consensus. Clients write
- * while nodes are killed, and at last every node must have every acknowledged key.
+ * Starts three servers on free loopback ports, with the learner's consensus on n1. Clients write
+ * while nodes are killed and restarted. At the end, every node must have every acknowledged key.
  */
 public final class Finale {
 
@@ -55,10 +55,10 @@ public final class Finale {
   }
 
   /**
-   * Runs it, and returns whether all went well. The servers are gone afterwards; their files stay
-   * only after a failure.
+   * Runs the finale and returns whether it passed. The servers are always stopped, and their files
+   * are kept only after a failure.
    *
-   * @param consensus the name of a {@link ConsensusFactory} in {@code classes}
+   * @param consensus the class name of a {@link ConsensusFactory} in {@code classes}
    */
   public static boolean run(Path launcher, String consensus, Path classes, Consumer<String> out)
       throws IOException, InterruptedException {
@@ -154,7 +154,9 @@ public final class Finale {
     }
   }
 
-  /** Makes n1 the leader, until one of its terms has seen a whole stage of writes. */
+  /**
+   * Makes n1 the leader, and retries until it has led for a whole stage of writes within one term.
+   */
   private void lead(Writers writers, String stage) throws InterruptedException {
     for (int tries = 0; tries < 5; tries++) {
       await("your node did not become the leader", this::handOver);
@@ -177,7 +179,9 @@ public final class Finale {
         .orElse(0L);
   }
 
-  /** Asks a production leader to hand over to n1; returns whether n1 leads. */
+  /**
+   * Asks a production leader to transfer leadership to n1, and returns whether n1 is the leader.
+   */
   private boolean handOver() {
     Optional<StatusResponse> learner = probes.getFirst().status();
     for (int node = 1; node < servers.size() && learner.isPresent(); node++) {
@@ -197,7 +201,7 @@ public final class Finale {
               .withDeadlineAfter(5, TimeUnit.SECONDS)
               .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(target).build());
     } catch (StatusRuntimeException _) {
-      // The caller looks who leads, and asks again.
+      // The caller checks which node leads, and retries.
     } finally {
       channel.shutdownNow();
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Clients that put new keys all the time, and remember which were acknowledged. */
+/** Clients that continuously write new keys and record which writes were acknowledged. */
 final class Writers implements AutoCloseable {
 
   static final String PREFIX = "finale/";
@@ -35,7 +35,7 @@ final class Writers implements AutoCloseable {
     threads.add(Thread.ofPlatform().daemon().start(this::etcdctl));
   }
 
-  /** The keys; each has itself as its value. */
+  /** Returns the acknowledged keys. The value of each key is the key itself. */
   Set<String> acknowledged() {
     return Set.copyOf(acknowledged);
   }
@@ -44,7 +44,7 @@ final class Writers implements AutoCloseable {
     return acknowledged.size();
   }
 
-  /** How many of them etcdctl wrote; empty when it is not installed. */
+  /** Returns how many of the keys etcdctl wrote, or empty if etcdctl is not installed. */
   OptionalInt byEtcdctl() {
     return hasEtcdctl ? OptionalInt.of(byEtcdctl.get()) : OptionalInt.empty();
   }
@@ -58,7 +58,7 @@ final class Writers implements AutoCloseable {
           KvClient.join(client.put(key, key));
           acknowledged.add(key);
         } catch (KvException _) {
-          // No promise was made, so the key may be there or not.
+          // The write was not acknowledged, so the key may or may not exist.
         }
         Thread.sleep(PAUSE_MILLIS);
       }
@@ -91,7 +91,7 @@ final class Writers implements AutoCloseable {
     }
   }
 
-  /** Waits for the puts under way. */
+  /** Stops writing, and waits for the puts in progress. */
   @Override
   public void close() {
     closed = true;

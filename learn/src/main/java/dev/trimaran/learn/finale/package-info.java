@@ -1,4 +1,6 @@
-/** The end of week 4: a learner's Raft leads two production nodes, as real processes. */
+/**
+ * The last part of week 4, in which a learner's Raft leads two production nodes in real processes.
+ */
 @NullMarked
 package dev.trimaran.learn.finale;
 

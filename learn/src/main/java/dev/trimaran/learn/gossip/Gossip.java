@@ -1,20 +1,23 @@
 package dev.trimaran.learn.gossip;
 
 /**
- * One member's failure detector. The class has a public constructor that takes a {@link
- * GossipNode}. At first it believes that all members are alive, in incarnation 0.
+ * The failure detector of one member. Your class needs a public constructor that takes a {@link
+ * GossipNode}. Initially, it considers all members alive, with incarnation 0.
  */
 public interface Gossip {
 
-  /** What this member believes of a member, itself included. It changes nothing. */
+  /**
+   * Returns this member's current belief about a member, which may be itself. It must not change
+   * any state.
+   */
   Rumour about(String member);
 
-  /** A protocol period ends, and the next begins. */
+  /** Called when one protocol period ends and the next begins. */
   void onPeriod();
 
-  /** The middle of a period: the ack to a direct ping should have come by now. */
+  /** Called in the middle of a period, when the ack for a direct ping should have arrived. */
   void onAckTimeout();
 
-  /** A message arrived. It may be from an earlier period. */
+  /** Called when a message arrives. The message may be from an earlier period. */
   void onMessage(String from, Probe probe);
 }

@@ -2,20 +2,21 @@ package dev.trimaran.learn.gossip;
 
 import java.util.List;
 
-/** The world of one member. */
+/** The environment of one member: its peers, the network and a source of random numbers. */
 public interface GossipNode {
 
+  /** Returns the name of this member. */
   String self();
 
-  /** The other members, always in the same order. */
+  /** Returns the other members, always in the same order. */
   List<String> peers();
 
-  /** A random number from 0 to {@code bound - 1}. */
+  /** Returns a random number from 0 to {@code bound - 1}. */
   int random(int bound);
 
   /** Sends a message. The network may lose or delay it. */
   void send(String to, Probe probe);
 
-  /** For how many periods a member is a suspect before it counts as dead. */
+  /** Returns the number of periods for which a member is suspected before it is declared dead. */
   int suspicionPeriods();
 }

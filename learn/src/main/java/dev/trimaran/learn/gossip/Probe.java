@@ -3,20 +3,20 @@ package dev.trimaran.learn.gossip;
 import java.util.List;
 
 /**
- * The one message of the protocol. Prober, target and sequence stay the same along its way, so a
- * member that relays it needs no memory:
+ * The only message type of the protocol. The prober, target and sequence number stay the same on
+ * every hop, so a member that relays a probe needs no state:
  *
  * <pre>
  *   prober --PING_REQUEST--&gt; relay --PING--&gt; target
  *   prober &lt;------ACK------- relay &lt;--ACK--- target
  * </pre>
  *
- * @param sequence chosen by the prober, to tell this probe from earlier ones
- * @param rumours what the sender believes
+ * @param sequence a number that the prober chooses to distinguish this probe from earlier probes
+ * @param rumours the sender's beliefs about members
  */
 public record Probe(Kind kind, String prober, String target, long sequence, List<Rumour> rumours) {
 
-  /** What a message asks for. */
+  /** The purpose of a probe message. */
   public enum Kind {
     PING,
     PING_REQUEST,

@@ -1,14 +1,14 @@
 package dev.trimaran.learn.gossip;
 
 /**
- * A belief about a member. Of two rumours the one of the later incarnation wins; within one
- * incarnation, the worse health.
+ * A belief about a member's health. When two rumours conflict, the higher incarnation wins. If the
+ * incarnations are equal, the worse health wins.
  *
- * @param incarnation a number that only the member itself raises, to deny a rumour
+ * @param incarnation a counter that only the member itself increases, to refute a rumour about it
  */
 public record Rumour(String member, long incarnation, Health health) {
 
-  /** From best to worst. */
+  /** A member's health, ordered from best to worst. */
   public enum Health {
     ALIVE,
     SUSPECT,

@@ -1,4 +1,6 @@
-/** What week 7 works with: failure detection and membership by gossip, after the SWIM paper. */
+/**
+ * The interfaces for week 7: failure detection and membership by gossip, based on the SWIM paper.
+ */
 @NullMarked
 package dev.trimaran.learn.gossip;
 

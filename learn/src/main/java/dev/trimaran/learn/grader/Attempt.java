@@ -10,7 +10,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/** One run of one step: the learner's class, and what the step reports. */
+/**
+ * One run of one step. It creates instances of the learner's class and collects the step's output.
+ */
 public final class Attempt {
 
   private final Class<?> solution;
@@ -26,13 +28,15 @@ public final class Attempt {
     this.onlySeed = onlySeed;
   }
 
-  /** Makes objects of the learner's class by its constructor with this one parameter. */
+  /**
+   * Returns a factory that calls the learner's constructor with one parameter of the given type.
+   */
   public <P, T> Function<P, T> factory(Class<T> type, Class<P> parameter) {
     Constructor<?> constructor = constructor(type, parameter);
     return argument -> type.cast(call(constructor, argument));
   }
 
-  /** An object of the learner's class, by its constructor without parameters. */
+  /** Creates an instance of the learner's class with its no-argument constructor. */
   public <T> T create(Class<T> type) {
     return type.cast(call(constructor(type)));
   }
@@ -69,7 +73,7 @@ public final class Attempt {
     return story;
   }
 
-  /** Something measured, which is printed beside a step that passes. */
+  /** Records a measurement that is printed next to the step if it passes. */
   public void note(String format, Object... arguments) {
     note = String.format(Locale.ROOT, format, arguments);
   }
@@ -82,12 +86,12 @@ public final class Attempt {
     return onlySeed;
   }
 
-  /** Whether the run under way is the one that the story tells. */
+  /** Returns whether the current run is being recorded in the story. */
   boolean isTelling() {
     return telling;
   }
 
-  /** A run of this seed begins. */
+  /** Records the start of a run with this seed. */
   void running(long next, boolean told) {
     telling = told;
     seed = OptionalLong.of(next);
@@ -102,7 +106,7 @@ public final class Attempt {
     return progress.get();
   }
 
-  /** The violation that a throwable stands for. */
+  /** Converts an exception into the corresponding rule violation. */
   Violation violation(Throwable thrown) {
     String place = place(thrown.getStackTrace());
     return switch (thrown) {
@@ -114,7 +118,7 @@ public final class Attempt {
     };
   }
 
-  /** The innermost line of the learner's code in a stack, as the end of a sentence. */
+  /** Describes the innermost stack frame in the learner's code, as a suffix for a message. */
   String place(StackTraceElement[] stack) {
     String prefix = solution.getPackageName() + ".";
     for (StackTraceElement frame : stack) {

@@ -1,6 +1,6 @@
 package dev.trimaran.learn.grader;
 
-/** The rules that hold for the learner's code in every week. */
+/** The rules that apply to the learner's code in every week. */
 final class CodeRules {
 
   private static final String SOURCE = "docs/learn/README.md, \"Rules for your code\".";

@@ -21,12 +21,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the learner's class files, and refuses what a seed can't replay: clocks, threads, random
- * numbers, files, and static fields that change. It guards against mistakes; it is no sandbox.
+ * Scans the learner's class files and rejects code that a seed cannot replay: clocks, threads,
+ * random numbers, files, and mutable static fields. It guards against mistakes and is not a
+ * sandbox.
  */
 final class Determinism {
 
-  /** Beginnings of {@code owner.method}. */
+  /** The forbidden prefixes of {@code owner.method}. */
   private static final List<String> FORBIDDEN =
       List.of(
           "java/lang/System.nanoTime",
@@ -54,7 +55,7 @@ final class Determinism {
 
   private Determinism() {}
 
-  /** Checks a class, and those of its package that it uses. */
+  /** Checks a class and the classes that it uses from the same package. */
   static void check(Class<?> solution) throws IOException {
     String prefix = solution.getPackageName().replace('.', '/') + "/";
     var open = new ArrayDeque<>(List.of(solution.getName().replace('.', '/')));

@@ -1,11 +1,11 @@
 package dev.trimaran.learn.grader;
 
-/** The kinds of steps, in the order in which a week has them. */
+/** The kinds of steps, in the order in which they appear in a week. */
 public enum Gate {
-  /** One node or object, one situation, mostly from a paper. */
+  /** A test of one node or object in one situation, usually taken from a paper. */
   EXAMPLES,
-  /** A scripted story. */
+  /** A scripted scenario. */
   STORIES,
-  /** Random faults, and invariants after every event. */
+  /** Many runs with random faults, in which invariants are checked after every event. */
   SEEDS
 }

@@ -13,15 +13,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a step on a thread of its own, and watches it. A thread in an endless loop can't be stopped,
- * so it is a daemon, and the process should end soon after such a verdict.
+ * Runs a step on its own thread, under a watchdog. A thread in an endless loop cannot be stopped,
+ * so it is a daemon thread, and the process should exit soon after such a verdict.
  */
 public final class Grader {
 
-  /** Processor time for one seed or story, which take milliseconds. A busy machine adds none. */
+  /**
+   * The CPU time limit for one seed or story, which normally takes milliseconds. CPU time does not
+   * grow on a busy machine.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
-  /** So many looks in a row at a thread that waits mean that it waits for ever. */
+  /**
+   * A thread that is found waiting in more than this many consecutive polls is considered blocked
+   * forever.
+   */
   private static final int MAX_WAITING = 20;
 
   private static final long LOOK_MILLIS = 200;
@@ -29,9 +35,9 @@ public final class Grader {
   private Grader() {}
 
   /**
-   * Grades one step. Meanwhile, whatever this process prints goes into the story.
+   * Grades one step. While it runs, everything that this process prints is added to the story.
    *
-   * @param onlySeed run this seed in place of the step's own
+   * @param onlySeed a single seed to run instead of the step's own seeds
    */
   public static Verdict grade(Step step, Class<?> solution, OptionalLong onlySeed) {
     var attempt = new Attempt(solution, onlySeed);
@@ -80,7 +86,7 @@ public final class Grader {
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }
       } catch (OutOfMemoryError _) {
-        thread.join(LOOK_MILLIS); // the learner's thread meets the full heap next, and frees it
+        thread.join(LOOK_MILLIS); // the learner's thread fails next, which frees the heap
       }
     }
   }

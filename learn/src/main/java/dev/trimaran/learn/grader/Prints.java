@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 
-/** Takes what the learner's code prints into the story, up to a limit. */
+/** Adds the output of the learner's code to the story, up to a limit. */
 final class Prints extends OutputStream {
 
   private static final int MAX_LINES = 2000;

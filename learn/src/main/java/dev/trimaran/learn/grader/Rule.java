@@ -6,11 +6,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that must hold, with three hints for whoever broke it. No hint is a solution.
+ * A property that the learner's code must satisfy, with three hints that do not give away the
+ * solution.
  *
- * @param question the first hint
- * @param place the second: where to look in one's own class
- * @param source the third: what to read
+ * @param question the first hint, a question to think about
+ * @param place the second hint, which says where to look in the learner's class
+ * @param source the third hint, which says what to read
  */
 public record Rule(String name, String statement, String question, String place, String source) {
 
@@ -18,14 +19,14 @@ public record Rule(String name, String statement, String question, String place,
     return List.of(question, place, source);
   }
 
-  /** Fails unless {@code holds}; the detail is a format with its arguments. */
+  /** Throws a {@link Violation} unless {@code holds} is true. The detail is a format string. */
   public void require(boolean holds, String detail, @Nullable Object... arguments) {
     if (!holds) {
       throw new Violation(this, String.format(Locale.ROOT, detail, arguments));
     }
   }
 
-  /** Fails unless the two values are equal. */
+  /** Throws a {@link Violation} unless the two values are equal. */
   public void expect(String what, @Nullable Object expected, @Nullable Object actual) {
     if (!Objects.equals(expected, actual)) {
       throw new Violation(this, what + ": expected " + expected + ", got " + actual);

@@ -9,18 +9,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Runs many seeds. Each seed gives a plan of actions, such as faults and requests. When one fails,
- * actions are dropped for as long as the same rule still breaks, and the rest is played again for
- * the story.
+ * Runs a test with many seeds. Each seed generates a plan of actions, such as faults and requests.
+ * When a plan fails, it is shrunk by removing actions for as long as the same rule is still
+ * violated. The shrunk plan is then replayed to record the story.
  */
 public final class Seeds {
 
-  /** Seeds 1 to this number make a gate. */
+  /** The number of seeds that a step normally runs, starting with seed 1. */
   public static final int COUNT = 1000;
 
   private static final int MAX_TRIALS = 400;
 
-  /** Plays a plan. Any part of a plan is a valid plan. */
+  /** Executes a plan. Every subsequence of a plan must also be a valid plan. */
   @FunctionalInterface
   public interface Play<A> {
     void play(long seed, List<A> plan, Story story);
@@ -59,7 +59,7 @@ public final class Seeds {
     }
   }
 
-  /** Drops ever smaller parts of a plan while it still fails. */
+  /** Removes progressively smaller parts of a plan for as long as it still fails. */
   private static <A> List<A> shrink(List<A> plan, Predicate<List<A>> fails) {
     List<A> best = plan;
     int trials = 0;

@@ -1,17 +1,20 @@
 package dev.trimaran.learn.grader;
 
 /**
- * One thing to get right.
+ * One graded step of a week.
  *
- * @param name a word that is unique in its week
- * @param goal what the class does once the step passes
+ * @param name a short name that is unique within the week
+ * @param goal a description of what the class does once the step passes
  */
 public record Step(String name, Gate gate, String goal, Check check) {
 
   /** Runs the learner's class. */
   @FunctionalInterface
   public interface Check {
-    /** Returns if all is well; throws a {@link Violation}, or what the learner's class threw. */
+    /**
+     * Returns normally if the step passes. Otherwise throws a {@link Violation}, or the exception
+     * from the learner's class.
+     */
     void run(Attempt attempt);
   }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What happened in one run, in lines for people, and for the viewer if it can show the run. */
+/** The record of one run, as human-readable lines and, for Raft, as a trace for the viewer. */
 public final class Story {
 
   private static final int ALWAYS_KEPT = 3;
@@ -27,7 +27,7 @@ public final class Story {
     return new Story(true);
   }
 
-  /** One that keeps nothing: most runs pass, and nobody reads them. */
+  /** Returns a story that records nothing, for the many runs that pass and are never read. */
   public static Story silent() {
     return new Story(false);
   }
@@ -36,19 +36,22 @@ public final class Story {
     return recording;
   }
 
-  /** Adds a line; it is a format with its arguments. */
+  /** Adds a line, given as a format string with its arguments. */
   public void add(String line, @Nullable Object... arguments) {
     if (recording) {
       lines.add(String.format(Locale.ROOT, line, arguments));
     }
   }
 
-  /** The last line changed nothing, so a short trace leaves it out first. */
+  /** Marks the last line as having changed no state, so that a shortened story omits it first. */
   public void markMinor() {
     minor.set(lines.size() - 1);
   }
 
-  /** At most so many lines: the last few, and before them the latest that changed something. */
+  /**
+   * Returns at most {@code most} lines: the last few lines, preceded by the most recent lines that
+   * changed state.
+   */
   public List<String> shortened(int most) {
     Deque<String> kept = new ArrayDeque<>();
     for (int i = lines.size() - 1; i >= 0 && kept.size() < most; i--) {
@@ -59,13 +62,13 @@ public final class Story {
     return List.copyOf(kept);
   }
 
-  /** Adds a line of the viewer's format, which happened at this virtual time. */
+  /** Adds a line in the viewer's trace format, with its virtual time. */
   public void trace(String line, long atMicros) {
     trace.add(line);
     micros = atMicros;
   }
 
-  /** Forgets everything: the next case of a table begins. */
+  /** Discards everything, before the next case of a table-driven step. */
   public void clear() {
     lines.clear();
     minor.clear();
@@ -76,12 +79,15 @@ public final class Story {
     return List.copyOf(lines);
   }
 
-  /** The lines of a file for {@code trimaran trace open}; none if the viewer has no picture. */
+  /**
+   * Returns the lines of a file for {@code trimaran trace open}, or an empty list if the viewer
+   * cannot show this run.
+   */
   public List<String> trace() {
     return List.copyOf(trace);
   }
 
-  /** The virtual time of the trace's last line. */
+  /** Returns the virtual time of the trace's last line. */
   public long micros() {
     return micros;
   }

@@ -4,27 +4,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** How a step ended. */
+/** The outcome of a step. */
 public sealed interface Verdict {
 
   /**
-   * All is well.
+   * The step passed.
    *
-   * @param note something that the step has measured, or empty
+   * @param note a measurement that the step made, or an empty string
    */
   record Passed(String note) implements Verdict {}
 
   /**
-   * A rule is broken; the story ends with the first bad step.
+   * A rule was violated. The story ends with the event that violated it.
    *
-   * @param seed present for a step of the gate {@link Gate#SEEDS}
+   * @param seed the failing seed, for a step of the kind {@link Gate#SEEDS}
    */
   record Failed(Rule rule, String detail, Story story, OptionalLong seed) implements Verdict {
 
-    /** The most lines of a story that {@link #explain} shows unless it is asked for all. */
+    /**
+     * The maximum number of story lines that {@link #explain} shows unless the whole trace is
+     * requested.
+     */
     public static final int SHORT_TRACE = 15;
 
-    /** The rule, what broke it, and the trace. */
+    /** Returns the lines that describe the rule, the violation and the trace. */
     public List<String> explain(boolean wholeTrace) {
       List<String> text = new ArrayList<>();
       text.add(rule.name() + ": " + rule.statement());

@@ -1,6 +1,6 @@
 package dev.trimaran.learn.grader;
 
-/** The learner's class has broken a rule. */
+/** Thrown when the learner's class violates a rule. */
 public final class Violation extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

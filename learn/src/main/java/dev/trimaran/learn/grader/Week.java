@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One exercise.
+ * One week of the course.
  *
  * @param exercise the simple name of the class that the learner writes
- * @param hours an estimate of the work, lesson included
+ * @param hours the estimated effort, including reading the lesson
  */
 public record Week(int number, String title, String exercise, int hours, List<Step> steps) {
 
-  /** The lesson, as seen from the root of the checkout. */
+  /** Returns the path of the lesson, relative to the root of the repository. */
   public String page() {
     return String.format(Locale.ROOT, "docs/learn/week-%02d.md", number);
   }

@@ -1,7 +1,15 @@
 /**
- * What all weeks are graded with. A week is a row of steps. A step runs the learner's class in
- * virtual time and ends well, or with the violation of a named rule and the story that led to it.
- * No verdict depends on a clock, but for the watchdog's, which counts processor time.
+ * The grader that all weeks share. A week is a sequence of steps. Each step runs the learner's
+ * class in virtual time, and either passes or reports the violated rule with the trace (the
+ * <em>story</em>) that led to it.
+ *
+ * <pre>
+ *   Step ──► Grader ──► Attempt ──► the learner's class
+ *               └──► Verdict: Passed, or Failed with a Rule and a Story
+ * </pre>
+ *
+ * Verdicts do not depend on a real clock. The only exception is the watchdog for endless loops,
+ * which measures CPU time. See {@code docs/learn/README.md}.
  */
 @NullMarked
 package dev.trimaran.learn.grader;

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One puzzle.
+ * One bug hunt.
  *
- * @param title says what happens, and does not give the answer away
- * @param explanation the bug and its harm, for whoever has found it
- * @param source the section of the paper
+ * @param title describes the scenario without revealing the answer
+ * @param explanation describes the bug and its consequences, and is shown once the puzzle is solved
+ * @param source the relevant section of the Raft paper
  */
 public record Hunt(
     String title,
@@ -30,7 +30,7 @@ public record Hunt(
     List<String> explanation,
     String source) {
 
-  /** The rules that an answer chooses from. */
+  /** The rules from which the learner chooses an answer. */
   public static final List<Rule> CHOICES =
       List.of(
           RaftRules.ONE_VOTE,
@@ -44,13 +44,13 @@ public record Hunt(
           RaftRules.COMMIT);
 
   /**
-   * A story with what the invariants found in it.
+   * A recorded run and the first violation in it.
    *
-   * @param finding empty when no rule is broken
+   * @param finding the violation, or empty if no rule was violated
    */
   public record Played(Story story, Optional<Cluster.Finding> finding) {}
 
-  /** Plays the story on three nodes; the seed decides how long each message takes. */
+  /** Runs the scenario on three nodes. The seed determines the message delays. */
   public Played play(long seed) {
     return play(seed, Set.of(bug));
   }

@@ -7,7 +7,10 @@ import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.PlantedBug;
 import java.util.List;
 
-/** The puzzles, easiest first. The answers are not here: the invariants find them in each run. */
+/**
+ * The bug hunts, easiest first. The answers are not stored here, because the invariant checks find
+ * them in each run.
+ */
 public final class Hunts {
 
   public static final List<Hunt> ALL =
@@ -117,7 +120,7 @@ public final class Hunts {
     cluster.runUntil(100, () -> cluster.leads(node));
   }
 
-  /** n1 leads, with one entry that is committed everywhere. */
+  /** Makes n1 the leader, with one entry that is committed on all nodes. */
   private static void establish(Cluster cluster) {
     elect(cluster.startAll(), 1);
     cluster.runUntil(100, () -> cluster.all(view -> view.committed() == 1));

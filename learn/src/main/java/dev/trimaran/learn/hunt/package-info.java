@@ -1,4 +1,6 @@
-/** Puzzles: the production core with one planted bug, in a scripted story. */
+/**
+ * Bug hunts: puzzles that run the production Raft core with one planted bug in a scripted scenario.
+ */
 @NullMarked
 package dev.trimaran.learn.hunt;
 

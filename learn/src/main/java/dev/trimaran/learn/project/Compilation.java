@@ -16,18 +16,18 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Compiles a learner's classes in this process, which is faster than a call of Maven. */
+/** Compiles a learner's classes in this process, which is faster than running Maven. */
 public final class Compilation {
 
   private Compilation() {}
 
   /**
-   * Compiles these classes and what they use, so that an unfinished class of another week does no
-   * harm.
+   * Compiles only the given classes and their dependencies, so that an unfinished class from
+   * another week causes no errors.
    *
-   * @param classes names with their package
-   * @return the loader of the result
-   * @throws LearnException with the compiler's messages
+   * @param classes the fully qualified class names
+   * @return a class loader for the compiled classes
+   * @throws LearnException if compilation fails; the message includes the compiler's output
    */
   public static URLClassLoader compile(Path sources, Path output, List<String> classes)
       throws IOException {

@@ -1,6 +1,6 @@
 package dev.trimaran.learn.project;
 
-/** A command can't do its work. The message says why, and what to do next. */
+/** Thrown when a subcommand cannot continue. The message gives the reason and the next step. */
 public final class LearnException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -19,7 +19,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
-/** The parts of Trimaran that an exercise is compiled and graded with. */
+/** The Trimaran libraries that are needed to compile and grade an exercise. */
 final class Libraries {
 
   private static final List<Class<?>> ONE_OF_EACH =
@@ -28,7 +28,7 @@ final class Libraries {
 
   private Libraries() {}
 
-  /** Their jars or directories of classes. */
+  /** Returns the JAR file or class directory of each library. */
   static List<Path> paths() {
     return ONE_OF_EACH.stream().map(Libraries::location).distinct().toList();
   }
@@ -41,7 +41,10 @@ final class Libraries {
     }
   }
 
-  /** Packs them into one jar, so that Maven and an IDE need nothing of Trimaran's build. */
+  /**
+   * Packs the libraries into one JAR file, so that Maven and IDEs do not depend on Trimaran's
+   * build.
+   */
   static void pack(Path jar) throws IOException {
     Files.createDirectories(jar.getParent());
     try (var out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {

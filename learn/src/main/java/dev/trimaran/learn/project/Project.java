@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** One directory for all weeks. Nothing that the learner may have edited is ever overwritten. */
+/**
+ * A learner's project, which is one directory for all weeks. Files that the learner may have edited
+ * are never overwritten.
+ */
 public final class Project {
 
   private static final String PROGRESS = ".learn/progress.properties";
@@ -35,7 +38,7 @@ public final class Project {
     }
   }
 
-  /** The project in this directory, or in one above it. */
+  /** Returns the project in this directory or its nearest ancestor. */
   public static Project find(Path directory) throws IOException {
     for (Path at = directory.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
       if (Files.isRegularFile(at.resolve(PROGRESS))) {
@@ -50,7 +53,7 @@ public final class Project {
             + " pass --dir");
   }
 
-  /** Makes a project, or adds a week to one; that week becomes the current one. */
+  /** Creates a project or adds a week to it, and makes that week the current week. */
   public static Project init(Path directory, Week week) throws IOException {
     Path root = directory.toAbsolutePath().normalize();
     if (Files.exists(root) && !Files.exists(root.resolve(PROGRESS)) && !isEmptyDirectory(root)) {
@@ -87,7 +90,7 @@ public final class Project {
     }
   }
 
-  /** The file of a class, as seen from the project's root. */
+  /** Returns the path of a class's source file, relative to the project's root. */
   public static String source(String simpleName) {
     return "src/main/java/lab/" + simpleName + ".java";
   }
@@ -116,7 +119,7 @@ public final class Project {
     return root.resolve("src/main/java");
   }
 
-  /** Where classes and traces go. */
+  /** Returns the directory for compiled classes and traces. */
   public Path output() {
     return root.resolve("target/learn");
   }
@@ -125,7 +128,7 @@ public final class Project {
     return progress.getProperty(key, "");
   }
 
-  /** A number of the progress; 0 when there is none. */
+  /** Returns a number from the progress file, or 0 if it is not set. */
   public int number(String key) {
     try {
       return Integer.parseInt(progress.getProperty(key, "0"));
@@ -146,7 +149,7 @@ public final class Project {
     progress.setProperty(key, String.valueOf(value));
   }
 
-  /** Writes the progress, all or nothing. */
+  /** Writes the progress file atomically. */
   public void save() throws IOException {
     Path file = root.resolve(PROGRESS);
     Files.createDirectories(file.getParent());

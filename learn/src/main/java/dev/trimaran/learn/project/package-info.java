@@ -1,4 +1,4 @@
-/** A learner's directory: a Maven project, its compilation, and the progress in it. */
+/** A learner's project directory: its Maven files, its compilation and the learner's progress. */
 @NullMarked
 package dev.trimaran.learn.project;
 

@@ -3,20 +3,28 @@ package dev.trimaran.learn.quorum;
 import java.util.Optional;
 
 /**
- * Serves a client's requests from three replicas. There are several coordinators, and none knows of
- * the others. The class has a public constructor that takes {@link Replicas}.
+ * Serves client requests by contacting a key's three replicas. There are several coordinators, and
+ * they do not know about each other. Your class needs a public constructor that takes {@link
+ * Replicas}.
  */
 public interface Coordinator {
 
-  /** Writes to all replicas of the key; returns whether at least two have confirmed it. */
+  /**
+   * Writes to all replicas of the key, and returns whether at least two of them acknowledged the
+   * write.
+   */
   boolean put(String key, Versioned value);
 
   /**
-   * Asks all replicas of the key, and returns the newest value; empty when fewer than two answer.
-   * Before it returns a value, it writes it to each replica that answered with an older one.
+   * Reads from all replicas of the key and returns the newest value, or empty if fewer than two
+   * replicas respond. Before it returns a value, it writes that value to each replica that
+   * responded with an older one (read repair).
    */
   Optional<Versioned> get(String key);
 
-  /** Called from time to time: delivers the writes that replicas have missed, where it can. */
+  /**
+   * Called periodically. Delivers missed writes to the replicas that are reachable again (hinted
+   * handoff).
+   */
   void handOff();
 }

@@ -3,19 +3,23 @@ package dev.trimaran.learn.quorum;
 import java.util.List;
 import java.util.Optional;
 
-/** The storage nodes, as one coordinator reaches them. */
+/** The storage nodes, as seen from one coordinator. */
 public interface Replicas {
 
-  /** The three nodes that hold a key. */
+  /** Returns the three nodes that store a key. */
   List<String> of(String key);
 
   /**
-   * Sends a value. A node keeps the newer of it and the one it has.
+   * Sends a value to a node. The node stores it only if it is newer than the node's current value.
    *
-   * @return whether the node has confirmed it; without a confirmation it may have arrived or not
+   * @return whether the node acknowledged the write; an unacknowledged write may or may not have
+   *     arrived
    */
   boolean write(String node, String key, Versioned value);
 
-  /** A node's value, {@link Versioned#NONE} if it has none; empty when it does not answer. */
+  /**
+   * Returns a node's value, {@link Versioned#NONE} if it has no value, or empty if the node does
+   * not respond.
+   */
   Optional<Versioned> read(String node, String key);
 }

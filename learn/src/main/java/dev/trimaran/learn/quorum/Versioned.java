@@ -1,15 +1,17 @@
 package dev.trimaran.learn.quorum;
 
 /**
- * A value with its version. The last writer wins: the larger timestamp, and then the larger name.
+ * A value with its version. Conflicts are resolved by "last writer wins": the larger timestamp
+ * wins, and a tie goes to the larger writer name.
  *
- * @param timestamp by the writer's clock
+ * @param timestamp the time of the write, according to the writer's clock
  */
 public record Versioned(String value, long timestamp, String writer) {
 
-  /** Older than every write. */
+  /** The absence of a value, which is older than every write. */
   public static final Versioned NONE = new Versioned("", Long.MIN_VALUE, "");
 
+  /** Returns whether this value wins over {@code other}. */
   public boolean isNewerThan(Versioned other) {
     return timestamp != other.timestamp
         ? timestamp > other.timestamp

@@ -1,4 +1,4 @@
-/** What week 8 works with: a small store without a leader, after the Dynamo paper. */
+/** The interfaces for week 8: a small leaderless store, based on the Dynamo paper. */
 @NullMarked
 package dev.trimaran.learn.quorum;
 

@@ -3,7 +3,10 @@ package dev.trimaran.learn.raft;
 import dev.trimaran.raft.core.model.Entry;
 import java.util.List;
 
-/** A leader sends the entries that follow {@code prevLogIndex}; none in a heartbeat (figure 2). */
+/**
+ * A leader's request to append the entries that follow {@code prevLogIndex} (figure 2). In a
+ * heartbeat, the list of entries is empty.
+ */
 public record AppendEntries(
     long term, long prevLogIndex, long prevLogTerm, List<Entry> entries, long leaderCommit) {
 

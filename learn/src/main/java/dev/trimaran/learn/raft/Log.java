@@ -6,20 +6,23 @@ import java.util.List;
 /** The log of one node. It survives crashes. The first entry has index 1. */
 public interface Log {
 
-  /** The index of the last entry; 0 when there is none. */
+  /** Returns the index of the last entry, or 0 if the log is empty. */
   long lastIndex();
 
-  /** The term of the last entry; 0 when there is none. */
+  /** Returns the term of the last entry, or 0 if the log is empty. */
   long lastTerm();
 
   /**
-   * The term of an entry; 0 for index 0.
+   * Returns the term of an entry, or 0 for index 0.
    *
    * @throws IllegalArgumentException if the log has no such index
    */
   long termAt(long index);
 
-  /** The entries from {@code index} on, as many as fit into one message: maybe not all. */
+  /**
+   * Returns the entries starting at {@code index}. The result is limited to what fits into one
+   * message, so it may stop before the end of the log.
+   */
   List<Entry> entriesFrom(long index);
 
   /**
@@ -36,12 +39,15 @@ public interface Log {
    */
   void truncateFrom(long index);
 
-  /** The last entry that this node knows to be committed. A restart forgets it. */
+  /**
+   * Returns the index of the last entry that this node knows to be committed. It is not saved
+   * across a restart.
+   */
   long commitIndex();
 
   /**
-   * Marks the entries up to {@code index} as committed, and the node applies them. An index below
-   * {@link #commitIndex} changes nothing.
+   * Marks the entries up to {@code index} as committed, so that the node applies them. An index
+   * below {@link #commitIndex} has no effect.
    *
    * @throws IllegalArgumentException if the log has no such index
    */

@@ -5,42 +5,51 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The world of one Raft node: disk, network, timer and dice. A message leaves only when everything
- * that was saved or appended <em>before</em> it is on disk.
+ * The environment of one Raft node: its disk, network, election timer and source of random numbers.
+ * A message is sent only after everything that was saved or appended <em>before</em> it has reached
+ * the disk.
  */
 public interface Node {
 
+  /** Returns the ID of this node. */
   NodeId self();
 
-  /** The other nodes, always in the same order. */
+  /** Returns the other nodes, always in the same order. */
   List<NodeId> peers();
 
-  /** The smallest number of nodes that is more than half of all, this one included. */
+  /**
+   * Returns the number of nodes that form a majority of the cluster. The cluster includes this
+   * node.
+   */
   int majority();
 
-  /** The term that was saved last; 0 on a new node. */
+  /** Returns the most recently saved term, or 0 on a new node. */
   long savedTerm();
 
-  /** The vote that was saved last, or null. */
+  /** Returns the most recently saved vote, or null if there is none. */
   @Nullable NodeId savedVote();
 
   /** Writes currentTerm and votedFor to the disk. */
   void save(long term, @Nullable NodeId votedFor);
 
+  /** Returns this node's log. */
   Log log();
 
-  /** Sends a request. The network may lose, delay or repeat it. */
+  /** Sends a vote request. The network may lose, delay or duplicate it. */
   void send(NodeId to, RequestVote request);
 
-  /** Sends a request. The network may lose, delay or repeat it. */
+  /** Sends entries or a heartbeat. The network may lose, delay or duplicate the message. */
   void send(NodeId to, AppendEntries request);
 
-  /** The shortest sensible election timeout, in ticks. */
+  /** Returns the minimum election timeout that you should use, in ticks. */
   int electionTicks();
 
-  /** A random number from 0 to {@code bound - 1}. */
+  /** Returns a random number from 0 to {@code bound - 1}. */
   int random(int bound);
 
-  /** Sets the election timer: {@link Raft#onElectionTimeout} comes once, after so many ticks. */
+  /**
+   * Restarts the election timer, so that {@link Raft#onElectionTimeout} is called once after {@code
+   * ticks} ticks.
+   */
   void resetElectionTimer(int ticks);
 }

@@ -3,33 +3,49 @@ package dev.trimaran.learn.raft;
 import dev.trimaran.base.NodeId;
 
 /**
- * The rules of figure 2 for one node. The class has a public constructor that takes a {@link Node}.
- * One thread calls its methods, one at a time. After a crash a new object starts: it has only what
- * the old one saved, and the log.
+ * One Raft node's implementation of the rules in figure 2 of the Raft paper. Your class needs a
+ * public constructor that takes a {@link Node}. Its methods are called from a single thread, one at
+ * a time. After a crash, a new instance is created, which has access only to the saved term and
+ * vote and to the log.
  */
 public interface Raft {
 
-  /** What this node believes now. It changes nothing. */
+  /** Returns this node's current role, term and leader. It must not change any state. */
   Status status();
 
-  /** The election timer has run out. It stays off until {@link Node#resetElectionTimer}. */
+  /**
+   * Called when the election timer expires. The timer stays off until you call {@link
+   * Node#resetElectionTimer}.
+   */
   void onElectionTimeout();
 
-  /** Called several times in each election timeout, in every role. */
+  /** Called several times per election timeout, in every role. */
   void onHeartbeatTimer();
 
-  /** A candidate asks for the vote. The reply leaves once all that was saved is on disk. */
+  /**
+   * Handles a candidate's vote request. The reply is sent once everything that you saved is on
+   * disk.
+   */
   VoteReply onRequestVote(NodeId from, RequestVote request);
 
-  /** A reply arrived. It may be late, of an earlier term, or a duplicate. */
+  /**
+   * Handles the reply to a vote request. The reply may be late, from an earlier term, or a
+   * duplicate.
+   */
   void onVoteReply(NodeId from, VoteReply reply);
 
-  /** A leader sends entries, or none as a heartbeat. The reply leaves once they are on disk. */
+  /**
+   * Handles a leader's entries or heartbeat. The reply is sent once the appended entries are on
+   * disk.
+   */
   AppendReply onAppendEntries(NodeId from, AppendEntries request);
 
-  /** A reply arrived. It may be late, of an earlier term, or a duplicate. */
+  /**
+   * Handles the reply to an AppendEntries request. The reply may be late, from an earlier term, or
+   * a duplicate.
+   */
   void onAppendReply(NodeId from, AppendReply reply);
 
-  /** This node leads, and commands of clients have just been appended to its log. */
+  /** Called on the leader after client commands have been appended to its log. */
   void onNewEntries();
 }

@@ -1,4 +1,4 @@
 package dev.trimaran.learn.raft;
 
-/** A candidate asks for a vote (figure 2). */
+/** A candidate's request for a vote (figure 2). */
 public record RequestVote(long term, long lastLogIndex, long lastLogTerm) {}

@@ -1,7 +1,7 @@
 package dev.trimaran.learn.raft;
 
 /**
- * The answer to {@link RequestVote}.
+ * The reply to {@link RequestVote}.
  *
  * @param term the voter's current term
  */

@@ -1,7 +1,7 @@
 /**
- * What weeks 1 to 4 work with. You implement {@link dev.trimaran.learn.raft.Raft}; a {@link
- * dev.trimaran.learn.raft.Node} gives it a disk, a network and timers. The messages are those of
- * figure 2 in the Raft paper (Ongaro and Ousterhout, extended version).
+ * The interfaces for weeks 1 to 4. You implement {@link dev.trimaran.learn.raft.Raft}, and a {@link
+ * dev.trimaran.learn.raft.Node} provides your class with a disk, a network and timers. The messages
+ * follow figure 2 of the Raft paper (Ongaro and Ousterhout, extended version).
  */
 @NullMarked
 package dev.trimaran.learn.raft;

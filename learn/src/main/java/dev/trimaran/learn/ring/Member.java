@@ -1,9 +1,9 @@
 package dev.trimaran.learn.ring;
 
 /**
- * A node of the ring.
+ * A member of the ring.
  *
- * @param zone its rack or data centre: the nodes of one zone may fail together
- * @param virtualNodes how many positions it has; they are numbered from 0
+ * @param zone the member's rack or data center; members in the same zone may fail together
+ * @param virtualNodes the number of positions that the member has on the ring, numbered from 0
  */
 public record Member(String name, String zone, int virtualNodes) {}

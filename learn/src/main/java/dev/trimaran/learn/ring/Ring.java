@@ -3,11 +3,12 @@ package dev.trimaran.learn.ring;
 import java.util.List;
 
 /**
- * Says which nodes hold a key. The class has a public constructor that takes {@link Positions}.
+ * A consistent hashing ring, which determines the members that store a key. Your class needs a
+ * public constructor that takes {@link Positions}.
  *
- * <p>Each virtual node has a position, and so has each key. Clockwise means towards larger numbers,
- * and from the largest on to the smallest. Of virtual nodes at one position, that of the member
- * with the smaller name comes first.
+ * <p>Every virtual node and every key has a position. Clockwise means toward larger numbers,
+ * wrapping around from the largest to the smallest. If several virtual nodes have the same
+ * position, they are ordered by member name.
  */
 public interface Ring {
 
@@ -17,21 +18,25 @@ public interface Ring {
   /** Removes a member that is in the ring. */
   void remove(String name);
 
-  /** The member of the first virtual node at or after the key's position. The ring is not empty. */
+  /**
+   * Returns the member that owns the first virtual node at or after the key's position. You can
+   * assume that the ring is not empty.
+   */
   String owner(String key);
 
   /**
-   * Week 6: the members that hold a key, {@code count} different ones or all. Walk clockwise from
-   * the key, and take each member whose zone is not taken yet. If one round gives too few, go round
-   * again and take each member that is not taken yet.
+   * Returns the {@code count} distinct members that store a key, or all members if there are fewer
+   * (week 6). Walk clockwise from the key, and select each member whose zone is not represented
+   * yet. If one full circle yields too few members, go around again and select each member that is
+   * not selected yet.
    */
   List<String> replicas(String key, int count);
 
   /**
-   * Week 6: what to copy after one member has joined or left, so that all replicas hold the key. A
-   * member that has left sends nothing.
+   * Returns the transfers that bring a key to all of its replicas after one member has joined or
+   * left (week 6). A member that has left cannot send anything.
    *
-   * @param holders the key's replicas before the change; at least one of them is still there
+   * @param holders the key's replicas before the change; at least one of them is still in the ring
    */
   List<Transfer> transfers(String key, int count, List<String> holders);
 }

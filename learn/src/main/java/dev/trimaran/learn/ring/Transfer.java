@@ -1,4 +1,4 @@
 package dev.trimaran.learn.ring;
 
-/** One member sends its copy of a key to another. */
+/** An instruction for one member to send a key's data to another member. */
 public record Transfer(String from, String to) {}

@@ -1,4 +1,4 @@
-/** What weeks 5 and 6 work with: a ring of consistent hashing, as in the Dynamo paper. */
+/** The interfaces for weeks 5 and 6: a consistent hashing ring, as in the Dynamo paper. */
 @NullMarked
 package dev.trimaran.learn.ring;
 

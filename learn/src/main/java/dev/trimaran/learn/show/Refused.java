@@ -1,6 +1,6 @@
 package dev.trimaran.learn.show;
 
-/** A command breaks a rule of the show. */
+/** Thrown to reject a command that violates a rule of the show. */
 public final class Refused extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

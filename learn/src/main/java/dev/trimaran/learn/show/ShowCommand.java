@@ -1,27 +1,30 @@
 package dev.trimaran.learn.show;
 
 /**
- * What people ask of one show. Any number of seats below 1 is refused, and so is every command but
- * {@link Open} before the show is open. To refuse, throw {@link Refused}.
+ * A command for one show. To reject a command, throw {@link Refused}. Reject every command with
+ * fewer than one seat, and every command except {@link Open} while the sale has not been opened.
  */
 public sealed interface ShowCommand {
 
-  /** Opens the sale; refused when it is open. */
+  /** Opens the sale. It is rejected if the sale is already open. */
   record Open(int seats) implements ShowCommand {}
 
   /**
-   * Reserves seats; refused when too few are free. If the id is known with the same number of seats
-   * this is a retry and causes no event, even after a cancellation. With another number it is
-   * refused.
+   * Reserves seats. It is rejected if too few seats are free. If the ID was already used with the
+   * same number of seats, the command is a retry and produces no event, even after a cancellation.
+   * If the ID was used with a different number of seats, the command is rejected.
    */
   record Reserve(String id, int seats) implements ShowCommand {}
 
-  /** Frees a reservation's seats; refused for an unknown id. A second time it causes no event. */
+  /**
+   * Releases a reservation's seats. It is rejected if the ID is unknown. Canceling the same
+   * reservation again produces no event.
+   */
   record Cancel(String id) implements ShowCommand {}
 
   /**
-   * Moves the show to a hall with so many seats; refused when more are reserved. The present size
-   * causes no event.
+   * Changes the total number of seats. It is rejected if more seats than that are reserved.
+   * Resizing to the current size produces no event.
    */
   record Resize(int seats) implements ShowCommand {}
 }

@@ -1,17 +1,17 @@
 package dev.trimaran.learn.show;
 
-/** What has happened to a show. */
+/** An event in the history of a show. */
 public sealed interface ShowEvent {
 
-  /** The sale has begun, with so many seats. */
+  /** The sale was opened with the given number of seats. */
   record Opened(int seats) implements ShowEvent {}
 
-  /** Seats are taken. */
+  /** Seats were reserved under the given ID. */
   record Reserved(String id, int seats) implements ShowEvent {}
 
-  /** The seats of a reservation are free again. */
+  /** A reservation was canceled, and its seats are free again. */
   record Cancelled(String id, int seats) implements ShowEvent {}
 
-  /** The hall now has so many seats in all. */
+  /** The total number of seats was changed to {@code seats}. */
   record Resized(int seats) implements ShowEvent {}
 }

@@ -32,20 +32,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes n1, n2, ... with their disks and links. Time is in milliseconds; a tick takes ten. */
+/**
+ * A simulated cluster of nodes n1, n2, ... with their disks and links. Time is in milliseconds, and
+ * a tick is 10 ms.
+ */
 public final class Cluster {
 
   private static final int TICK_MILLIS = 10;
 
-  /** In one tick, for each node. A healthy node sends one or two. */
+  /** The maximum number of messages per node and tick. A healthy node sends one or two. */
   private static final int MAX_MESSAGES = 100;
 
   private static final Input TICK = new Input.Tick();
 
   /**
-   * The first violation of a run.
+   * The first violation in a run.
    *
-   * @param line its line of the story, from 1
+   * @param line the number of the story line that shows the violation, starting at 1
    */
   public record Finding(Violation violation, int line) {}
 
@@ -73,7 +76,7 @@ public final class Cluster {
   private long requests;
   private boolean reportsEarly;
 
-  /** A cluster whose nodes have not started. */
+  /** Creates a cluster whose nodes have not been started. */
   public Cluster(Setup setup, long seed, Story story) {
     this.setup = setup;
     this.seed = seed;
@@ -105,7 +108,7 @@ public final class Cluster {
     return links;
   }
 
-  /** How many messages the nodes have sent. */
+  /** Returns the number of messages that the nodes have sent. */
   public int messages() {
     return messages;
   }
@@ -114,12 +117,12 @@ public final class Cluster {
     return Optional.ofNullable(finding);
   }
 
-  /** An entry whose command follows from its place. */
+  /** Returns an entry whose command is derived from its index and term. */
   public static Entry entry(long index, long term) {
     return new Entry(index, term, EntryKind.COMMAND, (index + "@" + term).getBytes(UTF_8));
   }
 
-  /** Fills the disk of a node before its start; {@code terms} are those of its entries. */
+  /** Initializes a node's disk before it starts. {@code terms} lists the term of each log entry. */
   public void preset(int node, HardState state, long... terms) {
     Machine machine = machine(node);
     machine.stored = state;
@@ -129,13 +132,15 @@ public final class Cluster {
     machine.log.addAll(machine.disk);
   }
 
-  /** Leaves out a rule that a later week teaches, in a run where breaking it does no harm. */
+  /** Disables a rule that a later week teaches, for a run in which violating it is harmless. */
   public Cluster allow(Rule rule) {
     invariants.allow(rule);
     return this;
   }
 
-  /** Plants a bug around the consensus: it hears that a write is durable before the sync. */
+  /**
+   * Plants a bug outside the consensus core: writes are reported as durable before they are synced.
+   */
   public void reportWritesEarly() {
     reportsEarly = true;
   }
@@ -146,7 +151,7 @@ public final class Cluster {
     return this;
   }
 
-  /** Starts a node from its disk, unless it runs. */
+  /** Starts a node from its disk, unless it is already running. */
   public void start(int node) {
     Machine machine = machine(node);
     if (machine.isUp()) {
@@ -172,7 +177,7 @@ public final class Cluster {
     return new Trace(consensus, restored, source, line -> story.trace(line, now * 1000L));
   }
 
-  /** The power fails: writes that are not synced are lost. */
+  /** Simulates a power failure, in which unsynced writes are lost. */
   public void crash(int node) {
     if (machine(node).isUp()) {
       machine(node).crash();
@@ -188,19 +193,19 @@ public final class Cluster {
     }
   }
 
-  /** From now on a sync of this node takes so long. At first it takes no time. */
+  /** Sets how long each sync takes on a node. Initially, syncs take no time. */
   public void slowDisk(int node, int millis) {
     machine(node).syncMillis = millis;
     tell("the disk of n" + node + " takes " + millis + " ms per sync");
   }
 
-  /** The node stands still: it counts no ticks, and messages to it are lost. */
+  /** Pauses a node. It counts no ticks, and messages to it are lost. */
   public void pause(int node, int millis) {
     machine(node).pausedUntil = now + millis;
     tell("n" + node + " is paused for " + millis + " ms");
   }
 
-  /** The node's election timer runs out now, unless it leads. */
+  /** Makes a node's election timer expire now, unless the node is the leader. */
   public void timeOut(int node) {
     Machine machine = machine(node);
     if (machine.isUp() && !machine.leads()) {
@@ -217,12 +222,15 @@ public final class Cluster {
     turn(machine(node), new Input.ReadRequested(++requests));
   }
 
-  /** A message arrives now. */
+  /** Delivers a message immediately. */
   public void deliver(int from, int to, Message message) {
     turn(machine(to), new Input.Received(machine(from).id, message));
   }
 
-  /** What was sent since the last call; only under {@link Setup.Judging#NONE}. */
+  /**
+   * Returns the messages sent since the last call. They are collected only with {@link
+   * Setup.Judging#NONE}.
+   */
   public List<Effect.Send> takeSent() {
     List<Effect.Send> taken = List.copyOf(sent);
     sent.clear();
@@ -237,7 +245,7 @@ public final class Cluster {
     return machine(node).stored;
   }
 
-  /** The term of each entry in a node's log. */
+  /** Returns the term of each entry in a node's log. */
   public List<Long> terms(int node) {
     return machine(node).log.stream().map(Entry::term).toList();
   }
@@ -246,7 +254,7 @@ public final class Cluster {
     return machine(node).leads();
   }
 
-  /** The running leader of the latest term; 0 when no node leads. */
+  /** Returns the running leader with the highest term, or 0 if there is no leader. */
   public int leader() {
     int leader = 0;
     for (Machine machine : machines) {
@@ -257,7 +265,7 @@ public final class Cluster {
     return leader;
   }
 
-  /** Whether this holds of every running node. */
+  /** Returns whether the condition holds for every running node. */
   public boolean all(Predicate<View> condition) {
     for (Machine machine : machines) {
       if (machine.isUp() && !condition.test(machine.view())) {
@@ -267,7 +275,7 @@ public final class Cluster {
     return true;
   }
 
-  /** The state of every node, a line each. */
+  /** Returns the state of every node, one per line. */
   public String states() {
     return machines.stream()
         .map(machine -> "\n    n" + machine.number + ": " + Narration.state(machine))
@@ -282,7 +290,9 @@ public final class Cluster {
     runUntil(millis, () -> false);
   }
 
-  /** Runs until the condition holds, for at most so long; returns whether it holds. */
+  /**
+   * Runs until the condition holds, but for at most {@code millis}, and returns whether it holds.
+   */
   public boolean runUntil(int millis, BooleanSupplier condition) {
     int end = now + millis;
     while (!condition.getAsBoolean()) {
@@ -313,7 +323,10 @@ public final class Cluster {
     story.add("%5d ms  %s", now, line);
   }
 
-  /** One input, and with a fast disk the syncs that follow from it: one line of the story. */
+  /**
+   * Processes one input and any instant syncs that it causes. Together they form one line of the
+   * story.
+   */
   private void turn(Machine machine, Input input) {
     if (!machine.isUp() || (now < machine.pausedUntil && !(input instanceof Input.Persisted))) {
       return;
@@ -355,7 +368,7 @@ public final class Cluster {
     }
   }
 
-  /** Takes one step; returns the input that follows at once, if any. */
+  /** Executes one step, and returns the input that follows immediately, or null. */
   private @Nullable Input step(Machine machine, Input input, @Nullable List<Effect> told) {
     Consensus consensus = requireNonNull(machine.consensus);
     View before = machine.view();

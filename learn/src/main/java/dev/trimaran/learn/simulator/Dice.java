@@ -5,7 +5,10 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
 import java.util.function.IntSupplier;
 
-/** Random numbers that depend on a seed, an owner and the time, and on nothing drawn earlier. */
+/**
+ * A random number source that depends only on a seed, an owner and the current time, and not on
+ * numbers drawn at earlier times.
+ */
 final class Dice implements Randomness {
 
   private final long key;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Sees every step of every node, and keeps the first violation. */
+/** Checks every step of every node against the Raft invariants, and records the first violation. */
 final class Invariants {
 
   private record Slot(long index, long term) {}
@@ -80,7 +80,7 @@ final class Invariants {
     written(node, node.log);
   }
 
-  /** The node has taken a step; its log and its view are up to date. */
+  /** Checks a step that a node has just taken. The node's log and view already reflect it. */
   void stepped(Machine node, View before, Input input, List<Effect> effects) {
     if (input instanceof Input.Received received) {
       received(node, before, received.from(), received.message());

@@ -3,7 +3,7 @@ package dev.trimaran.learn.simulator;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
-/** The links between the nodes: which are cut, and how they treat messages. */
+/** The simulated network links between the nodes, with their partitions, delays and losses. */
 public final class Links {
 
   private static final int CALM_DELAY_MILLIS = 3;
@@ -28,7 +28,7 @@ public final class Links {
     }
   }
 
-  /** Separates these nodes from all others, and mends every other link. */
+  /** Partitions these nodes from all others, and restores every other link. */
   public void separate(int... group) {
     var inside = new boolean[cut.length];
     var names = new StringBuilder();
@@ -50,7 +50,7 @@ public final class Links {
     story.accept("messages from n" + from + " to n" + to + " are lost");
   }
 
-  /** Mends every link that is cut. */
+  /** Restores every link that was cut. */
   public void heal() {
     boolean any = false;
     for (boolean[] row : cut) {
@@ -64,14 +64,14 @@ public final class Links {
     }
   }
 
-  /** From now on, messages in this direction take so much longer. */
+  /** Adds a delay to all further messages in one direction. */
   public void slow(int from, int to, int millis) {
     extraMillis[from][to] = millis;
     story.accept(
         "messages from n" + from + " to n" + to + (millis == 0 ? " are fast again" : " are slow"));
   }
 
-  /** From now on all links lose, repeat and delay messages. Delays reorder them. */
+  /** Makes all links lose, duplicate and delay messages. The delays also reorder them. */
   public void worsen(int loss, int repeat, int maxDelayMillis) {
     lossPercent = loss;
     repeatPercent = repeat;
@@ -86,7 +86,7 @@ public final class Links {
             + " ms");
   }
 
-  /** Ends all faults of the network. */
+  /** Removes all network faults. */
   public void calm() {
     heal();
     if (lossPercent + repeatPercent > 0 || delayMillis != CALM_DELAY_MILLIS) {
@@ -101,7 +101,7 @@ public final class Links {
     return cut[from][to];
   }
 
-  /** How often a message arrives: 0, 1 or 2 times. */
+  /** Returns how many times a message arrives: 0, 1 or 2. */
   int copies(int from, int to) {
     int roll = dice[from][to].nextInt(100);
     if (cut[from][to] || roll < lossPercent) {

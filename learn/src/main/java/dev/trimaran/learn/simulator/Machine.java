@@ -28,7 +28,7 @@ final class Machine {
   @Nullable Consensus consensus;
   @Nullable View view;
 
-  /** Counts starts, so that the disk's answers to an earlier life are dropped. */
+  /** The number of restarts, used to ignore disk completions from before a crash. */
   int life;
 
   int syncMillis;
@@ -52,13 +52,13 @@ final class Machine {
     return isUp() && view().role() == Role.LEADER;
   }
 
-  /** A write begins. */
+  /** Starts a write. */
   void write(Effect.Persist write) {
     overwrite(log, write.entries());
     writes.add(write);
   }
 
-  /** All writes up to this one are durable. */
+  /** Makes all writes up to this sequence number durable. */
   void sync(long sequence) {
     while (!writes.isEmpty() && writes.getFirst().sequence() <= sequence) {
       Effect.Persist write = writes.removeFirst();
@@ -88,7 +88,7 @@ final class Machine {
     }
   }
 
-  /** The term of an entry; 0 at index 0, and -1 beyond the end. */
+  /** Returns the term of an entry, 0 for index 0, or -1 for an index beyond the end. */
   static long termAt(List<Entry> log, long index) {
     if (index < 0 || index > log.size()) {
       return -1;

@@ -13,14 +13,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Words for messages and states. {@code 3@2} is the entry at index 3, of term 2. */
+/**
+ * Formats messages and node states for a story. {@code 3@2} means the entry at index 3 with term 2.
+ */
 final class Narration {
 
   private static final int SHOWN_ENTRIES = 12;
 
   private Narration() {}
 
-  /** Whether a reader needs this turn: it changes the node, or has more than heartbeats. */
+  /**
+   * Returns whether a step is worth showing, because it changes the node's state or involves more
+   * than heartbeats.
+   */
   static boolean matters(View before, View after, Input input, List<Effect> effects) {
     boolean routine =
         switch (input) {
@@ -57,7 +62,10 @@ final class Narration {
         view.committed());
   }
 
-  /** What a node got, and what it did. Its AppendEntries stand in the lines of their receivers. */
+  /**
+   * Describes a node's input and its reaction. AppendEntries requests are shown only where they are
+   * received.
+   */
   static String turn(Input input, List<Effect> effects) {
     boolean stands =
         input instanceof Input.Tick
@@ -120,7 +128,7 @@ final class Narration {
     };
   }
 
-  /** A node's state; of its log, the term of each entry. */
+  /** Describes a node's state. The log is shown as the term of each entry. */
   static String state(Machine node) {
     if (!node.isUp()) {
       return "down";

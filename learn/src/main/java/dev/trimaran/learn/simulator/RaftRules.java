@@ -2,7 +2,10 @@ package dev.trimaran.learn.simulator;
 
 import dev.trimaran.learn.grader.Rule;
 
-/** What must hold in a Raft cluster. Sections are those of the extended Raft paper. */
+/**
+ * The invariants of a Raft cluster. Section numbers refer to the extended version of the Raft
+ * paper.
+ */
 public final class RaftRules {
 
   public static final Rule ELECTION_SAFETY =

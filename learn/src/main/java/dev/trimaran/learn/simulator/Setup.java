@@ -6,32 +6,41 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What a cluster is made of.
+ * The configuration of a simulated cluster.
  *
- * @param nodes the consensus of n1, n2, ...
+ * @param nodes the consensus implementation of n1, n2, ...
  */
 public record Setup(List<ConsensusFactory> nodes, RaftLimits limits, Judging judging) {
 
-  /** Elections after 100 to 200 ms, a heartbeat every 30 ms, three entries in a message. */
+  /**
+   * Limits with an election timeout of 100 to 200 ms, a heartbeat every 30 ms, and three entries
+   * per message.
+   */
   public static final RaftLimits LIVELY = limits(10, 3);
 
-  /** No election timer runs out for a minute, so a script decides who stands. */
+  /**
+   * Limits with an election timeout of at least a minute, so that the script decides which node
+   * starts an election.
+   */
   public static final RaftLimits SCRIPTED = limits(6000, 3);
 
-  /** As {@link #SCRIPTED}, with one entry in a message. */
+  /** Same as {@link #SCRIPTED}, but with one entry per message. */
   public static final RaftLimits ONE_BY_ONE = limits(6000, 1);
 
-  /** What a broken invariant does. */
+  /** How a violated invariant is handled. */
   public enum Judging {
-    /** It ends the run. */
+    /** The violation aborts the run. */
     STRICT,
-    /** The run goes on, and {@link Cluster#finding} has it. */
+    /** The run continues, and {@link Cluster#finding} returns the violation. */
     NOTED,
-    /** Nothing: the script plays the other nodes, and {@link Cluster#takeSent} has the answers. */
+    /**
+     * Violations are ignored. The script acts as the other nodes and reads the replies from {@link
+     * Cluster#takeSent}.
+     */
     NONE
   }
 
-  /** So many nodes of one kind. */
+  /** Returns a setup with {@code count} nodes of the same implementation. */
   public static Setup of(int count, ConsensusFactory kind, RaftLimits limits, Judging judging) {
     return new Setup(Collections.nCopies(count, kind), limits, judging);
   }

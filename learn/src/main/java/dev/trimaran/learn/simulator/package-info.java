@@ -1,9 +1,11 @@
 /**
- * A small Raft cluster in virtual time, for any {@link dev.trimaran.raft.core.model.Consensus}. It
- * checks named invariants after every event and tells the run in lines that a beginner can read.
+ * A small Raft cluster in virtual time that can run any {@link
+ * dev.trimaran.raft.core.model.Consensus}. It checks named invariants after every event, and
+ * describes the run in lines that a beginner can read.
  *
- * <p>Each random choice follows from the seed, the node and the time, not from the choices before
- * it. So a run without one of its faults stays nearly the same run, and failures shrink well.
+ * <p>Each random choice depends on the seed, the node and the time, but not on earlier choices.
+ * Removing one fault from a run therefore leaves the rest nearly unchanged, which makes failures
+ * shrink well.
  */
 @NullMarked
 package dev.trimaran.learn.simulator;

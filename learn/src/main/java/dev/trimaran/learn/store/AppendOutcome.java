@@ -1,19 +1,19 @@
 package dev.trimaran.learn.store;
 
-/** The answer to an append. */
+/** The result of an append. */
 public sealed interface AppendOutcome {
 
   /**
-   * The events are on disk.
+   * The append succeeded, and its events are on disk.
    *
-   * @param revision of the last of them
+   * @param revision the revision of the last appended event
    */
   record Appended(long revision) implements AppendOutcome {}
 
   /**
-   * The stream is not where the writer expected it, and nothing was written.
+   * The stream's revision differs from the expected revision, so nothing was written.
    *
-   * @param revision of the stream's last event; -1 when it has none
+   * @param revision the revision of the stream's last event, or -1 if the stream is empty
    */
   record Conflict(long revision) implements AppendOutcome {}
 }

@@ -3,29 +3,35 @@ package dev.trimaran.learn.store;
 import java.util.List;
 
 /**
- * An event store. The class has a public constructor that takes a {@link Journal}. After a crash a
- * new object starts, and has only the journal.
+ * An event store. Your class needs a public constructor that takes a {@link Journal}. After a
+ * crash, a new instance is created, which must recover its state from the journal.
  */
 public interface EventStorage {
 
-  /** Expects a stream without events. */
+  /** The expected revision that requires the stream to be empty. */
   long NO_STREAM = -1;
 
-  /** Expects nothing. */
+  /** The expected revision that accepts the stream at any revision. */
   long ANY = -2;
 
   /**
-   * Appends all events or none. An append whose ids are stored already is a client's retry: it
-   * writes nothing, and gets the answer of the first time.
+   * Appends events atomically. If the IDs are already stored, the call is a client's retry. It must
+   * then write nothing and return the same result as the original call.
    *
    * @param expected the revision of the stream's last event, {@link #NO_STREAM} or {@link #ANY}
-   * @param ids at least one; an event is only an id here
+   * @param ids the events, at least one; in this exercise, an event consists only of its ID
    */
   AppendOutcome append(String stream, long expected, List<String> ids);
 
-  /** The events of a stream from a revision on; none beyond its end. */
+  /**
+   * Returns the events of a stream, starting at a revision. The list is empty if the revision is
+   * beyond the end.
+   */
   List<StoredEvent> read(String stream, long fromRevision);
 
-  /** The events of all streams from a position on; none beyond the end. */
+  /**
+   * Returns the events of all streams, starting at a position. The list is empty if the position is
+   * beyond the end.
+   */
   List<StoredEvent> readAll(long fromPosition);
 }

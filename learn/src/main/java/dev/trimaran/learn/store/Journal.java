@@ -3,16 +3,18 @@ package dev.trimaran.learn.store;
 import java.util.List;
 
 /**
- * A file of frames. A crash keeps every frame that was synced, and of the others the first few or
- * none. It never keeps a part of a frame. A crash is an exception from these methods: let it pass.
+ * An append-only file of frames. Every synced frame survives a crash. Of the unsynced frames, the
+ * first few may survive, but a frame never survives in part. The grader simulates a crash by
+ * throwing an exception from these methods, so do not catch it.
  */
 public interface Journal {
 
-  /** All frames, oldest first. This reads the whole file, so it is for the start. */
+  /** Returns all frames, oldest first. This reads the whole file, so call it only at startup. */
   List<List<StoredEvent>> frames();
 
+  /** Appends a frame. It is not durable until {@link #sync} returns. */
   void write(List<StoredEvent> frame);
 
-  /** Returns when all that was written is on disk. */
+  /** Blocks until all written frames are on disk. */
   void sync();
 }

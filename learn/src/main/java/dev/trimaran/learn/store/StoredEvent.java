@@ -1,10 +1,10 @@
 package dev.trimaran.learn.store;
 
 /**
- * An event with its places.
+ * A stored event with its position and revision.
  *
- * @param position among all events: from 0, without gaps
- * @param revision in its stream: from 0, without gaps
+ * @param position the event's index among all events, starting at 0 and without gaps
+ * @param revision the event's index within its stream, starting at 0 and without gaps
  */
 public record StoredEvent(long position, String stream, long revision, String id) {
 

@@ -1,4 +1,4 @@
-/** What week 9 works with: an event store on a journal. */
+/** The interfaces for week 9: an event store on top of a journal. */
 @NullMarked
 package dev.trimaran.learn.store;
 

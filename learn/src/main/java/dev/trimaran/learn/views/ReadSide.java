@@ -4,36 +4,49 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Week 12: answers how many seats of a show are sold, and rebuilds its table while it answers. The
- * counts are in tables whose names begin with {@code sold}; keep all else in other tables. The
- * class has a public constructor that takes a {@link Context}. After a crash a new object starts.
+ * A read model that reports how many seats of a show are sold, and can rebuild its table while it
+ * keeps serving queries (week 12).
+ *
+ * <p>Store the counts in tables whose names start with {@code sold}, and everything else in other
+ * tables. Your class needs a public constructor that takes a {@link Context}. After a crash, a new
+ * instance is created.
  */
 public interface ReadSide {
 
-  /** The database and the event store. */
+  /** Access to the database and the event store. */
   interface Context {
+    /** Returns the database. */
     Tables tables();
 
-    /** One page of events from a position on; empty at the end. */
+    /**
+     * Returns one page of events, starting at a position. The list is empty at the end of the log.
+     */
     List<Recorded> page(long fromPosition);
   }
 
   /**
-   * The reserved seats of a show after all events up to a position.
+   * The number of reserved seats of a show, as of a position in the event log.
    *
-   * @param position -1 before the first event
+   * @param position the position of the last event included, or -1 before the first event
    */
   record Answer(long sold, long position) {}
 
   /**
-   * Does a little: one page for the table in use, and one for a table that is being rebuilt. Once
-   * that has come as far as the table in use, it takes its place, and the old one is dropped.
+   * Performs one small unit of work: one page of events for the active table, and one page for the
+   * table being rebuilt, if any. Once the rebuilt table has caught up with the active table, it
+   * replaces the active table, which is then dropped.
    */
   void work();
 
-  /** The table in use is wrong: begins a new one from the first event, also during a rebuild. */
+  /**
+   * Starts building a new table from the first event, because the active table is wrong. It may be
+   * called during a rebuild, which must then start over.
+   */
   void rebuild();
 
-  /** The answer of the table in use; empty when that has not reached {@code atLeast} yet. */
+  /**
+   * Returns the answer from the active table, or empty if that table has not yet reached the
+   * position {@code atLeast}.
+   */
   Optional<Answer> query(String show, long atLeast);
 }

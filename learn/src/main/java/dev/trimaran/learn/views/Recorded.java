@@ -3,8 +3,8 @@ package dev.trimaran.learn.views;
 import dev.trimaran.learn.show.ShowEvent;
 
 /**
- * An event of a show.
+ * A stored event of a show.
  *
- * @param position among the events of all shows: from 0, without gaps
+ * @param position the event's index among the events of all shows, starting at 0 and without gaps
  */
 public record Recorded(long position, String show, ShowEvent event) {}

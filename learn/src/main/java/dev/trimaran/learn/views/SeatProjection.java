@@ -1,18 +1,18 @@
 package dev.trimaran.learn.views;
 
 /**
- * Week 11: keeps the table {@code free}, with the free seats of each show that is open. Other
- * tables are yours. The class has a public constructor that takes {@link Tables}. After a crash a
- * new object starts.
+ * A projection that maintains the table {@code free}, which holds the number of free seats for each
+ * open show (week 11). You may use other tables as you like. Your class needs a public constructor
+ * that takes {@link Tables}. After a crash, a new instance is created.
  */
 public interface SeatProjection {
 
-  /** The position of the last event that the tables include; -1 for none. */
+  /** Returns the position of the last event that the tables include, or -1 if they include none. */
   long checkpoint();
 
   /**
-   * Takes an event in, if it is the one after the checkpoint. Any other changes nothing: an earlier
-   * one is a repetition, and a later one comes again when it is due.
+   * Applies an event if it directly follows the checkpoint. Any other event must be ignored: an
+   * earlier event is a duplicate, and a later event will be delivered again in its turn.
    */
   void handle(Recorded recorded);
 }

@@ -2,24 +2,24 @@ package dev.trimaran.learn.views;
 
 import java.util.List;
 
-/** A database of tables with one number for each key. It survives crashes. */
+/** A database whose tables map each key to one number. It survives crashes. */
 public interface Tables {
 
-  /** A part of a transaction. */
+  /** One change in a transaction. */
   sealed interface Change {}
 
-  /** Sets a row. A table exists from its first row on. */
+  /** Sets the value of a row. The table is created if it does not exist. */
   record Put(String table, String key, long value) implements Change {}
 
   /** Removes a table, if it exists. */
   record Drop(String table) implements Change {}
 
-  /** A row's value, or {@code absent}. */
+  /** Returns a row's value, or {@code absent} if the row does not exist. */
   long get(String table, String key, long absent);
 
   /**
-   * Makes all changes or none. It throws when the database is away or the process crashes: let that
-   * pass.
+   * Applies the changes atomically. The grader simulates a database outage or a crash by throwing
+   * an exception from this method, so do not catch it.
    */
   void commit(List<Change> changes);
 }

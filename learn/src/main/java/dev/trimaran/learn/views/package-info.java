@@ -1,4 +1,4 @@
-/** What weeks 11 and 12 work with: read models that follow the events of all shows. */
+/** The interfaces for weeks 11 and 12: read models that are built from the events of all shows. */
 @NullMarked
 package dev.trimaran.learn.views;
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Week 10: an aggregate, as a decider of the toolkit. */
+/** Week 10: an aggregate, implemented as a toolkit decider. */
 final class AggregateWeek {
 
   private static final String SOURCE = "J. Chassaing, \"Functional event sourcing decider\".";
@@ -80,7 +80,10 @@ final class AggregateWeek {
       }
     }
 
-    /** Decides on the state after so many events. */
+    /**
+     * Runs a command against the state after the first {@code events} events, and checks the
+     * result.
+     */
     List<ShowEvent> decide(Rule rule, ShowCommand command, int events) {
       Optional<List<ShowEvent>> actual;
       try {
@@ -163,7 +166,10 @@ final class AggregateWeek {
     return Step.example(name, goal, attempt -> new Run(attempt, attempt.story()).handle(commands));
   }
 
-  /** Both decide on one state. Ann's append wins; Bob's conflicts, and he decides again. */
+  /**
+   * Two writers decide on the same state. Ann's append wins, Bob's append conflicts, and Bob
+   * decides again.
+   */
   private static void race(Attempt attempt) {
     Run run = new Run(attempt, attempt.story()).handle(new Open(3), new Reserve("cy", 2));
     List<ShowEvent> ann = run.decide(DECISION, new Reserve("ann", 1), 2);

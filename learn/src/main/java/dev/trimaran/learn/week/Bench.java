@@ -19,7 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** The learner's node n1 alone. An example plays the other four, and looks at the answers. */
+/**
+ * A test fixture that runs the learner's node as n1. The test acts as the other four nodes and
+ * checks the replies.
+ */
 final class Bench {
 
   final Cluster cluster;
@@ -33,19 +36,19 @@ final class Bench {
     cluster.start(1);
   }
 
-  /** A follower that has not voted; {@code log} has the term of each entry. */
+  /** Creates a follower that has not voted. {@code log} lists the term of each entry. */
   static Bench follower(Attempt attempt, long term, long... log) {
     return new Bench(attempt, Setup.SCRIPTED, new HardState(term, null), log);
   }
 
-  /** A follower whose election timer runs out after 100 to 200 ms. */
+  /** Creates a follower whose election timer expires after 100 to 200 ms. */
   static Bench impatient(Attempt attempt, long term, long... log) {
     return new Bench(attempt, Setup.LIVELY, new HardState(term, null), log);
   }
 
-  /** A candidate of this term. */
+  /** Creates a candidate in the given term. */
   static Bench candidate(Attempt attempt, long term, long... log) {
-    // Week 1 reads no disk: without a log, the node gets to its term by timeouts.
+    // In week 1, the node does not read its disk yet, so it reaches its term through timeouts.
     long first = log.length == 0 ? 0 : term - 1;
     Bench bench = follower(attempt, first, log);
     for (long i = first; i < term; i++) {
@@ -54,14 +57,14 @@ final class Bench {
     return bench;
   }
 
-  /** A leader of this term. */
+  /** Creates a leader in the given term. */
   static Bench leader(Attempt attempt, long term, long... log) {
     Bench bench = candidate(attempt, term, log);
     bench.win();
     return bench;
   }
 
-  /** n2 and n3 vote for the candidate. */
+  /** Delivers votes from n2 and n3 to the candidate. */
   void win() {
     long term = view().term();
     voteReply(2, term, true);
@@ -73,7 +76,7 @@ final class Bench {
     return cluster.view(1);
   }
 
-  /** Lets two heartbeats pass. */
+  /** Advances the time by two heartbeat intervals. */
   void waitABit() {
     cluster.run(60);
   }
@@ -92,7 +95,9 @@ final class Bench {
     return ask(from, request, Message.AppendResponse.class);
   }
 
-  /** AppendEntries from n2 in the node's term; {@code terms} are those of its entries. */
+  /**
+   * Delivers AppendEntries from n2 in the node's term. {@code terms} lists the term of each entry.
+   */
   Message.AppendResponse append(long prevIndex, long prevTerm, long commit, long... terms) {
     List<Entry> entries = new ArrayList<>();
     for (long term : terms) {
@@ -116,7 +121,7 @@ final class Bench {
     return reply;
   }
 
-  /** The last message of this kind to each node, since the last look. */
+  /** Returns the last message of this type sent to each node since the previous call. */
   <T extends Message> SortedMap<Integer, T> sent(Class<T> kind) {
     SortedMap<Integer, T> last = new TreeMap<>();
     for (Effect.Send send : cluster.takeSent()) {

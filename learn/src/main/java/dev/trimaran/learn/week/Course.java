@@ -6,14 +6,14 @@ import dev.trimaran.learn.grader.Week;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The weeks in their order. */
+/** The weeks of the course. */
 public final class Course {
 
   public static final int WEEKS = 12;
 
   private Course() {}
 
-  /** A week with its own steps. */
+  /** Returns a week, without the steps that it repeats from earlier weeks. */
   public static Week week(int number) {
     return switch (number) {
       case 1 -> ElectionWeeks.first();
@@ -35,8 +35,8 @@ public final class Course {
   }
 
   /**
-   * The steps that a check of this week runs: the examples and stories of earlier weeks with the
-   * same class, then its own.
+   * Returns the steps that a check of this week runs: first the examples and stories of earlier
+   * weeks that use the same class, and then the week's own steps.
    */
   public static List<Step> steps(Week week) {
     List<Step> steps = new ArrayList<>();

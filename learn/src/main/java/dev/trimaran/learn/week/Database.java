@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The tables of weeks 11 and 12, whose next commits can be made to fail. */
+/** The database for weeks 11 and 12, with injectable commit failures. */
 final class Database implements Tables {
 
   final Map<String, Map<String, Long>> tables = new TreeMap<>();
@@ -54,9 +54,9 @@ final class Database implements Tables {
   }
 
   /**
-   * Runs a call in which the n-th commit throws, before or after it takes effect.
+   * Runs a call in which the n-th commit throws, either before or after it takes effect.
    *
-   * @return whether the call got that far
+   * @return whether the call reached that commit
    */
   boolean failing(int commit, boolean afterwards, Runnable call) {
     commitsUntilOutage = commit;

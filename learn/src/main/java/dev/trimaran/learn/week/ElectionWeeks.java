@@ -205,7 +205,7 @@ final class ElectionWeeks {
     }
   }
 
-  /** All clocks tick together here, so equal timeouts split the vote for ever. */
+  /** All nodes tick in lockstep here, so identical timeouts would split the vote forever. */
   private static void splitVote(Attempt attempt) {
     Cluster cluster = RaftRuns.forgetful(attempt).startAll();
     for (int node = 1; node <= 3; node++) {
@@ -232,7 +232,7 @@ final class ElectionWeeks {
     }
     int last = RaftRuns.awaitLeader(cluster);
     cluster.run(500);
-    // The leader learns of a later term from a reply. Then it needs a timer again.
+    // A leader that learns of a higher term from a reply must restart its election timer.
     cluster.deliver(
         1 + last % 3,
         last,

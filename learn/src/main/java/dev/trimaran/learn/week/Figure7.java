@@ -16,7 +16,7 @@ final class Figure7 {
     return terms("1114455666");
   }
 
-  /** The log (a) for 0, up to (f) for 5. */
+  /** Returns a follower's log, from 0 for log (a) to 5 for log (f). */
   static long[] follower(int which) {
     return terms(LOGS.get(which));
   }

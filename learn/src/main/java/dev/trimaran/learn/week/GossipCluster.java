@@ -21,7 +21,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Members m1, m2, ... that gossip, period by period. Invariants are checked after every call. */
+/**
+ * A simulated gossip cluster of members m1, m2, ... that runs one period at a time. Invariants are
+ * checked after every call.
+ */
 final class GossipCluster {
 
   static final int SUSPICION_PERIODS = 12;
@@ -76,7 +79,7 @@ final class GossipCluster {
   private final Story story;
   final boolean[][] cut;
 
-  /** The period until which a member does nothing. */
+  /** For each member, the period until which it is paused. */
   final int[] silentUntil;
 
   int lossPercent;
@@ -150,7 +153,7 @@ final class GossipCluster {
     return members.get(member);
   }
 
-  /** What members have sent and the network has not delivered; an example plays the network. */
+  /** Removes and returns the undelivered messages, for an example that acts as the network. */
   List<Sent> takeSent() {
     List<Sent> sent = List.copyOf(network);
     network.clear();
@@ -175,7 +178,7 @@ final class GossipCluster {
     tell(names.get(member) + " is paused for " + periods + " periods");
   }
 
-  /** Separates the first members from the others; 0 heals the network. */
+  /** Partitions the first {@code first} members from the others. Passing 0 heals the network. */
   void separate(int first) {
     for (int i = 0; i < size(); i++) {
       for (int j = 0; j < size(); j++) {
@@ -199,7 +202,9 @@ final class GossipCluster {
     deliver();
   }
 
-  /** Runs until the condition holds, for at most so many periods; returns whether it holds. */
+  /**
+   * Runs until the condition holds, but for at most {@code periods}, and returns whether it holds.
+   */
   boolean runUntil(int periods, BooleanSupplier condition) {
     for (int i = 0; i < periods && !condition.getAsBoolean(); i++) {
       runPeriod();
@@ -207,7 +212,7 @@ final class GossipCluster {
     return condition.getAsBoolean();
   }
 
-  /** The first belief of a living member that is not the truth. */
+  /** Returns the first incorrect belief of any live member. */
   Optional<String> error() {
     for (int i = 0; i < size(); i++) {
       for (int j = 0; j < size() && !isCrashed(i); j++) {

@@ -95,7 +95,7 @@ final class GossipWeek {
         attempt.factory(Gossip.class, GossipNode.class), size, 1, attempt.story());
   }
 
-  /** Gives m1 a message, and returns what it sends, in words. */
+  /** Delivers a message to m1, and returns descriptions of the messages that m1 sends. */
   private static List<String> tell(GossipCluster cluster, String from, Probe probe) {
     cluster.tell("m1 gets " + probe + " from " + from);
     cluster.member(0).onMessage(from, probe);
@@ -212,7 +212,10 @@ final class GossipWeek {
     INDIRECT.require(cluster.error().isEmpty(), "%s", cluster.error().orElse(""));
   }
 
-  /** Several pauses, so that a suspicion which counts on from an earlier one shows. */
+  /**
+   * Pauses a member several times, to expose a suspicion timer that is not reset between
+   * suspicions.
+   */
   private static void pause(Attempt attempt) {
     GossipCluster cluster = cluster(attempt, 4);
     for (int round = 0; round < 12; round++) {

@@ -10,7 +10,10 @@ import dev.trimaran.learn.show.ShowEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** The grader's view of one show. It keeps no state: each answer comes from the whole history. */
+/**
+ * The grader's reference model of one show. It keeps no state, and computes every answer from the
+ * full history.
+ */
 record Hall(List<ShowEvent> history) {
 
   long seats() {
@@ -37,7 +40,10 @@ record Hall(List<ShowEvent> history) {
     return sold;
   }
 
-  /** The seats that were ever reserved under an id; 0 for an unknown one. */
+  /**
+   * Returns the number of seats that were reserved under an ID, even if canceled since, or 0 for an
+   * unknown ID.
+   */
   private int seatsOf(String id) {
     for (ShowEvent event : history) {
       if (event instanceof ShowEvent.Reserved reserved && reserved.id().equals(id)) {
@@ -47,7 +53,7 @@ record Hall(List<ShowEvent> history) {
     return 0;
   }
 
-  /** The events that a command causes; empty when it is refused. */
+  /** Returns the events that a command produces, or empty if it is rejected. */
   Optional<List<ShowEvent>> outcome(ShowCommand command) {
     if (history.isEmpty() != (command instanceof Open)) {
       return Optional.empty();
@@ -70,7 +76,9 @@ record Hall(List<ShowEvent> history) {
     return allowed ? Optional.of(List.of(events)) : Optional.empty();
   }
 
-  /** A command with small numbers, so that limits and known ids are met often. */
+  /**
+   * Returns a random command. Its numbers are small, so that it often hits limits and reuses IDs.
+   */
   static ShowCommand draw(Randomness random) {
     String id = "r" + random.nextInt(8);
     return switch (random.nextInt(8)) {

@@ -1,6 +1,8 @@
 package dev.trimaran.learn.week;
 
-/** The power fails, or a database is away, in the middle of a learner's call. */
+/**
+ * Simulates a power failure or a database outage in the middle of a call to the learner's class.
+ */
 final class Outage extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

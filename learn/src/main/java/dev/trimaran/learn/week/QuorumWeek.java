@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Week 8: a store without a leader. */
+/** Week 8: a leaderless store. */
 final class QuorumWeek {
 
   private static final Rule WRITE_QUORUM =
@@ -77,7 +77,10 @@ final class QuorumWeek {
 
   private record Action(Kind kind, int side, String key, String node, int timestamp) {}
 
-  /** One coordinator with its links to the nodes. Each call is checked against what they did. */
+  /**
+   * One coordinator and its links to the nodes. Each result is checked against the nodes' actual
+   * state.
+   */
   private static final class Side implements Replicas {
     final Set<String> away = new HashSet<>();
     final Set<String> unconfirming = new HashSet<>();
@@ -157,7 +160,9 @@ final class QuorumWeek {
       return done;
     }
 
-    /** Reads; {@code repairs} also demands read repair. */
+    /**
+     * Reads a key and checks the result. If {@code repairs} is true, it also checks read repair.
+     */
     Optional<Versioned> get(String key, boolean repairs) {
       List<Versioned> answers = reachable(key).stream().map(node -> held(node, key)).toList();
       Optional<Versioned> newest =
@@ -178,7 +183,7 @@ final class QuorumWeek {
       return result;
     }
 
-    /** Returns how many writes it took. */
+    /** Runs hinted handoff, and returns the number of writes that it sent. */
     int handOff() {
       writes = 0;
       story.add("%s: handOff", name);
@@ -253,7 +258,7 @@ final class QuorumWeek {
     HINTS.expect("the number of writes in a second handOff", 0, side.handOff());
   }
 
-  /** A right coordinator loses an increment here. That is the lesson. */
+  /** Even a correct coordinator loses an increment here, which is the point of this step. */
   private static void lostUpdate(Attempt attempt) {
     List<Side> sides = sides(attempt, attempt.story());
     Side p = sides.getFirst();

@@ -21,13 +21,15 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
-/** Whole clusters: what the stories of weeks 1 to 4 share, and their runs under random faults. */
+/**
+ * Helpers for the whole-cluster stories of weeks 1 to 4, and for their runs under random faults.
+ */
 final class RaftRuns {
 
-  /** How long faults last in a seed. */
+  /** How long faults are injected in each seed. */
   private static final int FAULT_MILLIS = 1200;
 
-  /** How long a calm cluster may take for anything: fifty election timeouts. */
+  /** The timeout for a fault-free cluster to make progress, which is fifty election timeouts. */
   private static final int PATIENCE_MILLIS = 10_000;
 
   enum Kind {
@@ -42,7 +44,7 @@ final class RaftRuns {
     READ
   }
 
-  /** Something that happens at a time; {@code dice} chooses the nodes and the sizes. */
+  /** An action at a point in time. {@code dice} seeds the choice of nodes and parameters. */
   private record Action(int at, Kind kind, long dice) {}
 
   private RaftRuns() {}
@@ -51,14 +53,17 @@ final class RaftRuns {
     return LabConsensus.bare(attempt.factory(Raft.class, Node.class));
   }
 
-  /** A cluster of the learner's nodes, which have not started. */
+  /** Creates a cluster of the learner's nodes without starting them. */
   static Cluster cluster(Attempt attempt, int nodes, RaftLimits limits) {
     attempt.story().clear();
     return new Cluster(
         Setup.of(nodes, bare(attempt), limits, Setup.Judging.STRICT), 1, attempt.story());
   }
 
-  /** Three lively nodes for week 1, where nothing crashes and nothing needs to be saved. */
+  /**
+   * Creates three nodes with real election timeouts for week 1, in which nothing crashes and
+   * nothing needs to be saved.
+   */
   static Cluster forgetful(Attempt attempt) {
     return cluster(attempt, 3, Setup.LIVELY).allow(RaftRules.DURABLE);
   }
@@ -82,7 +87,7 @@ final class RaftRuns {
     return cluster.all(view -> view.term() == own.term() && own.self().equals(view.leader()));
   }
 
-  /** Lets a node stand until it leads. */
+  /** Makes a node start elections until it becomes the leader. */
   static void elect(Cluster cluster, int node) {
     for (int tries = 0; tries < 4 && !cluster.leads(node); tries++) {
       cluster.timeOut(node);
@@ -92,7 +97,10 @@ final class RaftRuns {
         cluster.leads(node), "n%d should have won an election%s", node, cluster.states());
   }
 
-  /** Proposes a command, again if the leader changes, until all running nodes have committed it. */
+  /**
+   * Proposes a command and waits until all running nodes have committed it. Proposes it again if
+   * the leader changes.
+   */
   static void commitEverywhere(Cluster cluster) {
     int end = cluster.now() + PATIENCE_MILLIS;
     while (cluster.now() < end) {
@@ -114,9 +122,10 @@ final class RaftRuns {
   }
 
   /**
-   * Runs seeds: random actions of these kinds, then calm, and the cluster must work.
+   * Runs seeds. Each seed performs random actions of the given kinds, removes all faults, and
+   * checks that the cluster recovers.
    *
-   * @param start makes the running cluster of a seed
+   * @param start creates and starts the cluster for a seed
    */
   static void seeds(
       Attempt attempt, int count, List<Kind> kinds, BiFunction<Long, Story, Cluster> start) {
@@ -137,13 +146,16 @@ final class RaftRuns {
         });
   }
 
-  /** Three nodes for two seeds of three, else five. */
+  /** Creates a cluster with five nodes for every third seed, and with three nodes otherwise. */
   static Cluster drawn(ConsensusFactory kind, RaftLimits limits, long seed, Story story) {
     int nodes = seed % 3 == 0 ? 5 : 3;
     return new Cluster(Setup.of(nodes, kind, limits, Setup.Judging.STRICT), seed, story);
   }
 
-  /** Actions come in bursts, since most bugs need two things to happen at nearly one moment. */
+  /**
+   * Generates actions in bursts, because most bugs need two things to happen at almost the same
+   * moment.
+   */
   private static List<Action> plan(Randomness random, List<Kind> kinds) {
     List<Action> plan = new ArrayList<>();
     int pause = 40 + random.nextInt(160);
@@ -185,7 +197,7 @@ final class RaftRuns {
     }
   }
 
-  /** Clients reach every node that believes it leads. */
+  /** Sends a request to every node that believes it is the leader. */
   private static void toLeaders(Cluster cluster, IntConsumer request) {
     for (int node = 1; node <= cluster.size(); node++) {
       if (cluster.leads(node)) {

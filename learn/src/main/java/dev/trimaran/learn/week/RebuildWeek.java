@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Week 12: eventual consistency, and a rebuild beside the table in use. */
+/** Week 12: eventual consistency, and rebuilding a table while the old table stays in use. */
 final class RebuildWeek {
 
   private static final String SOURCE = "docs/internals/toolkit.md, on rebuilding a read model.";
@@ -77,7 +77,7 @@ final class RebuildWeek {
               + " tables.",
           SOURCE);
 
-  /** What a wrong release has added to the counts. */
+  /** The amount that a simulated buggy release adds to every count. */
   private static final long DAMAGE = 1000;
 
   private static final int PAGE = 3;
@@ -154,7 +154,7 @@ final class RebuildWeek {
       side = factory.apply(this);
     }
 
-    /** Queries every show; returns whether no answer is damaged. */
+    /** Queries every show, and returns whether all answers are free of the injected error. */
     boolean look() {
       boolean whole = true;
       for (String show : Season.SHOWS) {
@@ -190,7 +190,10 @@ final class RebuildWeek {
           "the answer for position " + (seen + 1), Optional.empty(), side.query("aida", seen + 1));
     }
 
-    /** Works for as long as two passes over the events would take. */
+    /**
+     * Calls {@code work} often enough for two passes over the events, and checks that the read
+     * model has converged.
+     */
     void settle() {
       boolean done = false;
       for (int round = 0; round < 2 * season.size() / PAGE + 6; round++) {

@@ -262,7 +262,10 @@ final class ReplicationWeeks {
     PROGRESS.expect("the commit index", own, bench.view().committed());
   }
 
-  /** The node leads term 1, loses its entries to the leader of term 2, and leads term 3. */
+  /**
+   * The node leads term 1, has its entries overwritten by the leader of term 2, and then leads term
+   * 3.
+   */
   private static void lateReplies(Attempt attempt) {
     Bench bench = Bench.leader(attempt, 1);
     for (int i = 0; i < 3; i++) {
@@ -300,7 +303,10 @@ final class ReplicationWeeks {
     RaftRuns.commitEverywhere(cluster);
   }
 
-  /** From figure 8 (c) on: n1 spreads entry 2, dies, and n5 overwrites it if it can. */
+  /**
+   * Starts at figure 8 (c): n1 replicates entry 2 and crashes, and n5 overwrites the entry if it
+   * can.
+   */
   private static void figure8(Attempt attempt) {
     Cluster cluster = RaftRuns.cluster(attempt, 5, Setup.ONE_BY_ONE);
     var state = new HardState(3, null);
@@ -329,7 +335,9 @@ final class ReplicationWeeks {
         (seed, story) -> RaftRuns.drawn(kind, Setup.LIVELY, seed, story).startAll());
   }
 
-  /** The finale in virtual time: n1 is the learner's, with all that the adapter adds. */
+  /**
+   * Runs the finale in virtual time. n1 runs the learner's Raft with all of the adapter's features.
+   */
   private static void mixed(Attempt attempt) {
     var learner = new LabConsensus(attempt.factory(Raft.class, Node.class));
     var setup =

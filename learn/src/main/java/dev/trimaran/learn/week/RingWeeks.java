@@ -90,7 +90,10 @@ final class RingWeeks {
   private static final int KEYS = 40;
   private static final int COUNT = 3;
 
-  /** A key is its number; a member is named by its positions, such as {@code a=10,70}. */
+  /**
+   * Explicit positions for examples. A key is its own position, and a member's name lists its
+   * positions, as in {@code a=10,70}.
+   */
   private static final Positions BY_HAND =
       new Positions() {
         @Override
@@ -104,7 +107,7 @@ final class RingWeeks {
         }
       };
 
-  /** Hashes, cut to so many bits: with few, positions collide. */
+  /** Hashed positions, truncated to {@code bits} bits. With few bits, positions collide. */
   private record Hashed(long seed, int bits) implements Positions {
     @Override
     public long ofKey(String key) {
@@ -155,7 +158,7 @@ final class RingWeeks {
     return attempt.factory(Ring.class, Positions.class).apply(positions);
   }
 
-  /** A ring of members such as {@code a=10,70}; a zone may follow after a space. */
+  /** Builds a ring from members such as {@code a=10,70}. A zone may follow after a space. */
   private static Ring drawn(Attempt attempt, String... members) {
     attempt.story().clear();
     Ring ring = ring(attempt, BY_HAND);
@@ -304,7 +307,10 @@ final class RingWeeks {
     return transfers.size();
   }
 
-  /** Each action is a member: it joins, or leaves if its name is there. */
+  /**
+   * Runs random membership changes. Each action names a member, which joins, or leaves if it is
+   * already in the ring.
+   */
   private static void churn(Attempt attempt, boolean replicated) {
     Function<Positions, Ring> factory = attempt.factory(Ring.class, Positions.class);
     Seeds.run(
@@ -362,7 +368,9 @@ final class RingWeeks {
         .mapToLong(number -> positions.ofVirtualNode(member.name(), number));
   }
 
-  /** The replicas by brute force, without a ring: sorts the members by their distance. */
+  /**
+   * Computes the replicas by brute force, by sorting the members by their distance from the key.
+   */
   private static List<String> nearest(Positions positions, Collection<Member> members, String key) {
     record Near(Member member, long distance) {}
     long from = positions.ofKey(key) + Long.MIN_VALUE; // so that signed order is distance

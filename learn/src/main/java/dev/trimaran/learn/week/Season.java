@@ -40,7 +40,7 @@ final class Season {
     return this;
   }
 
-  /** Appends so many events that the rules of a show allow. */
+  /** Appends {@code count} random events that obey the rules of a show. */
   Season grow(int count) {
     for (int end = size() + count; size() < end; ) {
       String show = SHOWS.get(random.nextInt(SHOWS.size()));
@@ -51,7 +51,7 @@ final class Season {
     return this;
   }
 
-  /** A show after the events up to a position. */
+  /** Returns the state of a show after the events up to a position. */
   Hall hall(String show, long position) {
     List<ShowEvent> history = new ArrayList<>();
     for (int i = 0; i <= position; i++) {

@@ -81,7 +81,10 @@ final class StoreWeek {
 
   private record Request(String stream, long expected, List<String> ids) {}
 
-  /** The learner's store on a journal, beside a list of what it should hold. */
+  /**
+   * The learner's store on a simulated journal, together with the list of events that it should
+   * contain.
+   */
   private static final class Run implements Journal {
     private final Function<Journal, EventStorage> factory;
     private final Story story;
@@ -178,7 +181,7 @@ final class StoreWeek {
           store.read(stream, from));
     }
 
-    /** The power fails, and so many frames that were not synced survive. */
+    /** Simulates a power failure in which the first {@code survivors} unsynced frames survive. */
     void restart(int survivors) {
       frames.subList(Math.min(frames.size(), synced + survivors), frames.size()).clear();
       synced = frames.size();
@@ -189,14 +192,14 @@ final class StoreWeek {
       store = factory.apply(this);
     }
 
-    /** An append that fits, with a crash in one of its calls of the journal. Then a retry. */
+    /** Crashes during the given journal call of a valid append, and then retries the append. */
     void crashDuring(Request request, int call, int survivors) {
       story.add("append %s to %s, but a crash prevents the reply", request.ids(), request.stream());
       callsUntilCrash = call;
       try {
         store.append(request.stream(), request.expected(), request.ids());
       } catch (Outage _) {
-        // The client hears nothing, as when the crash comes just after the call.
+        // The client gets no reply, just as if the crash had happened right after the call.
       }
       restart(survivors);
       int more = frames.stream().mapToInt(List::size).sum() - truth.size();

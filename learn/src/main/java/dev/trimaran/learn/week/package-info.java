@@ -1,6 +1,6 @@
 /**
- * The twelve weeks: their steps, and the small worlds in which those of weeks 5 to 12 run. The
- * steps are no secret. They say what must hold, not how to get there.
+ * The steps of the twelve weeks, and the small simulations in which weeks 5 to 12 run. Learners are
+ * welcome to read the steps, which specify the required behavior but not how to implement it.
  */
 @NullMarked
 package dev.trimaran.learn.week;

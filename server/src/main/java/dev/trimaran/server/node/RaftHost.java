@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the Raft groups of a server have in common: the data directory, the connections to the other
- * members, and the times of the protocol. The key-value store is group 1, the event store group 2,
- * the keys of subjects group 3, the cache's table group 4.
+ * The resources that all Raft groups of a server share: the data directory, the connections to the
+ * other members, and the protocol timing. Group 1 is the key-value store, group 2 the event store,
+ * group 3 the encryption keys of data subjects, and group 4 the cache's cluster table.
  */
 public final class RaftHost implements AutoCloseable {
 
@@ -34,11 +34,15 @@ public final class RaftHost implements AutoCloseable {
   /** The names of the groups in traces. */
   private static final List<String> GROUPS = List.of("kv", "events", "subjects", "ring");
 
-  /** Routine lines of a group's trace: enough for every message of a gentle load. */
+  /**
+   * The maximum rate of routine trace lines per group. It is enough to record every message under a
+   * light load.
+   */
   private static final int LINES_A_SECOND = 200;
 
   /**
-   * The log since the last snapshot is in memory: one part in so many of the heap makes one due.
+   * The log since the last snapshot is kept in memory. A snapshot is taken when it reaches 1/N of
+   * the heap.
    */
   private static final int HEAP_SHARE_OF_LOG = 16;
 
@@ -88,7 +92,10 @@ public final class RaftHost implements AutoCloseable {
             factory.create(self, initial, limits, restored, randomness), restored, source, lines);
   }
 
-  /** Idle heartbeats wait for each other, but none longer than its own group allows. */
+  /**
+   * Returns the shortest heartbeat interval of any group. Idle heartbeats are batched across
+   * groups, and none may be delayed beyond its own interval.
+   */
   private static Duration shortestHeartbeat(ServerConfig config) {
     Duration stores = config.raft().heartbeat();
     return config
@@ -100,21 +107,21 @@ public final class RaftHost implements AutoCloseable {
   }
 
   /**
-   * Opens the directory and the port for peers.
+   * Opens the data directory and the TCP port for peers.
    *
-   * @throws IOException when either cannot be had; the message says what to do
+   * @throws IOException if either cannot be opened; the message suggests a remedy
    */
   public static RaftHost open(ServerConfig config) throws IOException {
     return open(config, Instruments.NONE);
   }
 
-  /** As the other, for a node that people watch. */
+  /** Same as {@link #open(ServerConfig)}, but with tracing and fault injection. */
   public static RaftHost open(ServerConfig config, Instruments instruments) throws IOException {
     DataDirectory.requireWhole(config.member().dataDir());
     return openUnfinished(config, instruments);
   }
 
-  /** As the others, also while the directory is being restored. */
+  /** Opens the host without rejecting a directory that is still being restored. */
   static RaftHost openUnfinished(ServerConfig config, Instruments instruments) throws IOException {
     return open(Topology.of(config), config, instruments);
   }
@@ -153,7 +160,7 @@ public final class RaftHost implements AutoCloseable {
               config.member().peerListen().resolve(),
               topology.peers()));
     } catch (BindException e) {
-      // The member id follows from the advertised address, which defaults to this one.
+      // The member ID is derived from the advertised address, which defaults to this address.
       throw new IOException(
           e.getMessage()
               + "; is another server running there? Free the port, or choose another address with"
@@ -165,7 +172,10 @@ public final class RaftHost implements AutoCloseable {
     }
   }
 
-  /** Whether the directory has a group that this node is a member of: then it is not lost. */
+  /**
+   * Returns whether the directory holds this node's state for any group, which means that the node
+   * has not lost its data.
+   */
   private static boolean takesPart(Topology topology, RealWorld world) throws IOException {
     RaftNodeConfig any =
         RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters());
@@ -193,12 +203,12 @@ public final class RaftHost implements AutoCloseable {
     return groups;
   }
 
-  /** Of group 1, with what is configured for all groups. */
+  /** Returns the configuration for group 1, with the settings that apply to all groups. */
   RaftNodeConfig nodeConfig() {
     return nodeConfig(raft.heartbeat(), raft.election());
   }
 
-  /** The same with other times. */
+  /** Returns the configuration for group 1, with different timing. */
   RaftNodeConfig nodeConfig(Duration heartbeat, Duration election) {
     RaftLimits defaults = RaftLimits.DEFAULT;
     Duration tick = heartbeat.dividedBy(defaults.heartbeatTicks());
@@ -224,7 +234,7 @@ public final class RaftHost implements AutoCloseable {
                 snapshots.retainedEntries()));
   }
 
-  /** Closes what runs on it, then the files and connections. */
+  /** Closes the Raft groups, and then the files and connections. */
   @Override
   public void close() {
     groups.close();

@@ -15,7 +15,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The Raft group of the cache's ownership table, on a voter. For any thread. */
+/**
+ * The Raft group that replicates the cache's ownership table on a voter. This class is thread-safe.
+ */
 final class RaftTable implements TableGroup, AutoCloseable {
 
   static final long GROUP = 4;
@@ -24,8 +26,8 @@ final class RaftTable implements TableGroup, AutoCloseable {
   private static final int HEARTBEATS_IN_ELECTION = 6;
 
   /**
-   * The log is small, so it goes on where the stores refuse writes for want of room: without it no
-   * dead node is replaced.
+   * The table's log is small, so it keeps accepting writes when the stores already reject them
+   * because the disk is nearly full. Otherwise a failed node could not be replaced.
    */
   private static final WalConfig LOG = new WalConfig(4 << 20, 1 << 20, 0, 16L << 20);
 
@@ -38,9 +40,10 @@ final class RaftTable implements TableGroup, AutoCloseable {
   private @Nullable Listener listener;
 
   /**
-   * Starts from the state on the disk; a directory without this group begins it.
+   * Starts the group from its state on disk, or creates the group if the directory has no such
+   * state.
    *
-   * @throws IOException as {@link RaftNode#start}
+   * @throws IOException under the same conditions as {@link RaftNode#start}
    */
   RaftTable(RaftHost host, RingRules rules) throws IOException {
     Duration heartbeat = heartbeat(rules);
@@ -54,7 +57,10 @@ final class RaftTable implements TableGroup, AutoCloseable {
     roleChanged();
   }
 
-  /** 50 ms; longer where a longer failure timeout tells of a slow network. */
+  /**
+   * Returns the heartbeat interval. It is 50 ms, scaled up if a longer failure timeout suggests a
+   * slow network.
+   */
   static Duration heartbeat(RingRules rules) {
     long timeoutMs = Math.max(rules.timeoutMs(), RingRules.USUAL.timeoutMs());
     return Duration.ofMillis(timeoutMs / HEARTBEATS_IN_FAILURE_TIMEOUT);
@@ -85,7 +91,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
         news.accept(listener);
       }
     } catch (RejectedExecutionException _) {
-      listener = null; // The cache's loop has ended, which is no fault of this group.
+      listener = null; // The cache's event loop has stopped, which is not an error here.
     }
   }
 
@@ -100,20 +106,23 @@ final class RaftTable implements TableGroup, AutoCloseable {
 
   @Override
   public void propose(byte[] command) {
-    var unused = raft.propose(command); // The cache repeats what does not show in the table.
+    var unused = raft.propose(command); // The cache retries commands that have no effect.
   }
 
-  /** Completes when the group has stopped; exceptionally when a fault stopped it. */
+  /**
+   * Returns a future that completes when the group has stopped, or fails if a fatal error stopped
+   * it.
+   */
   CompletableFuture<Void> stopped() {
     return raft.stopped();
   }
 
-  /** Begins to stop, as {@link #close} does, and returns. */
+  /** Starts the same shutdown as {@link #close}, without waiting for it. */
   void shutdown() {
     raft.shutdown();
   }
 
-  /** Hands leadership over, and stops. */
+  /** Transfers leadership and stops. */
   @Override
   public void close() {
     raft.close();

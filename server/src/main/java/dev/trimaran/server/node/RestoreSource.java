@@ -20,14 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The log that a restore reads: that of a backup, or of an application's embedded store. */
+/**
+ * The log that a restore reads, either from a backup or from an application's embedded event store.
+ */
 final class RestoreSource implements EntrySource, Closeable {
 
   private static final int PAGE_BYTES = 4 << 20;
   private static final int PAGE_ENTRIES = 4096;
   private static final long UNKNOWN = -1;
 
-  /** What the directory of a store has, and that of a backup never. */
+  /** A subdirectory that exists in a store's directory, but never in a backup. */
   private static final String INDEX = "events";
 
   private final EntrySource entries;
@@ -99,7 +101,10 @@ final class RestoreSource implements EntrySource, Closeable {
     return entries.next();
   }
 
-  /** Whether the position that the next event would get is that of the source, where it says so. */
+  /**
+   * Returns whether the restored log ends at the position that the source recorded. Always true if
+   * the source recorded none.
+   */
   boolean fits(long position) {
     return nextPosition == UNKNOWN || nextPosition == position;
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers health probes while the roles of a node load their data, which can take minutes. Without
- * an answer an orchestrator would restart the node before it has finished, again and again.
+ * Answers health probes while a node's roles load their data, which can take minutes. Without a
+ * response, an orchestrator would keep restarting the node before it finishes loading.
  *
  * <p>Every address that later serves {@code /livez} reports "alive, but not ready" until its role
  * calls {@link #release} and binds the address itself.
@@ -24,11 +24,13 @@ public final class StartupProbes implements AutoCloseable {
 
   private static final String STARTING = "this node is starting and is still loading its data";
 
-  /** Clients know from this error that nothing was done, and try another node. */
+  /** Clients treat this error as proof that nothing was executed, and retry on another node. */
   private static final String NO_LEADER =
       "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\",\"code\":14}";
 
-  /** An address can be bound only once in a process, so it identifies its port. */
+  /**
+   * The open startup ports by address. An address can be bound only once, so it is a unique key.
+   */
   private static final Map<HostPort, StartupPort> HELD = new ConcurrentHashMap<>();
 
   private final Map<HostPort, StartupPort> own = new HashMap<>();
@@ -38,7 +40,7 @@ public final class StartupProbes implements AutoCloseable {
     limits = HttpLimits.DEFAULT.withBodies(2 * config.client().maxRequestBytes());
   }
 
-  /** Starts to answer on the addresses of this node's roles. */
+  /** Starts answering probes on the addresses of this node's roles. */
   public static StartupProbes open(ServerConfig config) {
     var probes = new StartupProbes(config);
     boolean hasKv = config.roles().contains(Role.KV);
@@ -88,7 +90,10 @@ public final class StartupProbes implements AutoCloseable {
         : HttpReply.text(503, STARTING + "\n");
   }
 
-  /** Clients of KurrentDB wait for {@code /health/live} before they connect, so it still fails. */
+  /**
+   * Answers a probe for the event store. {@code /health/live} fails during startup, because
+   * KurrentDB's clients connect as soon as it succeeds.
+   */
   private static HttpReply asEventStore(String method, String uri) {
     String[] parts = uri.split("\\?", 2);
     return parts[0].equals("/livez")
@@ -96,12 +101,18 @@ public final class StartupProbes implements AutoCloseable {
         : HttpReply.text(503, STARTING + "\n");
   }
 
-  /** Other dashboards show this node as starting; {@code trimaran fault} finds it not running. */
+  /**
+   * Answers a dashboard request. Other dashboards show this node as starting, and {@code trimaran
+   * fault} treats it as not running.
+   */
   private static @Nullable HttpReply asDashboard(String method, String uri) {
     return method.equals("GET") ? HttpReply.text(503, STARTING + "\n") : null;
   }
 
-  /** Frees an address, if probes are answered there. Call this immediately before binding it. */
+  /**
+   * Releases an address if probes are being answered on it. Call this immediately before binding
+   * the address.
+   */
   public static void release(HostPort address) {
     StartupPort port = HELD.remove(address);
     if (port != null) {

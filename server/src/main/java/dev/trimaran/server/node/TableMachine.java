@@ -8,17 +8,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
 
-/** The cache's ownership table as the state of a Raft group. A snapshot is the table's bytes. */
+/** The state machine for the cache's ownership table. A snapshot is the encoded table. */
 final class TableMachine implements StateMachine {
 
-  /** A proposer reads in the table what became of its command. */
+  /** Commands return no result, because a proposer sees the outcome in the table. */
   private static final Result NOTHING = () -> new byte[0];
 
   private final Consumer<OwnershipTable> published;
   private OwnershipTable table = OwnershipTable.EMPTY;
 
   /**
-   * @param published gets the table after each batch of commands
+   * @param published receives the table after each batch of commands
    */
   TableMachine(Consumer<OwnershipTable> published) {
     this.published = published;
@@ -30,7 +30,7 @@ final class TableMachine implements StateMachine {
       table = table.apply(TableCodec.decodeCommand(command));
       return NOTHING;
     } catch (DecodeException e) {
-      // To pass over it would make this table differ from the others.
+      // Skipping the command would make this table diverge from the other nodes' tables.
       throw new IllegalStateException(
           "entry " + index + " of the cache's table cannot be applied: " + e.getMessage(), e);
     }

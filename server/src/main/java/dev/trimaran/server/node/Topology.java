@@ -15,9 +15,9 @@ import java.util.Set;
 /**
  * The cluster as this node's configuration describes it.
  *
- * @param clusterId equal on all nodes of equal configuration
- * @param self this node
- * @param specs all members, this one included
+ * @param clusterId the cluster ID, which is the same on all nodes with the same configuration
+ * @param self this node's ID
+ * @param specs all members, including this node
  */
 record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
 
@@ -37,12 +37,12 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
     return new Topology(Identities.cluster(specs.keySet()), self, specs);
   }
 
-  /** What the configuration says of this node. */
+  /** Returns this node's entry in the configuration. */
   MemberSpec own() {
     return Objects.requireNonNull(specs.get(self));
   }
 
-  /** What people call a member. */
+  /** Returns a member's configured name, or its ID if it is unknown. */
   String name(NodeId id) {
     MemberSpec spec = specs.get(id);
     return spec == null ? id.toString() : spec.name();
@@ -52,7 +52,10 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
     return specs.keySet();
   }
 
-  /** Where the others listen; names are looked up for each connection. */
+  /**
+   * Returns the other members' addresses. They are unresolved, so host names are looked up for each
+   * connection.
+   */
   Map<NodeId, InetSocketAddress> peers() {
     Map<NodeId, InetSocketAddress> peers = new LinkedHashMap<>();
     specs.forEach((id, spec) -> {
@@ -63,7 +66,7 @@ record Topology(long clusterId, NodeId self, Map<NodeId, MemberSpec> specs) {
     return peers;
   }
 
-  /** Ids and peer URLs of all members, before any has published its name. */
+  /** Returns the IDs and peer URLs of all members, without the names that they publish later. */
   List<Member> members() {
     return specs.entrySet().stream()
         .map(entry ->
