@@ -10,11 +10,11 @@ x-node: &node
   image: ${TRIMARAN_IMAGE:-trimaran:0.3.0}
   restart: unless-stopped
   mem_limit: 1g
-  # A node hands over its leadership and its keys, and saves the cache, before it exits.
+  # Before it exits, a node transfers leadership, hands over its keys and saves the cache.
   stop_grace_period: 60s
   healthcheck:
-    # The image has no curl. A node is ready only when a majority runs, so no node may wait for
-    # another with depends_on.
+    # The image has no curl. A node is ready only when a majority is running, so do not make
+    # one node wait for another with depends_on.
     test: [CMD, trimaran, server, --health-check, "http://127.0.0.1:9090/readyz"]
     interval: 10s
     timeout: 10s

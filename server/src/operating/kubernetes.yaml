@@ -56,7 +56,7 @@ spec:
       # Service links would add variables that begin with TRIMARAN_ and are not settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
-      # A node hands over its leadership and its keys, and saves the cache, before it exits.
+      # Before it exits, a node transfers leadership, hands over its keys and saves the cache.
       terminationGracePeriodSeconds: 90
       securityContext:
         runAsNonRoot: true
@@ -100,7 +100,7 @@ spec:
             - { name: TRIMARAN_CACHE_LISTEN, value: "0.0.0.0:6379" }
             - { name: TRIMARAN_CACHE_CLUSTER_LISTEN, value: "0.0.0.0:7001" }
             - { name: TRIMARAN_CACHE_CLUSTER_ADVERTISE, value: "$(POD_HOST):7001" }
-            # 1 keeps all keys together; 256 shards them. It cannot be changed later.
+            # Use 1 for an unsharded cluster, or 256 for a sharded one. This cannot be changed later.
             - { name: TRIMARAN_CACHE_VNODES, value: "1" }
             - name: TRIMARAN_CACHE_PASSWORD
               valueFrom:

@@ -74,7 +74,9 @@ final class Lifecycle {
       LOG.error("{} was rejected by the cache cluster: {}", name, failure.getMessage());
     } else {
       LOG.error(
-          "{} stopped because of a fatal error; the process exits: {}", name, failure.toString());
+          "{} has failed with a fatal error, which ends this process: {}",
+          name,
+          failure.toString());
     }
   }
 

@@ -99,7 +99,8 @@ public final class ConfigReader {
     Set<Role> roles = votes || from.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
     if (!votes && !roles.equals(Set.of(Role.CACHE))) {
       throw new ConfigException(
-          "%s is '%s', but a node that joins through %s can run only the cache; use --roles cache, or add the node to %s"
+          ("%s is '%s', but a node that joins through %s can run only the cache;"
+                  + " use --roles cache, or add the node to %s")
               .formatted(
                   from.named(Setting.ROLES),
                   from.text(Setting.ROLES),

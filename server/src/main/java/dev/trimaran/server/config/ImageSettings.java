@@ -101,7 +101,7 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
         List.of(Product.values()).stream().filter(one -> one.isIn(environment)).toList();
     if (found.size() > 1) {
       throw new ConfigException(
-          "the environment has variables for several products, %s; keep the variables of only one, or set TRIMARAN_ROLES"
+          "there are variables for %s; keep only one product's variables, or set TRIMARAN_ROLES"
               .formatted(found));
     }
     if (words.isEmpty()) {

@@ -131,7 +131,7 @@ final class RingAddresses {
         .map(address -> new HostPort(address.host(), listen.port()))
         .orElseThrow(() ->
             new ConfigException(
-                "the cache listens on the wildcard address %s, but must advertise a specific address; set %s to HOST:%s"
+                "the cache listens on %s, but must advertise a specific host; set %s to HOST:%s"
                     .formatted(listen, from.named(setting), listen.port())));
   }
 

@@ -106,7 +106,8 @@ final class RingConfigReader {
     int least = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MOST_COPIES);
     if (least > copies) {
       throw new ConfigException(
-          "%s is %s, more than the %s replicas set by %s, so every write would be rejected; lower it, or raise the replication factor"
+          ("%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
+                  + " lower it, or raise the replication factor")
               .formatted(
                   from.named(Setting.CACHE_MIN_COPIES),
                   least,

@@ -73,7 +73,8 @@ public final class Usage {
       general.append(
           entry(
               "health-check",
-              "Requests the given URL instead of starting a node. Exits with 0 if the request succeeds, and with 1 otherwise."));
+              "Requests the given URL instead of starting a node. Exits with 0 if the request"
+                  + " succeeds, and with 1 otherwise."));
     }
     StringBuilder text = new StringBuilder();
     text.append("Usage: ").append(dialect.command()).append(" [--flag value]...\n\n");
