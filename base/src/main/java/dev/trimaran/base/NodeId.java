@@ -8,7 +8,7 @@ package dev.trimaran.base;
 public record NodeId(long value) implements Comparable<NodeId> {
 
   public NodeId {
-    Checks.argument(value != 0, "a node id is never zero");
+    Checks.argument(value != 0, "a node ID must not be zero");
   }
 
   @Override

@@ -31,10 +31,10 @@ public record DiskSettings(
   public DiskSettings {
     Checks.argument(minWriteNanos >= 0 && maxWriteNanos >= minWriteNanos, "0 <= min <= max write");
     Checks.argument(minSyncNanos >= 0 && maxSyncNanos >= minSyncNanos, "0 <= min <= max sync");
-    Checks.argument(survival >= 0 && survival <= 1, "survival is a probability");
-    Checks.argument(writeFailure >= 0 && writeFailure <= 1, "writeFailure is a probability");
-    Checks.argument(syncFailure >= 0 && syncFailure <= 1, "syncFailure is a probability");
-    Checks.argument(capacityBytes >= 0, "capacityBytes is not negative");
+    Checks.argument(survival >= 0 && survival <= 1, "survival must be between 0 and 1");
+    Checks.argument(writeFailure >= 0 && writeFailure <= 1, "writeFailure must be between 0 and 1");
+    Checks.argument(syncFailure >= 0 && syncFailure <= 1, "syncFailure must be between 0 and 1");
+    Checks.argument(capacityBytes >= 0, "capacityBytes must not be negative");
   }
 
   /** These settings with every operation taking {@code factor} times as long. */

@@ -21,9 +21,9 @@ public record LinkSettings(
   public LinkSettings {
     Checks.argument(
         minDelayNanos >= 0 && maxDelayNanos >= minDelayNanos, "0 <= minDelay <= maxDelay");
-    Checks.argument(isProbability(loss), "loss is a probability");
-    Checks.argument(isProbability(duplication), "duplication is a probability");
-    Checks.argument(isProbability(reordering), "reordering is a probability");
+    Checks.argument(isProbability(loss), "loss must be between 0 and 1");
+    Checks.argument(isProbability(duplication), "duplication must be between 0 and 1");
+    Checks.argument(isProbability(reordering), "reordering must be between 0 and 1");
   }
 
   private static boolean isProbability(double value) {

@@ -59,7 +59,7 @@ public final class Decoder {
         return result;
       }
     }
-    throw new DecodeException("a varint of more than 64 bits", frame.position());
+    throw new DecodeException("varint is longer than 64 bits", frame.position());
   }
 
   /**
@@ -69,11 +69,11 @@ public final class Decoder {
    *     bytes
    */
   public int count(int minBytesEach) throws DecodeException {
-    Checks.argument(minBytesEach > 0, "an item takes at least a byte");
+    Checks.argument(minBytesEach > 0, "minBytesEach must be positive");
     long count = varint();
     if (count < 0 || count > frame.remaining() / minBytesEach) {
       throw new DecodeException(
-          Long.toUnsignedString(count) + " items in " + frame.remaining() + " bytes",
+          Long.toUnsignedString(count) + " items cannot fit in " + frame.remaining() + " bytes",
           frame.position());
     }
     return (int) count;
@@ -99,7 +99,7 @@ public final class Decoder {
     try {
       return UTF_8.newDecoder().decode(text).toString();
     } catch (CharacterCodingException e) {
-      throw new DecodeException("text that is not UTF-8", offset);
+      throw new DecodeException("string is not valid UTF-8", offset);
     }
   }
 
@@ -114,7 +114,7 @@ public final class Decoder {
   /** Fails unless the whole frame was read. */
   public void end() throws DecodeException {
     if (frame.hasRemaining()) {
-      throw new DecodeException(frame.remaining() + " bytes too many", frame.position());
+      throw new DecodeException(frame.remaining() + " unexpected trailing bytes", frame.position());
     }
   }
 

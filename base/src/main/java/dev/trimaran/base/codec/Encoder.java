@@ -16,7 +16,7 @@ public final class Encoder {
    * @param expectedBytes how long the frame will probably be
    */
   public Encoder(int expectedBytes) {
-    Checks.argument(expectedBytes >= 0, "expectedBytes is not negative");
+    Checks.argument(expectedBytes >= 0, "expectedBytes must not be negative");
     bytes = new byte[Math.max(16, expectedBytes)];
   }
 

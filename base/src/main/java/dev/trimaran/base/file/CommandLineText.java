@@ -96,6 +96,8 @@ public final class CommandLineText {
 
   private static IllegalArgumentException refused(String what) {
     return new IllegalArgumentException(
-        what + " is not UTF-8, or the locale is not; set LC_ALL=C.UTF-8 and type UTF-8");
+        what
+            + " is not UTF-8, or the locale does not use UTF-8; set LC_ALL=C.UTF-8 and enter the"
+            + " text as UTF-8");
   }
 }

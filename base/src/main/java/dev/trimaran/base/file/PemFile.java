@@ -72,9 +72,9 @@ public final class PemFile {
     PrivateKey secret = PrivateKeys.of(key, blocks(key));
     if (!belongs(secret, chain.getFirst().getPublicKey())) {
       throw new IOException(
-          "the private key in %s is not that of the first certificate in %s; name its own key, or"
+          "the private key in %s does not match the first certificate in %s;"
                   .formatted(key, certificates)
-              + " put the server's certificate first");
+              + " use the matching key, or put the server's certificate first");
     }
     return new Identity(secret, chain);
   }
@@ -89,7 +89,7 @@ public final class PemFile {
     }
     if (certificates.isEmpty()) {
       throw new IOException(
-          file + " has no certificate in PEM: no line says -----BEGIN CERTIFICATE-----");
+          file + " contains no PEM certificate: the line -----BEGIN CERTIFICATE----- is missing");
     }
     return certificates;
   }
@@ -128,7 +128,8 @@ public final class PemFile {
       managers.init(trusted);
       return managers.getTrustManagers();
     } catch (GeneralSecurityException e) {
-      throw new IOException("cannot trust what is in %s: %s".formatted(file, e.getMessage()), e);
+      throw new IOException(
+          "cannot use %s as trusted certificates: %s".formatted(file, e.getMessage()), e);
     }
   }
 

@@ -43,10 +43,12 @@ final class PrivateKeys {
             .findFirst()
             .orElseThrow(() ->
                 new IOException(
-                    file + " has no private key in PEM: no line says -----BEGIN PRIVATE KEY-----"));
+                    file
+                        + " contains no PEM private key: the line -----BEGIN PRIVATE KEY----- is"
+                        + " missing"));
     if (block.label().startsWith("ENCRYPTED") || block.body().contains("ENCRYPTED")) {
       throw new IOException(
-          "the private key in %s has a password, and nobody is there to type it; remove it with:"
+          "the private key in %s has a password, which is not supported; remove it with:"
                   .formatted(file)
               + " openssl pkcs8 -topk8 -nocrypt -in %s -out NEW_FILE".formatted(file));
     }
@@ -62,11 +64,11 @@ final class PrivateKeys {
                     VERSION,
                     element(SEQUENCE, EC, curve(der, blocks)),
                     element(OCTETS, der)));
-        default -> throw new GeneralSecurityException("it is an " + block.label());
+        default -> throw new GeneralSecurityException("unsupported type " + block.label());
       };
     } catch (GeneralSecurityException | IllegalArgumentException | BufferUnderflowException e) {
       throw new IOException(
-          "the private key in %s cannot be used (%s); write it anew with: openssl pkcs8 -topk8"
+          "the private key in %s cannot be used (%s); convert it with: openssl pkcs8 -topk8"
                   .formatted(file, e.getMessage())
               + " -nocrypt -in %s -out NEW_FILE".formatted(file),
           e);
@@ -117,7 +119,7 @@ final class PrivateKeys {
       }
     }
     if (length < 0 || length > from.remaining()) {
-      throw new GeneralSecurityException("it is cut short");
+      throw new GeneralSecurityException("it is truncated");
     }
     ByteBuffer content = from.slice(from.position(), length);
     from.position(from.position() + length);

@@ -101,7 +101,8 @@ public final class TextInput implements Closeable {
     bytes.reset();
     for (; next >= 0 && next != '\n' && next != '\r'; next = unit()) {
       if (next == 0) {
-        throw unreadable("has a NUL character: it is no text, or UTF-16 without a byte order mark");
+        throw unreadable(
+            "has a NUL character: the file is binary, or UTF-16 without a byte order mark");
       }
       if (isUtf16) {
         bytes.write(next >> 8);
@@ -123,7 +124,7 @@ public final class TextInput implements Closeable {
     } catch (CharacterCodingException _) {
       throw unreadable(
           isUtf16
-              ? "is not UTF-16, as its byte order mark says"
+              ? "is not valid UTF-16, although the file has a UTF-16 byte order mark"
               : "is not UTF-8 (another encoding, such as Windows-1252?)");
     }
   }
@@ -136,7 +137,7 @@ public final class TextInput implements Closeable {
       if (first == 0xFE || first == 0xFF) {
         if (first + count(in.read()) != 0xFE + 0xFF) {
           line = 1;
-          throw unreadable("is not UTF-8 (another encoding, or no text at all?)");
+          throw unreadable("is not UTF-8 (another encoding, or a binary file?)");
         }
         isUtf16 = true;
         isLittleEndian = first == 0xFF;
@@ -148,7 +149,7 @@ public final class TextInput implements Closeable {
     }
     int second = count(in.read());
     if (second < 0) {
-      throw unreadable("ends within a character of UTF-16");
+      throw unreadable("ends in the middle of a UTF-16 character");
     }
     return isLittleEndian ? second << 8 | first : first << 8 | second;
   }

@@ -33,7 +33,7 @@ final class AccessErrors {
     } else if (reason.contains("Read-only file system")) {
       advised = withAdvice(known, "Mount the volume of " + root + " with write access");
     } else if (reason.contains("Too many open files")) {
-      advised = withAdvice(known, "Raise the limit of the process, for example with ulimit -n");
+      advised = withAdvice(known, "Raise the open file limit, for example with ulimit -n");
     } else if (reason.contains("No space left on device")) {
       advised = withAdvice(known, "Free space on the volume, but delete nothing in " + root);
     } else {

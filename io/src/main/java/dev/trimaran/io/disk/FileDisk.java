@@ -222,14 +222,14 @@ public final class FileDisk implements Disk, Closeable {
     boolean inside = resolved.startsWith(root) && !resolved.equals(root);
     Checks.argument(
         inside && !path.startsWith("/") && !("/" + path + "/").contains("/../"),
-        "a path is relative and stays inside its disk");
-    Checks.argument(!path.equals(DirectoryLock.NAME), "the lock file is not a node's to touch");
+        "a path must be relative and stay inside its disk");
+    Checks.argument(!path.equals(DirectoryLock.NAME), "the lock file is reserved");
     return resolved;
   }
 
   private static Path parent(Path file) {
     Path parent = file.getParent();
-    Checks.that(parent != null, "a file of a disk has a directory");
+    Checks.that(parent != null, "every file on a disk has a parent directory");
     return parent == null ? file : parent;
   }
 
@@ -250,7 +250,8 @@ public final class FileDisk implements Disk, Closeable {
             "not a directory: "
                 + directory
                 + (Files.isSymbolicLink(directory)
-                    ? " is a link that leads to no directory; check that its target is mounted"
+                    ? " is a link that does not point to a directory; check that its target is"
+                        + " mounted"
                     : " is a file; check the path of the data directory"),
             e);
       }

@@ -80,19 +80,19 @@ final class OpenFile implements DiskFile {
 
   @Override
   public void write(long position, ByteBuffer data, Completion completion) {
-    Checks.argument(position >= 0, "a position is not negative");
+    Checks.argument(position >= 0, "position must not be negative");
     submit(new Operation.Write(this, position, data, completion));
   }
 
   @Override
   public void writeZeros(long position, int length, Completion completion) {
-    Checks.argument(position >= 0, "a position is not negative");
+    Checks.argument(position >= 0, "position must not be negative");
     submit(new Operation.Zeros(this, position, length, completion));
   }
 
   @Override
   public void writeAgain(long position, long length, Completion completion) {
-    Checks.argument(position >= 0, "a position is not negative");
+    Checks.argument(position >= 0, "position must not be negative");
     try {
       submit(new Operation.WriteAgain(this, reader(), position, length, completion));
     } catch (IOException e) {
@@ -107,7 +107,7 @@ final class OpenFile implements DiskFile {
 
   @Override
   public void truncate(long size, Completion completion) {
-    Checks.argument(size >= 0, "a size is not negative");
+    Checks.argument(size >= 0, "size must not be negative");
     submit(new Operation.Truncate(this, size, completion));
   }
 
@@ -153,7 +153,7 @@ final class OpenFile implements DiskFile {
       case null -> null;
       case DiskFullException full -> new DiskFullException(path, full);
       case IOException fault ->
-          new IOException("an earlier operation of this file failed: " + path, fault);
+          new IOException("an earlier operation on this file failed: " + path, fault);
     };
   }
 
@@ -187,7 +187,7 @@ final class OpenFile implements DiskFile {
     while (at < end) {
       piece.clear().limit((int) Math.min(piece.capacity(), end - at));
       if (from.read(piece, at) < 0) {
-        throw new EOFException("the file has become shorter: " + path);
+        throw new EOFException("the file was truncated unexpectedly: " + path);
       }
       piece.flip();
       while (piece.hasRemaining()) {

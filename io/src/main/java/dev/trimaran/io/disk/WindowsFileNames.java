@@ -138,8 +138,7 @@ final class WindowsFileNames implements FileNames {
     try {
       Files.deleteIfExists(discarded);
     } catch (IOException e) {
-      LOG.warn(
-          "{} could not be deleted, which the next start retries: {}", discarded, e.toString());
+      LOG.warn("cannot delete {}; will retry at the next start: {}", discarded, e.toString());
     }
   }
 

@@ -84,20 +84,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
     } else if (cause instanceof IOException) {
       network.log().debug("connection to {} lost: {}", other(), cause.getMessage());
     } else {
-      network.log().error("connection to {} closed by a bug", other(), cause);
+      network.log().error("closing the connection to {} after an internal error", other(), cause);
     }
     context.close();
   }
 
   private boolean greeted(ChannelHandlerContext context, Hello hello) {
     if (dialled != null && !hello.refusal().isEmpty()) {
-      network.refused("node " + dialled.id + " refuses this node: " + hello.refusal());
+      network.refused("node " + dialled.id + " rejected the connection: " + hello.refusal());
       context.close();
       return false;
     }
     String refusal = refusal(hello);
     if (!refusal.isEmpty()) {
-      network.refused(context.channel().remoteAddress() + " is refused: " + refusal);
+      network.refused(context.channel().remoteAddress() + " was rejected: " + refusal);
       if (dialled == null) {
         send(context, network.hello(hello.from(), refusal))
             .addListener(ChannelFutureListener.CLOSE);
@@ -123,10 +123,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
     if (dialled != null) {
       boolean asDialled = hello.from().equals(dialled.id);
-      return asDialled ? "" : "node " + hello.from() + " answers in place of node " + dialled.id;
+      return asDialled
+          ? ""
+          : "node " + hello.from() + " responded at the address of node " + dialled.id;
     }
     if (hello.from().compareTo(network.self()) > 0) {
-      return "node " + hello.from() + " must not dial: the node with the smaller id does";
+      return "node "
+          + hello.from()
+          + " must not connect: the node with the smaller ID opens the connection";
     }
     return network.roomFor(hello.from()) ? "" : "too many peers";
   }
@@ -140,6 +144,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private String other() {
     Peer known = peer != null ? peer : dialled;
-    return known == null ? "a stranger" : known.id.toString();
+    return known == null ? "an unidentified peer" : known.id.toString();
   }
 }

@@ -61,7 +61,10 @@ final class FrameReader {
     expectedCrc = fields.getInt();
     if (length < 0 || length > maxBytes) {
       throw new ProtocolException(
-          "a frame of " + Integer.toUnsignedString(length) + " bytes; the limit is " + maxBytes);
+          "a frame of "
+              + Integer.toUnsignedString(length)
+              + " bytes is too large; the limit is "
+              + maxBytes);
     }
     return new byte[length];
   }

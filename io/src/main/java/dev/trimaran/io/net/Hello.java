@@ -44,14 +44,14 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
 
   static Hello decode(ByteBuffer frame) throws ProtocolException {
     if (frame.remaining() < FIXED_BYTES || frame.getInt() != MAGIC) {
-      throw new ProtocolException("not a Trimaran node: its first frame is no hello");
+      throw new ProtocolException("not a Trimaran node: its first frame is not a handshake");
     }
     int version = Short.toUnsignedInt(frame.getShort());
     long clusterId = frame.getLong();
     long from = frame.getLong();
     long to = frame.getLong();
     if (from == 0 || to == 0) {
-      throw new ProtocolException("a hello names two nodes");
+      throw new ProtocolException("invalid handshake: a node ID is zero");
     }
     String refusal = UTF_8.decode(frame).toString();
     return new Hello(version, clusterId, new NodeId(from), new NodeId(to), refusal);
@@ -60,7 +60,7 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   /** The reason why {@code self} refuses this hello; empty when it does not. */
   String refusalBy(NodeId self, long cluster) {
     if (version != VERSION) {
-      return "protocol version " + version + " is not spoken here, " + VERSION + " is";
+      return "protocol version " + version + " is not supported; this node uses version " + VERSION;
     }
     if (clusterId != cluster) {
       return "node "

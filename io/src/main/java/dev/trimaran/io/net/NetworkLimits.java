@@ -34,12 +34,13 @@ public record NetworkLimits(
           Duration.ofMillis(500));
 
   public NetworkLimits {
-    Checks.argument(maxFrameBytes >= 1024, "maxFrameBytes is at least 1024");
-    Checks.argument(maxQueuedBytes >= maxFrameBytes, "maxQueuedBytes holds at least one frame");
-    Checks.argument(connectTimeout.isPositive(), "connectTimeout is positive");
-    Checks.argument(stallTimeout.isPositive(), "stallTimeout is positive");
-    Checks.argument(firstRetry.isPositive(), "firstRetry is positive");
-    Checks.argument(maxRetry.compareTo(firstRetry) >= 0, "maxRetry is not below firstRetry");
+    Checks.argument(maxFrameBytes >= 1024, "maxFrameBytes must be at least 1024");
+    Checks.argument(
+        maxQueuedBytes >= maxFrameBytes, "maxQueuedBytes must be at least maxFrameBytes");
+    Checks.argument(connectTimeout.isPositive(), "connectTimeout must be positive");
+    Checks.argument(stallTimeout.isPositive(), "stallTimeout must be positive");
+    Checks.argument(firstRetry.isPositive(), "firstRetry must be positive");
+    Checks.argument(maxRetry.compareTo(firstRetry) >= 0, "maxRetry must be at least firstRetry");
   }
 
   /** These limits with other sizes. */

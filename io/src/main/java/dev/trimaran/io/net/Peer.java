@@ -176,8 +176,8 @@ final class Peer {
     stuck = taken ? 0 : stuck + 1;
     silent = showsLife ? silent + 1 : 0;
     if (stuck >= CHECKS || silent > CHECKS) {
-      String what = stuck >= CHECKS ? "takes no bytes" : "is silent";
-      network.log().warn("peer {} {}; its connection is given up", id, what);
+      String what = stuck >= CHECKS ? "is not accepting data" : "is not responding";
+      network.log().warn("peer {} {}; closing the connection", id, what);
       channel.close();
     } else {
       ByteBuffer sign = network.hello(id, "").encode();

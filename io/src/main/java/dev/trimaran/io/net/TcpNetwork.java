@@ -113,7 +113,7 @@ public final class TcpNetwork implements Network, Closeable {
 
   /** The address where peers can connect. */
   public InetSocketAddress address() {
-    Channel bound = Objects.requireNonNull(server, "bound before it is seen");
+    Channel bound = Objects.requireNonNull(server, "the network is not bound");
     return (InetSocketAddress) bound.localAddress();
   }
 
@@ -144,7 +144,7 @@ public final class TcpNetwork implements Network, Closeable {
 
   @Override
   public void open(Receiver newReceiver) {
-    Checks.argument(receiver == null && !closed, "a network is opened once");
+    Checks.argument(receiver == null && !closed, "a network can be opened only once");
     receiver = newReceiver;
     Channel bound = server;
     if (bound != null) {
@@ -159,7 +159,7 @@ public final class TcpNetwork implements Network, Closeable {
     for (ByteBuffer part : parts) {
       length = Math.addExact(length, part.remaining());
     }
-    Checks.argument(length <= limits.maxFrameBytes(), "a frame is not larger than maxFrameBytes");
+    Checks.argument(length <= limits.maxFrameBytes(), "the frame is larger than maxFrameBytes");
     Peer peer = peers.get(to);
     return peer != null && !closed && peer.outbox.add(length, parts);
   }
