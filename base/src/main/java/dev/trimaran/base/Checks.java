@@ -1,14 +1,14 @@
 package dev.trimaran.base;
 
 /**
- * Checks that are always on. A failed {@link #that} is a bug of Trimaran and stops the node; a
- * failed {@link #argument} is a bug of the caller.
+ * Assertions that are always enabled. A failed {@link #that} indicates a bug in Trimaran and stops
+ * the node. A failed {@link #argument} indicates a bug in the caller.
  */
 public final class Checks {
 
   private Checks() {}
 
-  /** Fails with {@link InvariantViolation} unless {@code holds}. */
+  /** Throws {@link InvariantViolation} if the condition is false. */
   public static void that(boolean holds, String invariant) {
     if (!holds) {
       throw new InvariantViolation(invariant);
@@ -16,8 +16,8 @@ public final class Checks {
   }
 
   /**
-   * As {@link #that(boolean, String)}; the message also has the two numbers that broke the
-   * invariant.
+   * Throws {@link InvariantViolation} if the condition is false, and includes the two compared
+   * values in the message.
    */
   public static void that(boolean holds, String invariant, long left, long right) {
     if (!holds) {
@@ -25,7 +25,7 @@ public final class Checks {
     }
   }
 
-  /** Fails with {@link IllegalArgumentException} unless {@code holds}. */
+  /** Throws {@link IllegalArgumentException} if the condition is false. */
   public static void argument(boolean holds, String requirement) {
     if (!holds) {
       throw new IllegalArgumentException(requirement);

@@ -17,7 +17,7 @@ public final class Durations {
 
   private Durations() {}
 
-  /** The duration in nanoseconds, limited to plus or minus {@link #MAX_NANOS}. */
+  /** Returns the duration in nanoseconds, clamped to plus or minus {@link #MAX_NANOS}. */
   public static long nanos(Duration duration) {
     if (duration.compareTo(MAX) > 0) {
       return MAX_NANOS;

@@ -1,8 +1,8 @@
 package dev.trimaran.base;
 
 /**
- * An invariant of Trimaran is broken. Nothing catches this in order to continue: the node that
- * throws it stops.
+ * Thrown when an internal invariant is violated. The error is not recoverable: the node that throws
+ * it stops.
  */
 public final class InvariantViolation extends IllegalStateException {
 

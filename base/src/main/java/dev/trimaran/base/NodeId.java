@@ -1,9 +1,10 @@
 package dev.trimaran.base;
 
 /**
- * The identity of one node of a cluster: 64 bits, never zero, never reused for another node.
+ * The ID of a node in a cluster. An ID is a nonzero 64-bit value and is never reused for another
+ * node.
  *
- * @param value the id; printed in hexadecimal, as etcd prints member ids
+ * @param value the ID, which is printed in hexadecimal like an etcd member ID
  */
 public record NodeId(long value) implements Comparable<NodeId> {
 

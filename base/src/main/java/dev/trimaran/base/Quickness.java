@@ -1,26 +1,27 @@
 package dev.trimaran.base;
 
 /**
- * A moving average of the time that some work takes. Work is quick if it takes less than a
- * millisecond on average; only then may a thread do it that also serves others.
+ * A moving average of a task's execution time, used to decide whether the task may run inline on a
+ * shared thread. A task counts as quick if it averages less than one millisecond.
  */
 public final class Quickness {
 
   private static final long QUICK_NANOS = 1_000_000;
 
   /**
-   * Longer times count as this much, since a single pause of the machine is not the fault of the
-   * work.
+   * The cap on a single sample, so that one pause of the whole machine does not make a task look
+   * slow.
    */
   private static final long MOST_NANOS = 4 * QUICK_NANOS;
 
   private volatile long averageNanos;
 
-  /** Adds a measured time; only one thread at a time may call this. */
+  /** Records one execution time. Must not be called concurrently. */
   public void took(long nanos) {
     averageNanos += (Math.min(nanos, MOST_NANOS) - averageNanos) / 8;
   }
 
+  /** Returns whether the average execution time is below one millisecond. */
   public boolean isQuick() {
     return averageNanos < QUICK_NANOS;
   }

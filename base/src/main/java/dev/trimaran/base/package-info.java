@@ -1,4 +1,4 @@
-/** Types that all modules share: identities, and checks that are always on. */
+/** Basic types shared by all modules: node IDs, always-on assertions and duration helpers. */
 @NullMarked
 package dev.trimaran.base;
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 
 /**
- * The world of one node in production: system clock, files, TCP, threads.
+ * The production environment of one node: the system clock, files, TCP and threads.
  *
  * <pre>{@code
  * try (var real = RealWorld.open(config)) {
@@ -33,11 +33,11 @@ public final class RealWorld implements Closeable {
   }
 
   /**
-   * Locks the data directory and binds the listening address. A failure leaves neither behind, nor
-   * any thread.
+   * Locks the data directory and binds the listen address. On failure, all resources acquired so
+   * far are released, including threads.
    *
-   * @throws IOException when the directory is in use by another process or cannot be made, or the
-   *     address cannot be bound
+   * @throws IOException if the directory is in use by another process or cannot be created, or if
+   *     the address cannot be bound
    */
   public static RealWorld open(RealWorldConfig config) throws IOException {
     FileDisk disk = FileDisk.open(config.directory(), config.self().toString());
@@ -60,30 +60,30 @@ public final class RealWorld implements Closeable {
     }
   }
 
-  /** The ports. */
+  /** Returns the ports to pass to a node. */
   public World world() {
     return world;
   }
 
-  /** The address where peers can connect. */
+  /** Returns the address on which this node accepts connections from peers. */
   public InetSocketAddress address() {
     return network.address();
   }
 
-  /** Adds a peer, or gives it another address. */
+  /** Adds a peer or changes its address. */
   public void peer(NodeId id, InetSocketAddress address) {
     disk.runLogInline(false);
     network.peer(id, address);
   }
 
-  /** Forgets a peer that has left the cluster and closes its connection. */
+  /** Removes a peer that has left the cluster and closes its connection. */
   public void forget(NodeId id) {
     network.forget(id);
   }
 
   /**
-   * Closes the network, then the disk after the submitted operations. Whoever started loops must
-   * stop them first.
+   * Closes the network, and then closes the disk once its submitted operations have completed. The
+   * caller must stop all event loops first.
    */
   @Override
   public void close() {

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The configuration of a node's ports.
+ * The configuration of a {@link RealWorld}.
  *
- * @param self the node
- * @param clusterId the cluster; the network refuses nodes of another one
- * @param directory the directory of its files; created when absent, with mode 0700
- * @param listen the address where peers connect; port 0 selects a free one, see {@link
- *     RealWorld#address}
- * @param peers the addresses of the other nodes; more can be added later. The network looks up a
- *     name that is {@linkplain InetSocketAddress#createUnresolved not resolved} for each
- *     connection, so its address may change
- * @param limits of the network
+ * @param self the ID of this node
+ * @param clusterId the ID of the cluster; connections from nodes of other clusters are rejected
+ * @param directory the data directory, which is created with mode 0700 if it does not exist
+ * @param listen the address on which to accept peers; TCP port 0 selects a free port, which {@link
+ *     RealWorld#address} reports
+ * @param peers the addresses of the other nodes; more can be added later. An {@linkplain
+ *     InetSocketAddress#createUnresolved unresolved} host name is looked up again for each
+ *     connection, so the peer's IP address may change.
+ * @param limits the size limits and timeouts of the network
  */
 public record RealWorldConfig(
     NodeId self,
@@ -31,7 +31,7 @@ public record RealWorldConfig(
     peers = Map.copyOf(peers);
   }
 
-  /** With default limits. */
+  /** Creates a configuration with the default network limits. */
   public RealWorldConfig(
       NodeId self,
       long clusterId,

@@ -2,7 +2,7 @@ package dev.trimaran.io;
 
 import dev.trimaran.base.port.Clock;
 
-/** The clocks of the machine. */
+/** A {@link Clock} backed by the system clocks. */
 public final class SystemClock implements Clock {
 
   @Override

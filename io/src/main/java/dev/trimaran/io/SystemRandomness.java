@@ -4,7 +4,7 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
 import java.security.SecureRandom;
 
-/** Random numbers from a seed that nobody can guess; safe for several threads. Not for secrets. */
+/** A thread-safe generator with an unpredictable seed. It is not cryptographically secure. */
 public final class SystemRandomness implements Randomness {
 
   private final SeededRandomness generator = new SeededRandomness(new SecureRandom().nextLong());

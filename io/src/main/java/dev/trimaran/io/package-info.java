@@ -1,4 +1,4 @@
-/** The ports of a node in production, bundled by {@link dev.trimaran.io.RealWorld}. */
+/** The production implementations of the ports, bundled by {@link dev.trimaran.io.RealWorld}. */
 @NullMarked
 package dev.trimaran.io;
 

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The faults that a harness can cause on the disk of one node, running or not. */
+/** Injects faults into the disk of one node, whether or not the node is running. */
 public final class DiskFaults {
 
   private final SimulatedNode node;
@@ -20,37 +20,40 @@ public final class DiskFaults {
     this.trace = trace;
   }
 
-  /** Sets the behaviour of the disk from now on. */
+  /** Changes the latencies, failure rates and capacity of the disk. */
   public void settings(DiskSettings settings) {
     node.image.settings = settings;
   }
 
-  /** The present behaviour of the disk. */
+  /** Returns the current settings of the disk. */
   public DiskSettings settings() {
     return node.image.settings;
   }
 
-  /** From now on syncs of this directory and the files below it fail; null ends that. */
+  /**
+   * Makes all subsequent syncs of this directory and the files below it fail. Pass null to clear
+   * the fault.
+   */
   public void failSyncsOf(@Nullable String directory) {
     node.image.unsyncable = directory;
   }
 
-  /** The number of operations of the node on files and names so far, reads included. */
+  /** Returns the number of disk operations that the node has performed, including reads. */
   public long operations() {
     return node.image.operations;
   }
 
-  /** Every path on the disk, sorted. */
+  /** Returns the paths of all files on the disk, sorted. */
   public List<String> paths() {
     return List.copyOf(node.image.paths());
   }
 
-  /** Length of a file in bytes. */
+  /** Returns the length of a file in bytes. */
   public long size(String path) {
     return file(path).size();
   }
 
-  /** Inverts one stored bit, without any error; bit 0 is the lowest of the byte. */
+  /** Silently inverts one stored bit. Bit 0 is the least significant bit of the byte. */
   public void flipBit(String path, long position, int bit) {
     trace.record(node.id.value(), Trace.Kind.ROT, position * 8 + bit);
     file(path).flip(position, bit);
@@ -62,13 +65,13 @@ public final class DiskFaults {
     file(path).breakSector(position);
   }
 
-  /** Replaces the disk with an empty one; for a node that is down. */
+  /** Replaces the disk with an empty one. The node must be down. */
   public void wipe() {
     trace.record(node.id.value(), Trace.Kind.DELETE, 0);
     node.image.wipe();
   }
 
-  /** Copies the present content of all files. */
+  /** Returns a copy of the current content of all files, keyed by path. */
   public Map<String, byte[]> copy() {
     Map<String, byte[]> files = new TreeMap<>();
     for (String path : node.image.paths()) {
@@ -83,7 +86,7 @@ public final class DiskFaults {
     return files;
   }
 
-  /** Replaces the disk with an earlier {@link #copy}; for a node that is down. */
+  /** Replaces the content of the disk with an earlier {@link #copy}. The node must be down. */
   public void restore(Map<String, byte[]> copy) {
     wipe();
     copy.forEach((path, bytes) -> {

@@ -9,17 +9,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a node's disk: the files, and their names both as the node sees them and as they
- * would be after a crash. Changes of names become durable in their order, as with the journal of a
- * file system.
+ * The content of a node's disk. It tracks two versions of the directory entries: those visible to
+ * the node and those that would survive a crash. Directory changes become durable in order, as in a
+ * journaling file system.
  */
 final class DiskImage {
 
   /**
-   * A change of names that is not durable yet.
+   * A directory change that is not yet durable.
    *
-   * @param path the name that is bound, or removed when {@code file} is null
-   * @param renamedFrom a name that is removed by the same change, if there is one
+   * @param path the name that is created, or removed if {@code file} is null
+   * @param renamedFrom the old name if the change is a rename, otherwise null
    */
   private record NameChange(String path, @Nullable FileImage file, @Nullable String renamedFrom) {
 
@@ -49,7 +49,7 @@ final class DiskImage {
   /** The number of operations so far. */
   long operations;
 
-  /** A directory whose syncs fail, files and names; null when there is none. */
+  /** A directory in which all file and directory syncs fail, or null. */
   @Nullable String unsyncable;
 
   DiskImage(SeededRandomness random) {
@@ -85,7 +85,7 @@ final class DiskImage {
     return found;
   }
 
-  /** All paths, sorted. */
+  /** Returns all paths, sorted. */
   Collection<String> paths() {
     return names.keySet();
   }
@@ -108,7 +108,7 @@ final class DiskImage {
     }
   }
 
-  /** Whether a sync of this file or directory fails. */
+  /** Decides whether the next sync of this file or directory fails. */
   boolean drawsSyncFailure(String path) {
     String broken = unsyncable;
     boolean below = broken != null && (path + "/").startsWith(broken + "/");
@@ -126,7 +126,7 @@ final class DiskImage {
     });
   }
 
-  /** Bytes that still fit. */
+  /** Returns the free space in bytes. */
   long usable() {
     if (settings.capacityBytes() == Long.MAX_VALUE) {
       return Long.MAX_VALUE;
@@ -154,7 +154,7 @@ final class DiskImage {
     reopen();
   }
 
-  /** Another process opens the files, so they accept writes again. */
+  /** Makes failed files writable again, as when a new process opens them. */
   void reopen() {
     for (FileImage file : names.values()) {
       file.broken = null;

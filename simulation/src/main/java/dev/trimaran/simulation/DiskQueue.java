@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** One I/O queue of a disk: one operation at a time, in the order of submission. */
+/** One I/O queue of a disk. It executes one operation at a time, in submission order. */
 final class DiskQueue implements ScheduledEvent {
 
   /** An operation; it takes effect when it runs. */
@@ -13,8 +13,10 @@ final class DiskQueue implements ScheduledEvent {
   interface Operation {
 
     /**
+     * Applies the operation.
+     *
      * @return a hash for the trace
-     * @throws IOException when the operation fails
+     * @throws IOException if the operation fails
      */
     long run() throws IOException;
   }
@@ -32,7 +34,7 @@ final class DiskQueue implements ScheduledEvent {
 
   void submit(Trace.Kind kind, Operation operation, Completion completion) {
     if (!incarnation.alive()) {
-      return; // the incarnation is dead, and receives no completion
+      return; // a crashed incarnation receives no completions
     }
     incarnation.node.image.operations++;
     pending.add(new Pending(kind, operation, completion));
@@ -59,7 +61,10 @@ final class DiskQueue implements ScheduledEvent {
     return true;
   }
 
-  /** Some of the writes under way reach the file before the power fails. */
+  /**
+   * Simulates a power failure: a random prefix of the pending writes reaches the file, and the rest
+   * is lost.
+   */
   void crash(DiskImage image) {
     while (!pending.isEmpty() && image.random().nextDouble() < image.settings.survival()) {
       Pending next = pending.remove();

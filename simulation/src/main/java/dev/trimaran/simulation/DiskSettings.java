@@ -3,16 +3,16 @@ package dev.trimaran.simulation;
 import dev.trimaran.base.Checks;
 
 /**
- * The behaviour of a disk.
+ * The latencies, failure rates and capacity of a simulated disk.
  *
- * @param minWriteNanos shortest time of a write, truncation, rename or deletion
- * @param maxWriteNanos longest time of one
- * @param minSyncNanos shortest time of a sync
- * @param maxSyncNanos longest time of one
- * @param survival probability that a sector or name that was not synced survives a crash anyway
- * @param writeFailure probability that a write fails
- * @param syncFailure probability that a sync fails
- * @param capacityBytes size of the disk; a write beyond it fails
+ * @param minWriteNanos the minimum duration of a write, truncation, rename or deletion
+ * @param maxWriteNanos the maximum duration of a write, truncation, rename or deletion
+ * @param minSyncNanos the minimum duration of a sync
+ * @param maxSyncNanos the maximum duration of a sync
+ * @param survival the probability that an unsynced sector or directory change survives a crash
+ * @param writeFailure the probability that a write fails
+ * @param syncFailure the probability that a sync fails
+ * @param capacityBytes the size of the disk; writes that exceed it fail
  */
 public record DiskSettings(
     long minWriteNanos,
@@ -24,7 +24,7 @@ public record DiskSettings(
     double syncFailure,
     long capacityBytes) {
 
-  /** A healthy NVMe drive; half of what was not synced survives a crash. */
+  /** A healthy NVMe drive on which half of the unsynced data survives a crash. */
   public static final DiskSettings HEALTHY =
       new DiskSettings(2_000, 20_000, 100_000, 400_000, 0.5, 0, 0, Long.MAX_VALUE);
 
@@ -37,7 +37,7 @@ public record DiskSettings(
     Checks.argument(capacityBytes >= 0, "capacityBytes must not be negative");
   }
 
-  /** These settings with every operation taking {@code factor} times as long. */
+  /** Returns a copy in which every operation takes {@code factor} times as long. */
   public DiskSettings slower(int factor) {
     return new DiskSettings(
         minWriteNanos * factor,
@@ -50,7 +50,7 @@ public record DiskSettings(
         capacityBytes);
   }
 
-  /** These settings with another probability that unsynced sectors and names survive. */
+  /** Returns a copy with the given probability that unsynced changes survive a crash. */
   public DiskSettings withSurvival(double probability) {
     return new DiskSettings(
         minWriteNanos,
@@ -63,7 +63,7 @@ public record DiskSettings(
         capacityBytes);
   }
 
-  /** These settings with other probabilities of failing writes and syncs. */
+  /** Returns a copy with the given failure probabilities for writes and syncs. */
   public DiskSettings withFailures(double ofWrites, double ofSyncs) {
     return new DiskSettings(
         minWriteNanos,
@@ -76,7 +76,7 @@ public record DiskSettings(
         capacityBytes);
   }
 
-  /** These settings with room for {@code bytes}. */
+  /** Returns a copy with the given capacity in bytes. */
   public DiskSettings withCapacity(long bytes) {
     return new DiskSettings(
         minWriteNanos,

@@ -21,7 +21,7 @@ final class Fabric {
     long lastArrival;
   }
 
-  /** Reached by id only, never iterated: its order would depend on the hash. */
+  /** Used only for lookups. Iterating over it would make the simulation depend on hash order. */
   private final Map<NodeId, SimulatedNode> nodes;
 
   private final Map<Long, Link> links = new HashMap<>();
@@ -42,7 +42,7 @@ final class Fabric {
     return links.computeIfAbsent(((long) from.index << 32) | to.index, key -> new Link());
   }
 
-  /** Carries a frame; the buffer belongs to the fabric from now on. */
+  /** Transmits a frame and takes ownership of the buffer. */
   boolean send(Incarnation from, NodeId to, ByteBuffer frame) {
     SimulatedNode target = nodes.get(to);
     Incarnation incarnation = target == null ? null : target.incarnation;
@@ -91,7 +91,8 @@ final class Fabric {
   }
 
   /**
-   * Reports to {@code from} once, a little later, that {@code to} refuses or resets connections.
+   * Notifies {@code from} after a short delay that {@code to} is unreachable. At most one
+   * notification is pending per link.
    */
   void hint(Incarnation from, SimulatedNode to) {
     Link link = link(from.node, to);

@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The loops that ended with an exception. */
+/** The event loops that stopped because of an exception. */
 public final class Failures {
 
-  /** A loop that threw. */
+  /** An exception that stopped an event loop. */
   public record Failure(NodeId node, String loop, Throwable cause) {}
 
   private final List<Failure> all = new ArrayList<>();
 
   Failures() {}
 
-  /** All failures so far, oldest first. */
+  /** Returns all failures so far, oldest first. */
   public List<Failure> all() {
     return Collections.unmodifiableList(all);
   }

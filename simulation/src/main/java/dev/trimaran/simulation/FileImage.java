@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of one file: the bytes that readers see and, for each page that changed since the
- * last sync, the bytes that are still stored on the disk. Pages that were never written take no
+ * The content of one file. It holds the bytes visible to readers and, for each page changed since
+ * the last sync, the older bytes that are still on the disk. Pages that were never written use no
  * memory.
  */
 final class FileImage {
@@ -26,7 +26,7 @@ final class FileImage {
     final byte @Nullable [] durable;
     int dirtySectors;
 
-    /** Whether a sync of the page has failed: the next sync skips it unless it is written again. */
+    /** Whether a sync of the page failed. Later syncs skip the page until it is rewritten. */
     boolean forgotten;
 
     Shadow(byte @Nullable [] durable) {
@@ -101,8 +101,8 @@ final class FileImage {
   }
 
   /**
-   * Marks the changed pages as clean although they are not stored. Linux does this after it has
-   * reported the failed sync once.
+   * Marks the dirty pages as clean without storing them. Linux does the same after it has reported
+   * a failed sync once.
    */
   void syncFailed() {
     shadows.values().forEach(shadow -> shadow.forgotten = true);
@@ -132,7 +132,7 @@ final class FileImage {
     unreadable.set((int) (position / SECTOR));
   }
 
-  /** Inverts one bit, for readers and in the stored bytes. */
+  /** Inverts one bit in both the visible and the durable content. */
   void flip(long position, int bit) {
     int number = (int) (position / PAGE);
     byte mask = (byte) (1 << bit);

@@ -43,7 +43,8 @@ final class Incarnation {
   }
 
   /**
-   * Whether the event may run now. A paused incarnation keeps it for later, a dead one drops it.
+   * Returns whether the event may run now. The event is deferred if the incarnation is paused, and
+   * dropped if it has crashed.
    */
   boolean accepts(ScheduledEvent event, long token) {
     if (alive && paused) {

@@ -3,19 +3,19 @@ package dev.trimaran.simulation;
 import dev.trimaran.base.Checks;
 
 /**
- * The behaviour of one direction of a link between two nodes.
+ * The delay and fault rates of one direction of a link between two nodes.
  *
- * @param minDelayNanos shortest delay of a frame
- * @param maxDelayNanos longest delay of a frame; delays are uniform between the two
- * @param loss probability that a frame vanishes
- * @param duplication probability that a frame arrives twice
- * @param reordering probability that a frame may overtake, or be overtaken by, others; all other
- *     frames keep their order
+ * @param minDelayNanos the minimum delay of a frame
+ * @param maxDelayNanos the maximum delay of a frame; delays are uniformly distributed
+ * @param loss the probability that a frame is lost
+ * @param duplication the probability that a frame arrives twice
+ * @param reordering the probability that a frame may arrive out of order; all other frames keep
+ *     their order
  */
 public record LinkSettings(
     long minDelayNanos, long maxDelayNanos, double loss, double duplication, double reordering) {
 
-  /** A calm data centre: 0.1 to 0.5 ms, in order, nothing lost. */
+  /** A healthy data center network: delays of 0.1 to 0.5 ms, and no loss or reordering. */
   public static final LinkSettings CALM = new LinkSettings(100_000, 500_000, 0, 0, 0);
 
   public LinkSettings {
@@ -30,22 +30,22 @@ public record LinkSettings(
     return value >= 0 && value <= 1;
   }
 
-  /** These settings with other delays, in nanoseconds. */
+  /** Returns a copy with the given delay range, in nanoseconds. */
   public LinkSettings withDelay(long min, long max) {
     return new LinkSettings(min, max, loss, duplication, reordering);
   }
 
-  /** These settings with another probability of loss. */
+  /** Returns a copy with the given probability of loss. */
   public LinkSettings withLoss(double probability) {
     return new LinkSettings(minDelayNanos, maxDelayNanos, probability, duplication, reordering);
   }
 
-  /** These settings with another probability of duplication. */
+  /** Returns a copy with the given probability of duplication. */
   public LinkSettings withDuplication(double probability) {
     return new LinkSettings(minDelayNanos, maxDelayNanos, loss, probability, reordering);
   }
 
-  /** These settings with another probability of reordering. */
+  /** Returns a copy with the given probability of reordering. */
   public LinkSettings withReordering(double probability) {
     return new LinkSettings(minDelayNanos, maxDelayNanos, loss, duplication, probability);
   }

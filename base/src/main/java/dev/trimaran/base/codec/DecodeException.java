@@ -1,6 +1,8 @@
 package dev.trimaran.base.codec;
 
-/** Bytes do not follow their format. The message has the error and its offset. */
+/**
+ * Thrown when bytes do not match the expected format. The message gives the error and its offset.
+ */
 public final class DecodeException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -9,7 +11,7 @@ public final class DecodeException extends Exception {
     super(what + " at offset " + offset);
   }
 
-  /** An error of the whole input, without an offset. */
+  /** Creates an exception that applies to the whole input and therefore has no offset. */
   public DecodeException(String what) {
     super(what);
   }

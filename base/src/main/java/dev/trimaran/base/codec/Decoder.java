@@ -9,44 +9,45 @@ import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 
 /**
- * Reads an untrusted frame. It checks every length against the remaining bytes before it allocates
- * anything. Any error is a {@link DecodeException}.
+ * Decodes a frame from an untrusted source. Every length is checked against the remaining bytes
+ * before any memory is allocated. Malformed input causes a {@link DecodeException}.
  */
 public final class Decoder {
 
   private final ByteBuffer frame;
 
   /**
-   * @param frame read from its position to its limit; the buffer itself is left as it was
+   * Creates a decoder for the bytes between the buffer's position and its limit. The buffer is not
+   * modified.
    */
   public Decoder(ByteBuffer frame) {
     this.frame = frame.slice().order(ByteOrder.BIG_ENDIAN);
   }
 
-  /** Bytes not read yet. */
+  /** Returns the number of unread bytes. */
   public int remaining() {
     return frame.remaining();
   }
 
-  /** One byte, 0 to 255. */
+  /** Reads an unsigned byte (0 to 255). */
   public int u8() throws DecodeException {
     need(1, "a byte");
     return frame.get() & 0xff;
   }
 
-  /** Four bytes, big-endian. */
+  /** Reads a big-endian 32-bit integer. */
   public int i32() throws DecodeException {
     need(Integer.BYTES, "an i32");
     return frame.getInt();
   }
 
-  /** Eight bytes, big-endian. */
+  /** Reads a big-endian 64-bit integer. */
   public long i64() throws DecodeException {
     need(Long.BYTES, "an i64");
     return frame.getLong();
   }
 
-  /** A varint of up to 64 bits. */
+  /** Reads a varint of up to 64 bits. */
   public long varint() throws DecodeException {
     long result = 0;
     for (int shift = 0; shift < 64; shift += 7) {
@@ -63,10 +64,9 @@ public final class Decoder {
   }
 
   /**
-   * A number of items that follow.
+   * Reads the length of a list, and checks that the list can fit into the remaining bytes.
    *
-   * @param minBytesEach the fewest bytes of one item, so that a count cannot exceed the remaining
-   *     bytes
+   * @param minBytesEach the minimum encoded size of one item
    */
   public int count(int minBytesEach) throws DecodeException {
     Checks.argument(minBytesEach > 0, "minBytesEach must be positive");
@@ -79,7 +79,7 @@ public final class Decoder {
     return (int) count;
   }
 
-  /** Counted bytes, as a view of the frame. */
+  /** Reads length-prefixed bytes and returns them as a view of the frame, without copying. */
   public ByteBuffer bytes() throws DecodeException {
     int length = count(1);
     ByteBuffer view = frame.slice(frame.position(), length);
@@ -87,14 +87,14 @@ public final class Decoder {
     return view;
   }
 
-  /** A text of counted UTF-8. */
+  /** Reads a length-prefixed UTF-8 string. */
   public String string() throws DecodeException {
     int offset = frame.position();
     ByteBuffer text = bytes();
     byte[] copy = new byte[text.remaining()];
     text.get(text.position(), copy);
     if (isAscii(copy)) {
-      return new String(copy, ISO_8859_1); // copies bytes; UTF-8 would check each again
+      return new String(copy, ISO_8859_1); // a plain copy; UTF-8 would validate again
     }
     try {
       return UTF_8.newDecoder().decode(text).toString();
@@ -111,7 +111,7 @@ public final class Decoder {
     return all >= 0;
   }
 
-  /** Fails unless the whole frame was read. */
+  /** Checks that the whole frame has been read. */
   public void end() throws DecodeException {
     if (frame.hasRemaining()) {
       throw new DecodeException(frame.remaining() + " unexpected trailing bytes", frame.position());

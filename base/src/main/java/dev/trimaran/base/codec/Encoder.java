@@ -6,33 +6,35 @@ import dev.trimaran.base.Checks;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Writes a frame into an array that grows; see {@link Decoder} for the formats. */
+/** Encodes a frame into a growable array. {@link Decoder} reads the result. */
 public final class Encoder {
 
   private byte[] bytes;
   private int size;
 
   /**
-   * @param expectedBytes how long the frame will probably be
+   * Creates an empty encoder.
+   *
+   * @param expectedBytes the estimated frame size, used as the initial capacity
    */
   public Encoder(int expectedBytes) {
     Checks.argument(expectedBytes >= 0, "expectedBytes must not be negative");
     bytes = new byte[Math.max(16, expectedBytes)];
   }
 
-  /** Bytes written so far. */
+  /** Returns the number of bytes written so far. */
   public int size() {
     return size;
   }
 
-  /** One byte, the lowest of {@code value}. */
+  /** Writes the lowest byte of {@code value}. */
   public Encoder u8(int value) {
     reserve(1);
     bytes[size++] = (byte) value;
     return this;
   }
 
-  /** Four bytes, big-endian. */
+  /** Writes a big-endian 32-bit integer. */
   public Encoder i32(int value) {
     reserve(Integer.BYTES);
     for (int shift = 24; shift >= 0; shift -= 8) {
@@ -41,12 +43,12 @@ public final class Encoder {
     return this;
   }
 
-  /** Eight bytes, big-endian. */
+  /** Writes a big-endian 64-bit integer. */
   public Encoder i64(long value) {
     return i32((int) (value >>> 32)).i32((int) value);
   }
 
-  /** An unsigned number in groups of seven bits, lowest first: 1 to 10 bytes. */
+  /** Writes an unsigned integer in 1 to 10 bytes, seven bits per byte, lowest bits first. */
   public Encoder varint(long value) {
     reserve(10);
     long rest = value;
@@ -58,7 +60,7 @@ public final class Encoder {
     return this;
   }
 
-  /** A varint length and that many bytes; {@code data} is left as it was. */
+  /** Writes a varint length followed by the bytes. {@code data} is not modified. */
   public Encoder bytes(ByteBuffer data) {
     int length = data.remaining();
     varint(length);
@@ -68,12 +70,12 @@ public final class Encoder {
     return this;
   }
 
-  /** A text as counted UTF-8. */
+  /** Writes a length-prefixed UTF-8 string. */
   public Encoder string(String text) {
     return bytes(ByteBuffer.wrap(text.getBytes(UTF_8)));
   }
 
-  /** The frame; the encoder must not be used afterwards. */
+  /** Returns the encoded frame. The encoder must not be used afterwards. */
   public ByteBuffer toBuffer() {
     return ByteBuffer.wrap(bytes, 0, size).slice();
   }

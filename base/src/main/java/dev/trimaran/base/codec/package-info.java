@@ -1,4 +1,6 @@
-/** Primitives of hand-coded frames: big-endian numbers, varints, counted bytes. */
+/**
+ * Encoding primitives for binary frames: big-endian integers, varints and length-prefixed bytes.
+ */
 @NullMarked
 package dev.trimaran.base.codec;
 

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The words of a command line as they were typed. The JVM decodes them with the encoding of the
- * locale. With the locale C, which cron and small containers use, each byte of an accented letter
- * becomes U+FFFD. Linux keeps the original bytes. This class accepts only UTF-8.
+ * Recovers the original text of command-line arguments. The JVM decodes arguments with the locale's
+ * encoding. In the C locale, which cron and minimal containers use, every non-ASCII byte becomes
+ * U+FFFD. Linux keeps the original bytes, so this class reads them again and decodes them as UTF-8,
+ * the only encoding it accepts.
  */
 public final class CommandLineText {
 
@@ -25,10 +26,10 @@ public final class CommandLineText {
   private CommandLineText() {}
 
   /**
-   * The arguments of this process.
+   * Returns the arguments of this process, decoded as UTF-8.
    *
    * @param decoded the arguments that {@code main} received
-   * @throws IllegalArgumentException when the original text of one is lost
+   * @throws IllegalArgumentException if the original text of an argument cannot be recovered
    */
   public static String[] arguments(String[] decoded) {
     return arguments(decoded, COMMAND_LINE);
@@ -52,7 +53,7 @@ public final class CommandLineText {
     return typed;
   }
 
-  /** Each word ends with a zero byte. */
+  /** Splits a command line into its NUL-terminated arguments. */
   private static List<byte[]> words(byte[] commandLine) {
     List<byte[]> words = new ArrayList<>();
     int start = 0;
@@ -81,10 +82,10 @@ public final class CommandLineText {
   }
 
   /**
-   * Rejects variables of the environment whose text the JVM has lost.
+   * Rejects environment variables that the JVM could not decode.
    *
-   * @param prefix of the names to check
-   * @throws IllegalArgumentException with the name of the first
+   * @param prefix only variables whose names start with this prefix are checked
+   * @throws IllegalArgumentException naming the first such variable
    */
   public static void requireKnown(Map<String, String> environment, String prefix) {
     environment.forEach((name, value) -> {

@@ -20,7 +20,7 @@ public final class DurationText {
   private DurationText() {}
 
   /**
-   * Parses a duration that names its units. Only {@code 0} needs no unit.
+   * Parses a duration with explicit units. Only {@code 0} may omit the unit.
    *
    * @throws IllegalArgumentException if the text is not a duration
    */
@@ -42,16 +42,17 @@ public final class DurationText {
   }
 
   /**
-   * Parses a duration, or a bare number of {@code unit}. A bare number may be negative.
+   * Parses a duration. A number without a unit is interpreted in {@code unit} and may be negative.
    *
-   * @throws IllegalArgumentException if the text is neither
+   * @throws IllegalArgumentException if the text is neither a duration nor a number
    */
   public static Duration parse(String text, ChronoUnit unit) {
     return BARE.matcher(text).matches() ? duration(nanos(text, unit), text) : parse(text);
   }
 
   /**
-   * As {@link #parse(String, ChronoUnit)}, for a setting that counts in {@code unit}.
+   * Parses a duration like {@link #parse(String, ChronoUnit)} and returns it as a whole number of
+   * {@code unit}.
    *
    * @throws IllegalArgumentException if the result would have to be rounded
    */
@@ -86,7 +87,7 @@ public final class DurationText {
     return new BigDecimal(number).multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
   }
 
-  /** The result fits into a {@code long} of milliseconds, so that callers can convert it. */
+  /** Builds a duration that is guaranteed to fit into a {@code long} of milliseconds. */
   private static Duration duration(BigDecimal nanos, String text) {
     BigDecimal[] parts = nanos.divideAndRemainder(BigDecimal.valueOf(1_000_000));
     try {

@@ -25,10 +25,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Certificates and private keys in PEM (RFC 7468), as openssl writes them. It skips text between
- * the blocks, and blocks of other kinds.
+ * Reads certificates and private keys from PEM files (RFC 7468), as written by OpenSSL. Text
+ * between blocks and blocks of other types are ignored.
  *
- * <p>The message of each {@link IOException} is a whole sentence for the person who made the file.
+ * <p>The message of every {@link IOException} is suitable for showing to the user.
  */
 public final class PemFile {
 
@@ -36,7 +36,7 @@ public final class PemFile {
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-(?!----)[^-]*+)*+)-----END \\1-----");
   private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
-  /** The first byte of a sequence in DER, which no text begins with. */
+  /** The DER tag of a sequence. A file that starts with this byte is assumed to be binary. */
   private static final int DER = 0x30;
 
   private PemFile() {}
@@ -44,8 +44,8 @@ public final class PemFile {
   /**
    * The certificate chain and private key of a server.
    *
-   * @param key of the first certificate
-   * @param chain the server's certificate, then those up to its root
+   * @param key the private key of the first certificate
+   * @param chain the server's certificate, followed by its issuers up to the root
    */
   public record Identity(PrivateKey key, List<X509Certificate> chain) {
 
@@ -54,7 +54,7 @@ public final class PemFile {
     }
   }
 
-  /** One block: its label, and the text between its first and last line. */
+  /** A PEM block: its label, and the text between the BEGIN and END lines. */
   record Block(String label, String body) {
 
     byte[] decoded() {
@@ -63,9 +63,9 @@ public final class PemFile {
   }
 
   /**
-   * Reads a certificate and its key, which may be in one file.
+   * Reads a certificate chain and its private key. Both may be in the same file.
    *
-   * @throws IOException also when the key is that of another certificate
+   * @throws IOException if a file cannot be read or the key does not match the first certificate
    */
   public static Identity identity(Path certificates, Path key) throws IOException {
     List<X509Certificate> chain = certificates(certificates);
@@ -79,7 +79,7 @@ public final class PemFile {
     return new Identity(secret, chain);
   }
 
-  /** The certificates of a file, at least one. */
+  /** Reads the certificates in a file, which must contain at least one. */
   public static List<X509Certificate> certificates(Path file) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
     for (Block block : blocks(file)) {
@@ -113,7 +113,8 @@ public final class PemFile {
   }
 
   /**
-   * Returns trust managers that accept the certificates of a file, and those that they have signed.
+   * Returns trust managers that accept the certificates in a file and any certificate signed by
+   * them.
    */
   public static TrustManager[] authorities(Path file) throws IOException {
     List<X509Certificate> certificates = certificates(file);
@@ -170,7 +171,7 @@ public final class PemFile {
       signature.update(text);
       return signature.verify(signed);
     } catch (GeneralSecurityException _) {
-      return false; // Such as two keys on different curves.
+      return false; // For example, the keys use different curves.
     }
   }
 }

@@ -2,14 +2,14 @@ package dev.trimaran.base.file;
 
 import java.nio.file.Path;
 
-/** Differences between the file systems of operating systems. */
+/** Detects file system differences between operating systems. */
 public final class Platform {
 
   private Platform() {}
 
   /**
-   * Whether the path is on a file system with the rules of Windows: a directory cannot be opened or
-   * synced, and an open file cannot be replaced. Every other platform of the JDK is a POSIX system.
+   * Returns whether the path is on a file system with Windows semantics, where a directory cannot
+   * be opened or synced and an open file cannot be replaced. All other JDK platforms follow POSIX.
    */
   public static boolean hasWindowsRules(Path path) {
     return System.getProperty("os.name", "").startsWith("Windows")

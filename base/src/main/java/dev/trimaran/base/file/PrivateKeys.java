@@ -14,9 +14,10 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Private keys in the three forms that openssl writes. The JDK reads only the newest (PKCS #8, RFC
- * 5958). The older ones are for one algorithm each: PKCS #1 (RFC 8017) for RSA, and SEC 1 (RFC
- * 5915) for elliptic curves. They are the inner part of PKCS #8, so this class adds the outer part.
+ * Parses private keys in the three formats that OpenSSL writes. The JDK reads only PKCS #8 (RFC
+ * 5958). The two older formats are PKCS #1 (RFC 8017) for RSA and SEC 1 (RFC 5915) for elliptic
+ * curves. PKCS #8 is an envelope around these formats, so this class converts them by adding the
+ * envelope.
  */
 final class PrivateKeys {
 
@@ -24,7 +25,7 @@ final class PrivateKeys {
   private static final int OCTETS = 0x04;
   private static final int SEQUENCE = 0x30;
 
-  /** The tag of the curve in a key of SEC 1. */
+  /** The tag of the curve parameter in a SEC 1 key. */
   private static final int CURVE = 0xA0;
 
   private static final byte[] VERSION = HexFormat.of().parseHex("020100");
@@ -35,7 +36,7 @@ final class PrivateKeys {
 
   private PrivateKeys() {}
 
-  /** The first private key among the blocks of a file. */
+  /** Returns the first private key among the blocks of a file. */
   static PrivateKey of(Path file, List<Block> blocks) throws IOException {
     Block block =
         blocks.stream()
@@ -87,7 +88,7 @@ final class PrivateKeys {
     throw last;
   }
 
-  /** The name of a key's curve, from the key or from a block before it. */
+  /** Returns the name of a key's curve, taken from the key or from an EC PARAMETERS block. */
   private static byte[] curve(byte[] key, List<Block> blocks) throws GeneralSecurityException {
     ByteBuffer rest = content(SEQUENCE, ByteBuffer.wrap(key));
     content(INTEGER, rest);
@@ -105,7 +106,7 @@ final class PrivateKeys {
         .decoded();
   }
 
-  /** The content of the next element; moves {@code from} past it. */
+  /** Returns the content of the next DER element and advances {@code from} past it. */
   private static ByteBuffer content(int tag, ByteBuffer from) throws GeneralSecurityException {
     if ((from.get() & 0xFF) != tag) {
       throw new GeneralSecurityException("it is damaged");
@@ -126,7 +127,7 @@ final class PrivateKeys {
     return content;
   }
 
-  /** An element of DER. */
+  /** Encodes a DER element. */
   private static byte[] element(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {
@@ -138,7 +139,7 @@ final class PrivateKeys {
     if (length < 0x80) {
       element.write(length);
     } else {
-      element.write(0x82); // Two bytes of length: no key has more than 64 KiB.
+      element.write(0x82); // A two-byte length is enough: keys are smaller than 64 KiB.
       element.write(length >> 8);
       element.write(length);
     }

@@ -21,17 +21,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads text that a person wrote, line by line. It is UTF-8, or UTF-16 with a byte order mark;
- * lines end with LF, CRLF or CR. A byte order mark is not part of the text, not even before a later
- * line, where it is after files were joined.
+ * Reads user-written text line by line. The text must be UTF-8, or UTF-16 with a byte order mark.
+ * Lines may end with LF, CRLF or CR. A byte order mark is removed from the start of any line,
+ * because concatenated files can contain several.
  *
- * <p>The message of each {@link IOException} is a whole sentence for the person who wrote the text.
+ * <p>The message of every {@link IOException} is suitable for showing to the user.
  */
 public final class TextInput implements Closeable {
 
   /**
-   * More than anybody writes by hand. The limit gives a quick error when a user names a disk or a
-   * log by mistake.
+   * The maximum input size. It is far larger than any handwritten file, and produces a quick error
+   * when the user names a disk device or a log by mistake.
    */
   static final int MOST_BYTES = 64 << 20;
 
@@ -48,7 +48,9 @@ public final class TextInput implements Closeable {
   private boolean afterReturn;
 
   /**
-   * @param name how a message names the text
+   * Creates a reader for a stream.
+   *
+   * @param name the name of the input in error messages
    */
   public TextInput(InputStream in, String name) {
     this.in = in instanceof BufferedInputStream ? in : new BufferedInputStream(in);
@@ -58,25 +60,25 @@ public final class TextInput implements Closeable {
   /**
    * Opens a file.
    *
-   * @throws FileNotFoundException when there is none
+   * @throws FileNotFoundException if the file does not exist
    */
   public static TextInput open(Path file) throws IOException {
     return new TextInput(new BufferedInputStream(stream(file)), file.toString());
   }
 
-  /** The lines of a file, without the empty ones at its end. */
+  /** Returns the lines of a file, without trailing blank lines. */
   public static List<String> lines(Path file) throws IOException {
     try (TextInput text = open(file)) {
       return text.lines();
     }
   }
 
-  /** The text of a file; its lines end with LF. */
+  /** Returns the text of a file, with lines separated by LF. */
   public static String read(Path file) throws IOException {
     return String.join("\n", lines(file));
   }
 
-  /** The lines that are left, without the empty ones at the end. */
+  /** Returns the remaining lines, without trailing blank lines. */
   public List<String> lines() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String next = readLine(); next != null; next = readLine()) {
@@ -88,7 +90,10 @@ public final class TextInput implements Closeable {
     return lines;
   }
 
-  /** The next line without its end; null after the last one. Reads nothing beyond the line. */
+  /**
+   * Returns the next line without its terminator, or null at the end of the input. Does not read
+   * beyond the line.
+   */
   public @Nullable String readLine() throws IOException {
     int next = unit();
     if (next == '\n' && afterReturn) {
@@ -129,7 +134,7 @@ public final class TextInput implements Closeable {
     }
   }
 
-  /** One byte of UTF-8, or one unit of UTF-16; -1 at the end. */
+  /** Reads one UTF-8 byte or one UTF-16 code unit. Returns -1 at the end of the input. */
   private int unit() throws IOException {
     int first = count(in.read());
     if (!isBegun) {
@@ -172,8 +177,8 @@ public final class TextInput implements Closeable {
   }
 
   /**
-   * Opens a file. An error has the reason in words, since the exceptions of the file system have
-   * little more than a path.
+   * Opens a file and translates failures into readable messages, because file system exceptions
+   * often contain only the path.
    */
   static InputStream stream(Path file) throws IOException {
     if (Files.isDirectory(file)) {

@@ -3,9 +3,15 @@ package dev.trimaran.base.port;
 /** The clocks of a node. */
 public interface Clock {
 
-  /** Monotonic nanoseconds since an arbitrary origin; only differences mean something. */
+  /**
+   * Returns monotonic time in nanoseconds. The origin is arbitrary, so only differences are
+   * meaningful.
+   */
   long nanoTime();
 
-  /** Wall clock milliseconds since 1970-01-01 UTC; may jump. Never used for safety. */
+  /**
+   * Returns wall-clock time in milliseconds since 1970-01-01 UTC. The value may jump, so safety
+   * must never depend on it.
+   */
   long currentTimeMillis();
 }

@@ -4,14 +4,16 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the outcome of an asynchronous operation, once. Called on a thread of the port: an
- * implementation only adds the outcome to an inbox and returns.
+ * A callback that receives the result of an asynchronous operation exactly once. It runs on a
+ * thread that belongs to the port, so it should only enqueue the result and return.
  */
 @FunctionalInterface
 public interface Completion {
 
   /**
-   * @param failure null when the operation succeeded
+   * Reports that the operation has finished.
+   *
+   * @param failure the error, or null if the operation succeeded
    */
   void done(@Nullable IOException failure);
 }

@@ -4,18 +4,22 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A directory tree that belongs to one node. Paths are relative, {@code /}-separated, without
- * {@code ..}.
+ * A directory tree that belongs to one node. Paths are relative, use {@code /} as the separator,
+ * and must not contain {@code ..}.
  *
- * <p>A crash loses whatever was not synced. {@link DiskFile#sync} syncs the content of a file,
- * {@link #syncDirectory} its name (create, rename, delete). Opening, listing and reading block, so
- * only a starting node or a thread that may wait does that. Everything else is asynchronous.
- * Operations of one {@link IoQueue} take effect and complete in the order in which they were
- * submitted.
+ * <p>A crash may lose anything that has not been synced. {@link DiskFile#sync} makes the content of
+ * a file durable, and {@link #syncDirectory} makes its creation, renaming or deletion durable.
+ *
+ * <p>Opening, listing and reading block, so they should be used only during startup or on a thread
+ * that is allowed to wait. All other operations are asynchronous. Operations on the same {@link
+ * IoQueue} take effect and complete in submission order.
  */
 public interface Disk {
 
-  /** The queue of an operation. There are two, so that bulk work never delays the log. */
+  /**
+   * The queue in which an operation runs. Bulk work has its own queue so that it never delays the
+   * log.
+   */
   enum IoQueue {
     /** The write-ahead log. */
     LOG,
@@ -24,41 +28,46 @@ public interface Disk {
   }
 
   /**
-   * Names of the files directly in {@code directory}, sorted; empty when it does not exist. Blocks.
+   * Returns the sorted names of the files directly in {@code directory}, or an empty list if the
+   * directory does not exist. This method blocks.
    */
   List<String> list(String directory) throws IOException;
 
-  /** Whether the file exists. Blocks. */
+  /** Returns whether the file exists. This method blocks. */
   boolean exists(String path) throws IOException;
 
   /**
-   * Opens a file for reading and writing, creating it and its directories when absent. Blocks.
+   * Opens a file for reading and writing, and creates it and its parent directories if necessary.
+   * This method blocks.
    *
-   * @throws DiskFullException when there is no room for a new file
-   * @throws IOException when the file cannot be opened
+   * @throws DiskFullException if there is no space for a new file
+   * @throws IOException if the file cannot be opened
    */
   DiskFile open(String path, IoQueue queue) throws IOException;
 
-  /** Renames atomically, replacing {@code to}; durable after {@link #syncDirectory}. */
+  /**
+   * Renames a file atomically, replacing {@code to}. The change is durable after {@link
+   * #syncDirectory}.
+   */
   void rename(String from, String to, IoQueue queue, Completion completion);
 
-  /** Deletes a file; deleting one that is absent succeeds. */
+  /** Deletes a file. Succeeds if the file does not exist. */
   void delete(String path, IoQueue queue, Completion completion);
 
-  /** Makes the names in {@code directory} durable. */
+  /** Makes the directory entries of {@code directory} durable. */
   void syncDirectory(String directory, IoQueue queue, Completion completion);
 
-  /** The directory where operators find the files, for messages to them only. */
+  /** Returns the location of the root directory, for use in messages only. */
   default String place() {
     return ".";
   }
 
-  /** The full name of a file or directory of this disk, for messages to operators. */
+  /** Returns the full path of a file or directory on this disk, for use in messages. */
   default String describe(String path) {
     String full = place() + "/" + path;
     return full.startsWith("./") ? full.substring(2) : full;
   }
 
-  /** Bytes that can still be written. Blocks briefly. */
+  /** Returns the free space in bytes. This method blocks briefly. */
   long usableBytes() throws IOException;
 }

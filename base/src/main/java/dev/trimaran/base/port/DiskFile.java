@@ -3,40 +3,40 @@ package dev.trimaran.base.port;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** One open file of a {@link Disk}. */
+/** An open file on a {@link Disk}. */
 public interface DiskFile {
 
-  /** The path it was opened by. */
+  /** Returns the path with which the file was opened. */
   String path();
 
-  /** Current length in bytes. Blocks briefly. */
+  /** Returns the current length in bytes. This method blocks briefly. */
   long size() throws IOException;
 
   /**
-   * Reads from {@code position} until {@code into} is full or the file ends. Blocks.
+   * Reads from {@code position} until {@code into} is full or the file ends. This method blocks.
    *
-   * @return bytes read, 0 at or past the end
+   * @return the number of bytes read, which is 0 at or beyond the end of the file
    */
   int read(long position, ByteBuffer into) throws IOException;
 
   /**
-   * Writes {@code data} at {@code position}, growing the file as needed. The buffer belongs to the
-   * port until the completion. Not durable before {@link #sync} completes. Fails with a {@link
-   * DiskFullException} when there is no room.
+   * Writes {@code data} at {@code position}, extending the file if necessary. The caller must not
+   * touch the buffer until the operation completes. The data is not durable until a later {@link
+   * #sync} completes. The operation fails with a {@link DiskFullException} if the disk is full.
    */
   void write(long position, ByteBuffer data, Completion completion);
 
   /**
-   * Writes {@code length} zeros at {@code position}, to allocate room for later small writes. A
-   * disk may lay the file out so that these writes and their syncs are quick.
+   * Writes {@code length} zeros at {@code position} to preallocate space. An implementation may lay
+   * out the file so that later small writes and their syncs are fast.
    */
   default void writeZeros(long position, int length, Completion completion) {
     write(position, ByteBuffer.allocate(length), completion);
   }
 
   /**
-   * Writes existing bytes again. After a failed sync this is necessary, since the next sync may
-   * succeed and store only later writes.
+   * Rewrites existing bytes in place. This is necessary after a failed sync, because the next sync
+   * may succeed without storing the pages that failed.
    */
   default void writeAgain(long position, long length, Completion completion) {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));
@@ -49,12 +49,12 @@ public interface DiskFile {
     write(position, bytes.flip(), completion);
   }
 
-  /** Makes all writes submitted before it durable. A failure is final: it is never retried. */
+  /** Makes all previously submitted writes durable. A failed sync is never retried. */
   void sync(Completion completion);
 
-  /** Cuts the file to {@code size} bytes. */
+  /** Truncates the file to {@code size} bytes. */
   void truncate(long size, Completion completion);
 
-  /** Closes after the operations already submitted. */
+  /** Closes the file after all submitted operations have completed. */
   void close();
 }

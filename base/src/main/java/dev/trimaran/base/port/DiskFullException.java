@@ -3,22 +3,27 @@ package dev.trimaran.base.port;
 import java.io.IOException;
 
 /**
- * A write found no room on the disk. This is the only failure of a write that is not a fault of the
- * disk, so the caller may try again. The file accepts no more writes until it is opened again.
+ * Thrown when a write fails because the disk is full. Unlike other write failures, this does not
+ * mean that the disk is faulty, so the caller may retry. The file must be reopened before it
+ * accepts more writes.
  */
 public final class DiskFullException extends IOException {
 
   private static final long serialVersionUID = 1;
 
   /**
-   * @param path of the file, relative to its disk
+   * Creates an exception without a cause.
+   *
+   * @param path the path of the file, relative to its disk
    */
   public DiskFullException(String path) {
     super("No space left on device: " + path);
   }
 
   /**
-   * @param cause the exception of the operating system
+   * Creates an exception with a cause.
+   *
+   * @param cause the error reported by the operating system
    */
   public DiskFullException(String path, IOException cause) {
     super("No space left on device: " + path, cause);

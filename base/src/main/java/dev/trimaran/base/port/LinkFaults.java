@@ -1,15 +1,18 @@
 package dev.trimaran.base.port;
 
-/** What somebody who tests a live cluster does to the frames that a node sends. For any thread. */
+/**
+ * Delay and loss injected into the frames that a node sends, for testing a live cluster.
+ * Implementations are thread-safe.
+ */
 @FunctionalInterface
 public interface LinkFaults {
 
-  /** The frame is lost. */
+  /** The result of {@link #delayMs} for a frame that should be dropped. */
   long LOST = -1;
 
-  /** Every frame leaves at once. */
+  /** Injects no faults. */
   LinkFaults NONE = _ -> 0;
 
-  /** For how many milliseconds the next frame to that peer is held back, or {@link #LOST}. */
+  /** Returns the delay of the next frame to the peer in milliseconds, or {@link #LOST}. */
   long delayMs(String peer);
 }

@@ -1,22 +1,28 @@
 package dev.trimaran.base.port;
 
-/** Starts the loops of a node. */
+/** Starts the event loops of a node. */
 public interface Loops {
 
-  /** A running loop. */
+  /** A running event loop. */
   interface Loop {
 
-    /** Makes the loop poll soon; any thread may call it; wakes coalesce. */
+    /**
+     * Requests a poll as soon as possible. Any thread may call this, and repeated calls may result
+     * in a single poll.
+     */
     void wake();
 
-    /** Stops polling; returns when the poller is no longer running (at once if called from it). */
+    /**
+     * Stops the loop and waits for a running poll to finish. Returns immediately if called from the
+     * poller itself.
+     */
     void stop();
   }
 
   /**
-   * Starts to drive {@code poller}: polls it soon, then at the times that it returns and whenever
-   * somebody wakes the loop. Polls of one loop never overlap. A poller that throws stops its loop,
-   * and {@code onFailure} receives the exception.
+   * Starts an event loop for {@code poller}. The loop polls once as soon as possible, then at the
+   * times that the poller returns and whenever the loop is woken. Polls of one loop never overlap.
+   * If the poller throws, the loop stops and {@code onFailure} receives the exception.
    */
   Loop start(String name, Poller poller, FailureHandler onFailure);
 

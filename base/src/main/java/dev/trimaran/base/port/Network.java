@@ -10,32 +10,34 @@ import java.nio.ByteBuffer;
 public interface Network {
 
   /**
-   * Receives frames. Called on a thread of the port, so an implementation only adds to an inbox.
+   * Receives frames. The methods run on a network thread, so they should only enqueue their
+   * arguments and return.
    */
   interface Receiver {
 
-    /** A frame from a peer; the buffer belongs to the receiver. */
+    /** Delivers a frame from a peer. The receiver takes ownership of the buffer. */
     void received(NodeId from, ByteBuffer frame);
 
-    /** The peer cannot be reached now: its connection was refused, reset or abandoned. */
+    /** Reports that the connection to a peer was refused, reset or abandoned. */
     void unreachable(NodeId peer);
   }
 
-  /** Starts to receive. Called once, before the first send. */
+  /** Starts receiving. Must be called once, before the first send. */
   void open(Receiver receiver);
 
   /**
-   * Sends one frame, the concatenation of {@code parts}; never blocks. The buffers' contents must
-   * not change afterwards.
+   * Sends the concatenation of {@code parts} as one frame, without blocking. The caller must not
+   * modify the contents of the buffers afterwards.
    *
-   * @return false when the frame was dropped at once (no connection, or the peer's queue is full)
+   * @return false if the frame was dropped immediately because there is no connection or the peer's
+   *     send queue is full
    */
   boolean send(NodeId to, ByteBuffer... parts);
 
   /**
-   * Sends a frame that is not urgent and repeats everything in the one before it. An implementation
-   * may delay it, to send it with others to the same peer, and may drop it for a later one. By
-   * default it is sent without a delay.
+   * Sends a low-priority frame that supersedes the previous frame sent with this method. An
+   * implementation may delay the frame to batch it with others for the same peer, and may drop it
+   * in favor of a later one. The default implementation sends it immediately.
    */
   default boolean sendLater(NodeId to, ByteBuffer frame) {
     return send(to, frame);

@@ -1,24 +1,28 @@
 package dev.trimaran.base.port;
 
-/** Work that a loop drives: a real loop with a thread, a simulated one with the scheduler. */
+/**
+ * The work that an event loop runs. A thread drives it in production, and the scheduler drives it
+ * in a simulation.
+ */
 @FunctionalInterface
 public interface Poller {
 
-  /** Returned by {@link #poll} when nothing is due until somebody wakes the loop. */
+  /** The result of {@link #poll} when no work is due until the loop is woken. */
   long IDLE = Long.MAX_VALUE;
 
   /**
-   * Does all work that is due now, without blocking.
+   * Performs all work that is currently due, without blocking.
    *
-   * @param nowNanos {@link Clock#nanoTime()} at the call
-   * @return the {@link Clock#nanoTime()} of the next call if nobody wakes the loop earlier. A time
-   *     not after {@code nowNanos} asks for another poll without a pause, {@link #IDLE} for none
+   * @param nowNanos the current {@link Clock#nanoTime()}
+   * @return the {@link Clock#nanoTime()} at which to poll again unless the loop is woken earlier,
+   *     or {@link #IDLE} for no scheduled poll. A time at or before {@code nowNanos} requests
+   *     another poll immediately.
    */
   long poll(long nowNanos);
 
   /**
-   * Whether each poll is short, so that a thread that also serves others may run one. Such a poller
-   * leaves long work to other threads.
+   * Returns whether every poll is short enough to run inline on a shared thread. Such a poller must
+   * hand long tasks to other threads.
    */
   default boolean isShort() {
     return false;

@@ -1,19 +1,19 @@
 package dev.trimaran.base.port;
 
-/** The random numbers of a node. */
+/** A node's source of random numbers. */
 public interface Randomness {
 
-  /** A uniformly drawn long. */
+  /** Returns a uniformly distributed long. */
   long nextLong();
 
   /**
-   * A uniformly drawn integer in {@code [0, bound)}.
+   * Returns a uniformly distributed integer in {@code [0, bound)}.
    *
    * @throws IllegalArgumentException if {@code bound} is not positive
    */
   int nextInt(int bound);
 
-  /** A uniformly drawn double in {@code [0, 1)}. */
+  /** Returns a uniformly distributed double in {@code [0, 1)}. */
   default double nextDouble() {
     return (nextLong() >>> 11) * 0x1.0p-53;
   }

@@ -4,8 +4,9 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
 
 /**
- * xoshiro256** 1.0 (Blackman and Vigna, "Scrambled linear pseudorandom number generators"), its
- * state filled by splitmix64 from a 64-bit seed. Not for secrets; not safe for several threads.
+ * The xoshiro256** 1.0 generator (Blackman and Vigna, "Scrambled linear pseudorandom number
+ * generators"), initialized from a 64-bit seed with splitmix64. It is neither cryptographically
+ * secure nor thread-safe.
  */
 public final class SeededRandomness implements Randomness {
 
@@ -28,7 +29,10 @@ public final class SeededRandomness implements Randomness {
     s3 = mix(state);
   }
 
-  /** The finaliser of splitmix64: a bijection that spreads every bit of {@code value}. */
+  /**
+   * Applies the splitmix64 finalizer, a bijection in which every input bit affects every output
+   * bit.
+   */
   public static long mix(long value) {
     long z = value;
     z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
@@ -65,7 +69,7 @@ public final class SeededRandomness implements Randomness {
     return (int) (product >>> 32);
   }
 
-  /** A generator of its own, whose numbers are independent of those this one draws later. */
+  /** Returns a new generator whose output is independent of this generator's later output. */
   public SeededRandomness split() {
     return new SeededRandomness(mix(nextLong()) ^ GOLDEN_GAMMA);
   }

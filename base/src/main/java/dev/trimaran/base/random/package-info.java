@@ -1,4 +1,4 @@
-/** Random numbers that a seed determines, the same on every machine. */
+/** Seeded random numbers that are reproducible on every machine. */
 @NullMarked
 package dev.trimaran.base.random;
 

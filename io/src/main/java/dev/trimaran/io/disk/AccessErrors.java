@@ -7,16 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Adds the cause and the remedy to errors of the file system, whose messages are often only a path.
- * No remedy for existing data suggests another directory: a node would start there without its
- * data.
+ * Adds the cause and a remedy to file system errors, whose messages often contain only a path. The
+ * advice never suggests switching to another directory, because the node would then start without
+ * its data.
  */
 final class AccessErrors {
 
   private AccessErrors() {}
 
   /**
-   * The failure with advice, or the failure itself when there is none to give.
+   * Returns an exception that includes advice, or the original exception if there is no advice for
+   * it.
    *
    * @param root the data directory
    */
@@ -48,7 +49,7 @@ final class AccessErrors {
   }
 
   private static String denial(Path denied, Path root) {
-    // A file that is absent, or in a directory that cannot be entered, is blocked by a directory.
+    // If the file is missing or unreachable, the nearest visible ancestor denied the access.
     Path obstacle = denied;
     while (!Files.exists(obstacle) && obstacle.getParent() != null) {
       obstacle = obstacle.getParent();

@@ -15,9 +15,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes batches of operations. It merges consecutive writes and syncs of one file: into as few
- * writes as their positions allow, through one direct buffer, and into one sync. The completions
- * follow after that, in order.
+ * Executes batches of disk operations. Consecutive writes and syncs of the same file are merged:
+ * the data is gathered in a direct buffer, written with as few system calls as the positions allow,
+ * and synced once. The completions are then called in order.
  */
 final class BatchRunner {
 
@@ -27,7 +27,7 @@ final class BatchRunner {
   private final Deque<OfFile> run = new ArrayDeque<>();
   private long gatherPosition;
 
-  /** Empties {@code batch}. */
+  /** Executes and removes all operations in {@code batch}. */
   void run(Deque<Operation> batch) {
     while (!batch.isEmpty()) {
       switch (batch.remove()) {

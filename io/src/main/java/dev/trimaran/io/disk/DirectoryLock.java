@@ -11,10 +11,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a second process, or a second node of this one, out of a data directory. */
+/**
+ * A lock that prevents two nodes, in the same or different processes, from using one data
+ * directory.
+ */
 final class DirectoryLock implements Closeable {
 
-  /** The file that is locked. */
+  /** The name of the lock file. */
   static final String NAME = ".lock";
 
   /**
@@ -82,7 +85,7 @@ final class DirectoryLock implements Closeable {
   @Override
   public void close() throws IOException {
     if (!channel.isOpen()) {
-      return; // another process may have the directory by now
+      return; // another process may hold the lock by now
     }
     try {
       channel.close();

@@ -6,20 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Distinguishes a full disk from a failing one. Java throws the same exception for both. So this
- * class looks at the message of the system, which may be in any language, and at the free space.
+ * Distinguishes a full disk from a failing disk. Java throws the same exception type for both, and
+ * the system's message may be localized, so this class checks both the message and the free space.
  */
 final class DiskFullCheck {
 
   private DiskFullCheck() {}
 
   /**
-   * The exception for a failed operation: a {@link dev.trimaran.base.port.DiskFullException}, or
-   * the same.
+   * Returns a {@link dev.trimaran.base.port.DiskFullException} if the disk is full, and the
+   * original exception otherwise.
    *
-   * @param path as the disk's users know the file
-   * @param directory the directory of the file
-   * @param wanted bytes that were to be written
+   * @param path the path of the file, relative to its disk
+   * @param directory the directory that contains the file
+   * @param wanted the number of bytes that the operation tried to write
    */
   static IOException named(IOException failure, String path, Path directory, int wanted) {
     String words = String.valueOf(failure.getMessage());
@@ -35,7 +35,7 @@ final class DiskFullCheck {
     try {
       return Files.getFileStore(directory).getUsableSpace();
     } catch (IOException e) {
-      return Long.MAX_VALUE; // the disk has a worse problem than no space
+      return Long.MAX_VALUE; // the disk is failing, not just full
     }
   }
 }

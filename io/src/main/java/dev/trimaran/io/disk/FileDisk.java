@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A directory of the file system, locked against other nodes, readable by its owner only. */
+/**
+ * A {@link Disk} backed by a directory that is locked against other nodes and readable only by its
+ * owner.
+ */
 public final class FileDisk implements Disk, Closeable {
 
   private static final Set<StandardOpenOption> READ_AND_WRITE =
@@ -50,10 +53,10 @@ public final class FileDisk implements Disk, Closeable {
   }
 
   /**
-   * Opens a directory, making it when absent.
+   * Opens a directory, creating it if necessary.
    *
-   * @param owner what the names of the disk's threads begin with
-   * @throws IOException when it is in use, or cannot be made or written
+   * @param owner the name prefix for the disk's threads
+   * @throws IOException if the directory is in use or cannot be created or written
    */
   public static FileDisk open(Path directory, String owner) throws IOException {
     Path root = directory.toAbsolutePath().normalize();
@@ -83,8 +86,9 @@ public final class FileDisk implements Disk, Closeable {
   }
 
   /**
-   * Whether the loop that writes the log may execute its operations itself, while syncs are quick.
-   * Then no thread has to wake another. Only for nodes whose loops serve nobody else meanwhile.
+   * Sets whether the event loop that writes the log may execute the log's disk operations itself
+   * while syncs are fast. This saves a thread handoff. Enable it only if the loop has nothing else
+   * to serve while it waits for the disk.
    */
   public void runLogInline(boolean inlineAllowed) {
     queue(Disk.IoQueue.LOG).allowInline(inlineAllowed);
@@ -151,7 +155,7 @@ public final class FileDisk implements Disk, Closeable {
   private FileChannel channelOf(Path file) throws IOException {
     Path directory = parent(file);
     makeDirectories(directory);
-    // Fail at the start of a node, not hours later when it needs its next file in this directory.
+    // Fail at startup, not hours later when the node needs another file in this directory.
     directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
     names.prepare(directory);
     return FileChannel.open(file, READ_AND_WRITE, ownerOnly(file, "rw-------"));
@@ -192,10 +196,13 @@ public final class FileDisk implements Disk, Closeable {
 
   @Override
   public long usableBytes() {
-    return root.toFile().getUsableSpace(); // quicker than a FileStore, which reads all mounts first
+    return root.toFile().getUsableSpace(); // faster than FileStore, which scans all mounts
   }
 
-  /** Closes after all submitted operations, with any files that are open; later operations fail. */
+  /**
+   * Waits for all submitted operations, then closes the disk and any open files. Later operations
+   * fail.
+   */
   @Override
   public void close() {
     for (IoQueueThread queue : queues) {
@@ -233,7 +240,7 @@ public final class FileDisk implements Disk, Closeable {
     return parent == null ? file : parent;
   }
 
-  /** Makes a directory and those above it durably, each readable by its owner only. */
+  /** Durably creates a directory and its parents, each readable only by its owner. */
   private static void makeDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;

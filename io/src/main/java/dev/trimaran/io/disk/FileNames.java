@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Changes the names of files with the semantics of POSIX, on every platform: a file can be replaced
- * or deleted while it is open, its open channels keep the old content, and its name can be used
- * again at once.
+ * Renames and deletes files with POSIX semantics on every platform. A file can be replaced or
+ * deleted while it is open, open channels keep the old content, and the name can be reused
+ * immediately.
  */
 sealed interface FileNames extends Closeable permits PosixFileNames, WindowsFileNames {
 

@@ -11,11 +11,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of one I/O queue, which executes the operations in their order. Operations that arrive
- * during a sync form the next batch, so that commits are grouped without a timer.
+ * The thread that executes one I/O queue in order. Operations that arrive during a sync form the
+ * next batch, which provides group commit without a timer.
  *
- * <p>If this is allowed and syncs are quick, the loop that submits operations executes them itself
- * after its poll. Then no thread has to wake another.
+ * <p>If inline execution is allowed and syncs are fast, the submitting event loop executes the
+ * operations itself after its poll. This saves a thread handoff.
  */
 final class IoQueueThread implements Runnable {
 
@@ -26,7 +26,7 @@ final class IoQueueThread implements Runnable {
   private Deque<Operation> queue = new ArrayDeque<>();
   private Deque<Operation> spare = new ArrayDeque<>();
 
-  /** The thread that executes a batch now: this one or that of a loop. */
+  /** The thread that is executing a batch: the queue's own thread, an event loop, or null. */
   private @Nullable Thread worker;
 
   /** Whether a loop will execute the queue after its poll. */
@@ -35,8 +35,8 @@ final class IoQueueThread implements Runnable {
   private boolean inlineAllowed;
 
   /**
-   * The average time of a batch. While batches are slow, only this thread executes them, since a
-   * loop must not be late.
+   * The average batch duration. Slow batches are never executed inline, because they would delay
+   * the event loop.
    */
   private final Quickness quickness = new Quickness();
 
@@ -47,7 +47,8 @@ final class IoQueueThread implements Runnable {
   }
 
   /**
-   * The thread. After a batch it polls the loops that the last completion of the batch has woken.
+   * The queue's thread. After each batch, it polls any event loops that the batch's last completion
+   * woke.
    */
   private static final class Worker extends Thread implements InlineExecutor {
 
@@ -55,7 +56,9 @@ final class IoQueueThread implements Runnable {
 
     private final Deque<Runnable> deferred = new ArrayDeque<>();
 
-    /** The rest of the batch under way; while there is any, the thread accepts no deferred task. */
+    /**
+     * The remaining operations of the current batch. Tasks can be deferred only when it is empty.
+     */
     private Deque<Operation> left = NOTHING;
 
     Worker(Runnable loop, String name) {
@@ -78,7 +81,7 @@ final class IoQueueThread implements Runnable {
     thread.start();
   }
 
-  /** Whether loops may execute quick operations themselves. */
+  /** Sets whether event loops may execute fast operations inline. */
   void allowInline(boolean allowed) {
     lock.lock();
     inlineAllowed = allowed;
@@ -106,7 +109,7 @@ final class IoQueueThread implements Runnable {
     }
   }
 
-  /** Ends the thread after all submitted operations, and waits for that. */
+  /** Stops the thread after all submitted operations have completed, and waits for it to exit. */
   void close() {
     lock.lock();
     boolean inside;
@@ -145,10 +148,10 @@ final class IoQueueThread implements Runnable {
   }
 
   /**
-   * Executes all operations that wait.
+   * Executes all queued operations.
    *
-   * @param mayWait whether to wait for an operation
-   * @return false when there was nothing
+   * @param mayWait whether to block until an operation is available
+   * @return false if there was nothing to execute
    */
   private boolean work(boolean mayWait) {
     Deque<Operation> batch;

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file. Only the thread of its queue writes, through one channel. Readers have another
- * channel, because interrupting a thread while it reads closes the channel.
+ * An open file. Only the thread of its I/O queue writes to it. Readers use a separate channel,
+ * because interrupting a thread during a read closes the channel.
  */
 final class OpenFile implements DiskFile {
 
   /**
-   * Small, because Linux caches the bytes of one write as one piece, and later small writes into a
-   * large piece, and their syncs, are slow.
+   * The buffer for preallocation. It is small because Linux caches the bytes of one write as a
+   * single unit, and small writes and syncs within a large unit are slow.
    */
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(8 << 10).asReadOnlyBuffer();
 
@@ -37,7 +37,8 @@ final class OpenFile implements DiskFile {
   private volatile boolean closed;
 
   /**
-   * The first failure, after which the file is not trusted. Only the thread of the queue uses this.
+   * The first failure, after which the file rejects operations. Accessed only by the queue's
+   * thread.
    */
   private @Nullable IOException failure;
 
@@ -119,7 +120,7 @@ final class OpenFile implements DiskFile {
     }
   }
 
-  /** Closes a file that its user has left open; the queue has already stopped. */
+  /** Closes a file that was still open when the disk closed. The queue has already stopped. */
   void closeWithDisk() {
     closed = true;
     var unused = closeChannels(); // everything that was acknowledged has been synced
@@ -147,7 +148,7 @@ final class OpenFile implements DiskFile {
 
   // Only the thread of the queue calls the following methods.
 
-  /** The reason to refuse operations of this file, null while it has none. */
+  /** Returns the error with which to reject further operations, or null if none has failed. */
   @Nullable IOException refusal() {
     return switch (failure) {
       case null -> null;

@@ -32,7 +32,7 @@ sealed interface Operation {
 
   record NameOperation(Action action, Completion completion) implements Operation {}
 
-  /** A change of names, or their sync. */
+  /** A rename, a deletion or a directory sync. */
   @FunctionalInterface
   interface Action {
     void run() throws IOException;

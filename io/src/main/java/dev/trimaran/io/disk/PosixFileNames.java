@@ -19,7 +19,10 @@ final class PosixFileNames implements FileNames {
     return lookup.run();
   }
 
-  /** Opens the directory now, so that it can be synced even when no more files can be opened. */
+  /**
+   * Opens the directory in advance, so that it can still be synced when the process runs out of
+   * file descriptors.
+   */
   @Override
   public void prepare(Path directory) throws IOException {
     channel(directory);

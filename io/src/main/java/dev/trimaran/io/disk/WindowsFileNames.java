@@ -20,18 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * File names on Windows, which differs from POSIX in four ways:
+ * File name operations on Windows, which differs from POSIX in four ways:
  *
  * <ul>
- *   <li>A directory cannot be opened, so it cannot be synced. NTFS journals changes of names in
- *       their order, and a renamed file is synced under its new name, as PostgreSQL does.
- *   <li>A deleted file may keep its name until its last channel is closed. So a file is first moved
- *       into the trash directory, which Windows allows for files that a {@code FileChannel} has
- *       open.
- *   <li>An open file cannot be replaced. It is then moved into the trash under a name that records
- *       its path. If the process crashes before the new file has taken its place, the next start
- *       moves it back.
- *   <li>A virus scanner may hold a file for a moment, which blocks renames. They are retried.
+ *   <li>A directory cannot be opened, so it cannot be synced. NTFS journals name changes in order,
+ *       so this class syncs a renamed file under its new name instead, as PostgreSQL does.
+ *   <li>A deleted file may keep its name until its last channel is closed. The file is therefore
+ *       first moved to a trash directory, which Windows allows even while a {@code FileChannel} has
+ *       it open.
+ *   <li>An open file cannot be replaced. It is moved to the trash under a name that records its
+ *       path. If the process crashes before the new file is in place, recovery moves the old file
+ *       back.
+ *   <li>A virus scanner may briefly hold a file open, which blocks renames. Renames are therefore
+ *       retried.
  * </ul>
  */
 final class WindowsFileNames implements FileNames {

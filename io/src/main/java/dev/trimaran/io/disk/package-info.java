@@ -1,4 +1,7 @@
-/** Files: one thread for each I/O queue, merged writes, and group commit without a timer. */
+/**
+ * The disk port on real files. Each I/O queue has one thread, which merges adjacent writes and
+ * performs group commit without a timer.
+ */
 @NullMarked
 package dev.trimaran.io.disk;
 

@@ -7,26 +7,30 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the threads of an event loop group. After they have passed requests from sockets to a node,
- * they may poll its loop themselves.
+ * The thread factory for a Netty event loop group. After one of these threads has passed requests
+ * to a node, it may poll the node's event loop inline.
  */
 public final class EventLoopThreads extends DefaultThreadFactory {
 
   private volatile @Nullable EventLoopGroup group;
 
   /**
-   * @param name what the names of the threads begin with
+   * Creates a factory.
+   *
+   * @param name the name prefix for the threads
    */
   public EventLoopThreads(String name) {
     super(name);
   }
 
-  /** Sets the group of these threads. */
+  /** Sets the event loop group to which these threads belong. */
   public void serve(EventLoopGroup newGroup) {
     group = newGroup;
   }
 
-  /** The loop of the calling thread, null when it is none of these. */
+  /**
+   * Returns the Netty event loop of the calling thread, or null if the thread is not in the group.
+   */
   public @Nullable EventExecutor current() {
     EventLoopGroup loops = group;
     if (loops != null) {

@@ -1,16 +1,17 @@
 package dev.trimaran.io.loop;
 
 /**
- * A thread that works in rounds, and may poll a loop in place of the loop's own thread. If it has
- * given work to an idle loop and has nothing else to do, it does the work itself, and no thread has
- * to wake another.
+ * A thread that works in rounds and can poll an event loop on behalf of the loop's own thread. If
+ * such a thread hands work to an idle loop and has nothing else to do, it polls the loop itself,
+ * which saves a thread handoff.
  */
 public interface InlineExecutor {
 
   /**
-   * Runs {@code task} on this thread at the end of its round. Called on this thread.
+   * Schedules {@code task} to run on this thread at the end of the current round. Must be called on
+   * this thread.
    *
-   * @return false when it accepts none now
+   * @return false if the thread cannot accept a task now
    */
   boolean defer(Runnable task);
 }

@@ -3,8 +3,8 @@ package dev.trimaran.io.loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of a loop. A task that a poll defers runs after the poll, before the thread parks. So
- * the thread does work itself that it would otherwise only wait for.
+ * The thread of an event loop. A poll can defer one task, which runs after the poll and before the
+ * thread parks. This lets the thread perform work that it would otherwise wait for.
  */
 public final class LoopThread extends Thread {
 
@@ -15,9 +15,9 @@ public final class LoopThread extends Thread {
   }
 
   /**
-   * Runs {@code task} on the calling thread after its poll.
+   * Schedules {@code task} to run on the calling thread after the current poll.
    *
-   * @return false when the caller polls no loop, or has deferred a task already
+   * @return false if the caller is not polling an event loop or has already deferred a task
    */
   public static boolean defer(Runnable task) {
     Thread caller = Thread.currentThread();

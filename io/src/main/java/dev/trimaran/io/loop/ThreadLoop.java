@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A loop and its thread. While the thread is parked, an {@link InlineExecutor} that wakes the loop
- * may poll it instead:
+ * An event loop and its thread. While the thread is parked, an {@link InlineExecutor} that wakes
+ * the loop may poll it instead:
  *
  * <pre>
  *   POLLING --nothing to do--> PARKED --wake--> WOKEN --by the thread or inline--> POLLING
@@ -31,7 +31,7 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   /** Held during a poll. The state becomes POLLING or PARKED only under this lock. */
   private final ReentrantLock polling = new ReentrantLock();
 
-  /** The time of the next poll if nobody wakes the loop. */
+  /** The time of the next poll, unless the loop is woken earlier. */
   private volatile long due = Poller.IDLE;
 
   private volatile boolean running = true;
@@ -87,12 +87,12 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   }
 
   /**
-   * Polls on the thread of an {@link InlineExecutor}. The loop's own thread may have woken
-   * meanwhile, because a poll was due.
+   * Polls on the thread of an {@link InlineExecutor}. The loop's own thread may be running too, if
+   * a scheduled poll became due.
    */
   private void pollInline() {
     if (!polling.tryLock()) {
-      wakeThread(); // the present poll may have missed the new work
+      wakeThread(); // the running poll may have missed the new work
       return;
     }
     if (state.get() != WOKEN) {
@@ -112,11 +112,11 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   }
 
   /**
-   * Polls once, with the lock {@code polling} held, and releases it.
+   * Polls once and releases the lock {@code polling}, which the caller must hold.
    *
-   * @return whether there is nothing to do before {@code due} or a wake
+   * @return true if the loop can sleep until {@code due} or the next wakeup
    */
-  @SuppressWarnings("CatchingUnchecked") // whatever a poller throws stops its loop
+  @SuppressWarnings("CatchingUnchecked") // any exception from a poller stops its loop
   private boolean pollAndUnlock() {
     Throwable failure;
     try {
@@ -130,7 +130,7 @@ final class ThreadLoop implements Loops.Loop, Runnable {
     try {
       onFailure.failed(failure);
     } finally {
-      LoopThread.runDeferred(); // others wait for the work that it has accepted
+      LoopThread.runDeferred(); // other threads are waiting for the deferred task
     }
     return false;
   }

@@ -4,15 +4,17 @@ import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
 
 /**
- * One platform thread for each loop, parked between polls. An {@link InlineExecutor} that wakes a
- * loop with short polls polls it itself.
+ * Runs each event loop on its own platform thread, which is parked between polls. If a loop's polls
+ * are short, an {@link InlineExecutor} that wakes the loop polls it inline.
  */
 public final class ThreadLoops implements Loops {
 
   private final String owner;
 
   /**
-   * @param owner what the names of the threads begin with
+   * Creates a factory for event loops.
+   *
+   * @param owner the name prefix for the threads
    */
   public ThreadLoops(String owner) {
     this.owner = owner;

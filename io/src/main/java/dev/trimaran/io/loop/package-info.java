@@ -1,4 +1,4 @@
-/** Loops with threads. */
+/** Event loops that run on platform threads. */
 @NullMarked
 package dev.trimaran.io.loop;
 

@@ -12,16 +12,18 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One TCP connection: first the hellos, then frames. */
+/**
+ * One TCP connection. Both sides exchange a {@link Hello} as a handshake before they send frames.
+ */
 final class Connection extends ChannelInboundHandlerAdapter {
 
   private final TcpNetwork network;
   private final FrameReader reader = new FrameReader(Hello.MAX_BYTES);
 
-  /** The peer that this side dialled; null on an accepted connection. */
+  /** The peer to which this node connected, or null for an inbound connection. */
   private final @Nullable Peer dialled;
 
-  /** Set once both sides have agreed. */
+  /** The peer, or null until the handshake has succeeded. */
   private @Nullable Peer peer;
 
   Connection(TcpNetwork network, @Nullable Peer dialled) {

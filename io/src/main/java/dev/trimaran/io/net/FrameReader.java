@@ -7,12 +7,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the bytes of one connection into frames: length u32, CRC32C of the payload u32, payload. A
- * payload is copied once, from the socket's buffer into an array of its own.
+ * Splits the byte stream of a connection into frames. A frame consists of a u32 length, the u32
+ * CRC32C of the payload, and the payload. Each payload is copied once, from the socket buffer into
+ * a new array.
  */
 final class FrameReader {
 
-  /** Bytes before each payload. */
+  /** The size of the header that precedes each payload. */
   static final int HEADER_BYTES = 8;
 
   private final byte[] header = new byte[HEADER_BYTES];
@@ -32,10 +33,10 @@ final class FrameReader {
   }
 
   /**
-   * Takes bytes until a frame is whole.
+   * Consumes bytes until a frame is complete.
    *
-   * @return the frame, null when {@code bytes} ran out first
-   * @throws ProtocolException when a frame is too long or damaged
+   * @return the frame, or null if more bytes are needed
+   * @throws ProtocolException if the frame is too long or corrupt
    */
   @Nullable ByteBuffer next(ByteBuf bytes) throws ProtocolException {
     byte[] target = payload;

@@ -9,7 +9,7 @@ final class FrameWriter {
 
   private final CRC32C crc = new CRC32C();
 
-  /** Appends one frame, the concatenation of {@code parts}; their positions are left alone. */
+  /** Appends the concatenation of {@code parts} as one frame, without changing their positions. */
   void write(ByteBuf into, int length, ByteBuffer... parts) {
     crc.reset();
     for (ByteBuffer part : parts) {

@@ -7,18 +7,18 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 
 /**
- * The first frame in each direction. Big-endian: magic u32, version u16, cluster u64, sender u64,
- * addressee u64, then the reason of a refusal in UTF-8, empty when the connection is accepted. A
- * later hello only proves that its sender is still there.
+ * The handshake message, which is the first frame in each direction. The format is big-endian:
+ * magic u32, version u16, cluster u64, sender u64, recipient u64, and the rejection reason in
+ * UTF-8. After the handshake, the same message serves as a keepalive.
  *
- * @param refusal why the sender refuses the connection; empty when it does not
+ * @param refusal the reason why the sender rejects the connection, or empty if it accepts
  */
 record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal) {
 
   /** The protocol version of this release. */
   static final int VERSION = 1;
 
-  /** Long enough for the reason of any refusal. */
+  /** The maximum encoded size, which leaves room for any rejection reason. */
   static final int MAX_BYTES = 1024;
 
   private static final int MAGIC = 0x54524d4e; // "TRMN"
@@ -37,7 +37,7 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
         .flip();
   }
 
-  /** Whether a later frame repeats the first one. */
+  /** Returns whether a frame received after the handshake is a keepalive. */
   static boolean isRepeated(ByteBuffer frame) {
     return frame.remaining() == FIXED_BYTES && frame.getInt(frame.position()) == MAGIC;
   }
@@ -57,7 +57,9 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
     return new Hello(version, clusterId, new NodeId(from), new NodeId(to), refusal);
   }
 
-  /** The reason why {@code self} refuses this hello; empty when it does not. */
+  /**
+   * Returns the reason why {@code self} rejects this handshake, or an empty string if it accepts.
+   */
   String refusalBy(NodeId self, long cluster) {
     if (version != VERSION) {
       return "protocol version " + version + " is not supported; this node uses version " + VERSION;

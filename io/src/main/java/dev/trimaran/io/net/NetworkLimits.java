@@ -4,16 +4,18 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 
 /**
- * Limits of the network between nodes.
+ * Size limits and timeouts for the network between nodes.
  *
- * @param maxFrameBytes the largest frame that is sent or accepted; a larger one is refused, and a
- *     peer that announces one is disconnected
- * @param maxQueuedBytes most bytes that may wait for one peer; beyond it frames are dropped
- * @param connectTimeout time limit to connect and to exchange hellos
- * @param stallTimeout how long a peer may send nothing, or receive nothing of the bytes that wait
- *     for it, before its connection is closed and made anew
- * @param firstRetry delay before the first attempt to reconnect; doubled for each further one
- * @param maxRetry longest delay between attempts
+ * @param maxFrameBytes the maximum frame size; sending a larger frame fails, and a peer that
+ *     announces one is disconnected
+ * @param maxQueuedBytes the maximum size of one peer's send queue; frames that do not fit are
+ *     dropped
+ * @param connectTimeout the timeout for connecting and for the handshake
+ * @param stallTimeout how long a peer may stay silent, or accept none of the data queued for it,
+ *     before the connection is closed and reopened
+ * @param firstRetry the delay before the first reconnect attempt, which doubles with each further
+ *     attempt
+ * @param maxRetry the maximum delay between reconnect attempts
  */
 public record NetworkLimits(
     int maxFrameBytes,
@@ -23,7 +25,10 @@ public record NetworkLimits(
     Duration firstRetry,
     Duration maxRetry) {
 
-  /** 64 MiB frames, 128 MiB queued, 1 s to connect, 5 s stalled, retries from 10 to 500 ms. */
+  /**
+   * The defaults: frames of 64 MiB, send queues of 128 MiB, a connect timeout of 1 s, a stall
+   * timeout of 5 s, and reconnect delays from 10 to 500 ms.
+   */
   public static final NetworkLimits DEFAULT =
       new NetworkLimits(
           64 << 20,
@@ -43,7 +48,7 @@ public record NetworkLimits(
     Checks.argument(maxRetry.compareTo(firstRetry) >= 0, "maxRetry must be at least firstRetry");
   }
 
-  /** These limits with other sizes. */
+  /** Returns a copy with the given maximum frame size and send queue size. */
   public NetworkLimits withSizes(int frameBytes, int queuedBytes) {
     return new NetworkLimits(
         frameBytes, queuedBytes, connectTimeout, stallTimeout, firstRetry, maxRetry);

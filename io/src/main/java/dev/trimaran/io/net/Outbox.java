@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames that wait for one peer. Any thread adds them. The event loop wakes once for all frames
- * added since its last run, and flushes once.
+ * The send queue of one peer. Any thread may add frames. The event loop writes all frames added
+ * since its last run and then flushes once.
  */
 final class Outbox implements Runnable {
 
@@ -36,7 +36,7 @@ final class Outbox implements Runnable {
     this.maxBytes = maxBytes;
   }
 
-  /** Sets the channel for later frames; null drops them. */
+  /** Sets the channel for subsequent frames. While it is null, frames are dropped. */
   void channel(@Nullable Channel newChannel) {
     channel = newChannel;
   }
@@ -60,7 +60,7 @@ final class Outbox implements Runnable {
     return true;
   }
 
-  /** The bytes that were not written to the socket yet. */
+  /** Returns the number of bytes that have not yet been written to the socket. */
   int waiting() {
     return bytes.get();
   }

@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to another node. The node with the smaller id dials, and keeps redialling. The
- * other one accepts, and keeps only the newest connection. Only the event loop uses this, except
- * for {@link #outbox}.
+ * Manages the connection to another node. The node with the smaller ID connects and reconnects. The
+ * other node accepts connections and keeps only the newest. Except for {@link #outbox}, this class
+ * is confined to the event loop.
  */
 final class Peer {
 
-  /** How often a peer is checked within the stall timeout. */
+  /** The number of liveness checks per stall timeout. */
   private static final int CHECKS = 4;
 
   final NodeId id;
@@ -30,15 +30,13 @@ final class Peer {
   private int attempts;
   private long writtenBefore;
 
-  /** Whether the peer repeats its hello as a sign of life; earlier releases do not. */
+  /** Whether the peer sends keepalives. Older releases do not. */
   private boolean showsLife;
 
-  /**
-   * The number of checks in a row without a byte from the peer, or without progress of the bytes
-   * that wait for it.
-   */
+  /** The number of consecutive liveness checks since the last byte from the peer. */
   private int silent;
 
+  /** The number of consecutive liveness checks in which the send queue made no progress. */
   private int stuck;
 
   Peer(NodeId id, TcpNetwork network) {
@@ -57,7 +55,7 @@ final class Peer {
     dial();
   }
 
-  /** Dials if this side is the one that dials, and no attempt is under way. */
+  /** Connects to the peer if this node is the initiator and no attempt is in progress. */
   void dial() {
     InetSocketAddress to = address;
     boolean mine = network.self().compareTo(id) < 0;
@@ -69,14 +67,14 @@ final class Peer {
       network
           .connect(this, to)
           .addListener(done -> {
-            if (!done.isSuccess()) { // without a free socket this is called on another thread
+            if (!done.isSuccess()) { // runs on another thread if no socket could be opened
               network.loop().execute(() -> disconnected(null));
             }
           });
     }
   }
 
-  /** A connection has exchanged hellos. It replaces the one before it. */
+  /** Adopts a connection that has completed its handshake, replacing any previous connection. */
   void connected(Channel channel) {
     if (forgotten) {
       channel.close();
@@ -101,20 +99,20 @@ final class Peer {
     }
   }
 
-  /** Notes that bytes of the peer have arrived. */
+  /** Records that data has arrived from the peer. */
   void heard() {
     silent = 0;
   }
 
-  /** Notes that the peer repeats its hello, so that its silence is a fault. */
+  /** Records that the peer sends keepalives, so that silence counts as a failure. */
   void showsLife() {
     showsLife = true;
   }
 
   /**
-   * A connection ended, or could not be made.
+   * Handles a closed connection or a failed connection attempt.
    *
-   * @param channel null when there was none
+   * @param channel the closed channel, or null if the attempt failed
    */
   void disconnected(@Nullable Channel channel) {
     Channel current = outbox.channel();
@@ -123,7 +121,7 @@ final class Peer {
     }
     dialling = false;
     outbox.channel(null);
-    outbox.run(); // drops the frames that waited
+    outbox.run(); // drops the queued frames
     if (lifeCheck != null) {
       lifeCheck.cancel(false);
       lifeCheck = null;
@@ -162,9 +160,9 @@ final class Peer {
   }
 
   /**
-   * Closes a stalled connection. After a network partition TCP retries in pauses that double up to
-   * two minutes, and a new connection works sooner. A repeated hello keeps an idle connection
-   * alive.
+   * Closes a stalled connection, or sends a keepalive on a healthy one. During a network partition,
+   * TCP's retransmission delay doubles up to two minutes, so a new connection recovers sooner than
+   * the old one would.
    */
   private void checkLife() {
     Channel channel = outbox.channel();

@@ -11,13 +11,13 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * Looks up the host names of peers, for each connection anew: a node may come back with another
- * address. Each lookup has a thread of its own, because it may wait long for an answer, and the
- * event loop serves all peers.
+ * Resolves the host name of a peer for every connection attempt, because a restarted node may have
+ * a different address. Each lookup runs on its own thread, so that a slow DNS server cannot block
+ * the event loop that all peers share.
  */
 final class PeerNames extends AddressResolverGroup<InetSocketAddress> {
 
-  /** How an address is found; blocks. */
+  /** A blocking host name lookup. */
   @FunctionalInterface
   interface Lookup {
     InetAddress find(String host) throws UnknownHostException;

@@ -31,17 +31,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frames between nodes over TCP, one connection for each pair of nodes.
+ * A {@link Network} that uses one TCP connection for each pair of nodes.
  *
- * <p>A frame is dropped when its peer is not connected, or too many bytes wait for it. When a
- * connection is refused, reset or stalled, or breaks the protocol, it is closed, and the receiver
- * learns that the peer is unreachable.
+ * <p>A frame is dropped if its peer is not connected or the peer's send queue is full. If a
+ * connection is refused, is reset, stalls or violates the protocol, it is closed and the receiver
+ * is notified that the peer is unreachable.
  */
 public final class TcpNetwork implements Network, Closeable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TcpNetwork.class);
 
-  /** More than any cluster has; keeps strangers from filling the memory with peers. */
+  /**
+   * The maximum number of peers. It exceeds any real cluster size and prevents unknown nodes from
+   * exhausting memory.
+   */
   private static final int MAX_PEERS = 1024;
 
   private final NodeId self;
@@ -71,10 +74,10 @@ public final class TcpNetwork implements Network, Closeable {
   }
 
   /**
-   * Binds the listening address; connections wait until {@link #open}.
+   * Binds the listen address. Connections are not accepted until {@link #open} is called.
    *
-   * @param randomness spreads the attempts to reconnect
-   * @throws IOException when the address cannot be bound
+   * @param randomness the source of jitter for reconnect attempts
+   * @throws IOException if the address cannot be bound
    */
   public static TcpNetwork bind(
       NodeId self,
@@ -111,21 +114,21 @@ public final class TcpNetwork implements Network, Closeable {
     return network;
   }
 
-  /** The address where peers can connect. */
+  /** Returns the address on which this node accepts connections from peers. */
   public InetSocketAddress address() {
     Channel bound = Objects.requireNonNull(server, "the network is not bound");
     return (InetSocketAddress) bound.localAddress();
   }
 
-  /** Replaces how the names of peers are looked up; before the first peer is added. */
+  /** Replaces the host name resolver. Must be called before the first peer is added. */
   void names(PeerNames newNames) {
     names = newNames;
   }
 
   /**
-   * Adds a peer, or gives it another address.
+   * Adds a peer or changes its address.
    *
-   * @param address with a name that is not resolved, that is looked up for each connection
+   * @param address the peer's address; an unresolved host name is looked up for each connection
    */
   public void peer(NodeId id, InetSocketAddress address) {
     Checks.argument(
@@ -134,7 +137,7 @@ public final class TcpNetwork implements Network, Closeable {
     loop.execute(() -> peer.address(address));
   }
 
-  /** Forgets a peer and closes its connection. */
+  /** Removes a peer and closes its connection. */
   public void forget(NodeId id) {
     Peer peer = peers.remove(id);
     if (peer != null) {
@@ -181,7 +184,7 @@ public final class TcpNetwork implements Network, Closeable {
     }
   }
 
-  // The following methods are for the connections of this network.
+  // The following methods are called by Connection and Peer.
 
   ChannelFuture connect(Peer peer, InetSocketAddress address) {
     int timeoutMillis =
@@ -203,16 +206,16 @@ public final class TcpNetwork implements Network, Closeable {
       protected void initChannel(Channel channel) {
         connections.add(channel);
         channel.closeFuture().addListener(done -> connections.remove(channel));
-        // An SslHandler goes first in this pipeline.
+        // To add TLS, put an SslHandler first in this pipeline.
         channel.pipeline().addLast(new Connection(TcpNetwork.this, dialled));
       }
     };
   }
 
   /**
-   * The first frame of this node to another.
+   * Creates the handshake message for a peer.
    *
-   * @param refusal the reason to refuse the connection; empty to accept it
+   * @param refusal the reason to reject the connection, or empty to accept it
    */
   Hello hello(NodeId to, String refusal) {
     return new Hello(Hello.VERSION, clusterId, self, to, refusal);
@@ -232,7 +235,7 @@ public final class TcpNetwork implements Network, Closeable {
     }
   }
 
-  /** Logs a refusal, once for as long as it stays the same. */
+  /** Logs a rejected connection. Repeats of the same reason are logged at debug level. */
   void refused(String reason) {
     String essence = reason.substring(reason.indexOf(' ') + 1);
     if (essence.equals(lastRefusal)) {

@@ -13,7 +13,9 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
-/** Epoll where the machine has it, else NIO; one event loop for all peers of a node. */
+/**
+ * The Netty transport: epoll if available, otherwise NIO. All peers of a node share one event loop.
+ */
 record Transport(
     EventLoopGroup group, Class<? extends ServerChannel> server, Class<? extends Channel> client) {
 

@@ -1,4 +1,7 @@
-/** One TCP connection for each pair of nodes, on Netty: checked frames, bounded queues. */
+/**
+ * The network port on Netty. Each pair of nodes shares one TCP connection, with checksummed frames
+ * and bounded send queues.
+ */
 @NullMarked
 package dev.trimaran.io.net;
 
