@@ -43,7 +43,7 @@ final class Recording implements Trace.Listener {
 
   String describe(int event) {
     if (event >= count) {
-      return count == limit ? "beyond what was kept" : "missing";
+      return count == limit ? "beyond the recording limit" : "missing";
     }
     int at = event * WIDTH;
     return KINDS[(int) fields[at + 2]]

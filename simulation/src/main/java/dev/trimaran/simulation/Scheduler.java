@@ -38,7 +38,7 @@ final class Scheduler {
    * @param delay nanoseconds from now, not negative
    */
   void schedule(long delay, ScheduledEvent event, long token, @Nullable Incarnation owner) {
-    Checks.that(delay >= 0, "events lie in the future", delay, now);
+    Checks.that(delay >= 0, "an event must not be scheduled in the past", delay, now);
     if (size == times.length) {
       grow();
     }

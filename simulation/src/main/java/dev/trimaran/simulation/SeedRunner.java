@@ -22,7 +22,7 @@ public final class SeedRunner {
    * @throws AssertionError naming the seed, when the scenario fails or is not deterministic
    */
   public static void run(long firstSeed, int count, Consumer<Simulation> scenario) {
-    Checks.argument(count > 0, "at least one seed is run");
+    Checks.argument(count > 0, "count must be positive");
     for (long seed = firstSeed; seed < firstSeed + count; seed++) {
       twice(seed, scenario);
     }

@@ -47,7 +47,7 @@ final class SimulatedClock implements Clock {
   }
 
   void rate(double newRate) {
-    Checks.argument(newRate > 0, "a clock's rate is positive");
+    Checks.argument(newRate > 0, "the clock rate must be positive");
     baseLocal = elapsed();
     baseGlobal = scheduler.now();
     rate = newRate;

@@ -116,13 +116,13 @@ final class SimulatedDisk implements Disk {
   }
 
   private void requireAlive() {
-    Checks.argument(incarnation.alive(), "a crashed node has no disk");
+    Checks.argument(incarnation.alive(), "a crashed node cannot use its disk");
   }
 
   private static String checked(String path) {
     Checks.argument(
         !path.isEmpty() && !path.startsWith("/") && !("/" + path + "/").contains("/../"),
-        "a path is relative and stays inside its disk");
+        "a path must be relative and stay inside its disk");
     return path;
   }
 

@@ -22,7 +22,7 @@ final class SimulatedLoops implements Loops {
 
   @Override
   public Loop start(String name, Poller poller, FailureHandler onFailure) {
-    Checks.argument(incarnation.alive(), "a crashed node starts no loop");
+    Checks.argument(incarnation.alive(), "a crashed node cannot start an event loop");
     SimulatedLoop loop = new SimulatedLoop(name, poller, onFailure);
     loop.wake();
     return loop;

@@ -21,13 +21,13 @@ final class SimulatedNetwork implements Network {
 
   @Override
   public void open(Receiver newReceiver) {
-    Checks.argument(receiver == null && !closed, "a network is opened once");
+    Checks.argument(receiver == null && !closed, "a network can be opened only once");
     receiver = newReceiver;
   }
 
   @Override
   public boolean send(NodeId to, ByteBuffer... parts) {
-    Checks.argument(receiver != null || closed, "a network is opened before the first send");
+    Checks.argument(receiver != null || closed, "a network must be opened before the first send");
     if (closed || !incarnation.alive()) {
       return false;
     }

@@ -226,7 +226,8 @@ final class Admission {
     }
     if (welcome.refused() && olderCopyCheck != null) {
       logger.warn(
-          "this node has lost its file of members: node {} knows another directory of it", from);
+          "this node has lost its member file: node {} knows it under a different data directory",
+          from);
       rejoin();
       return;
     }
@@ -260,8 +261,9 @@ final class Admission {
     }
     if (more) {
       logger.warn(
-          "this node started with an older copy of its data: node {} has newer promises of it. It"
-              + " catches up, and does not vote until it holds again what it may have promised",
+          "this node started with an older copy of its data: node {} has seen newer votes or"
+              + " acknowledgments from it. This node will not vote until it has caught up with the"
+              + " leader",
           from);
       rejoin();
     } else if (check.isOver()) {

@@ -106,11 +106,11 @@ final class Dispatch {
       case Follower follower when from.equals(follower.leader()) ->
           follower.heard(state.randomTimeout());
       case Follower follower -> {
-        Checks.that(follower.leader() == null, "one leader for each term");
+        Checks.that(follower.leader() == null, "a term has at most one leader");
         Transitions.follow(state, from);
       }
       case PreCandidate _, Candidate _ -> Transitions.follow(state, from);
-      case Leader _ -> Checks.that(false, "one leader for each term");
+      case Leader _ -> Checks.that(false, "a term has at most one leader");
     }
   }
 }

@@ -43,7 +43,7 @@ public final class RaftLog {
     long first = stored.isEmpty() ? snapshotIndex + 1 : stored.getFirst().index();
     Checks.that(first <= snapshotIndex + 1, "the stored log has a gap", first, snapshotIndex);
     if (!continues(stored, first)) {
-      Checks.that(!isKept(), "a kept log has the entries of its snapshot");
+      Checks.that(!isKept(), "a log that is never compacted contains the entries of its snapshot");
       stored = List.of(); // a crash interrupted an install: the snapshot replaces the log
       first = snapshotIndex + 1;
     }
@@ -175,13 +175,14 @@ public final class RaftLog {
   public void append(Entry entry) {
     Checks.that(
         entry.index() == lastIndex() + 1, "entries are appended", entry.index(), lastIndex());
-    Checks.that(entry.term() >= lastTerm(), "terms never fall", entry.term(), lastTerm());
+    Checks.that(
+        entry.term() >= lastTerm(), "terms in the log never decrease", entry.term(), lastTerm());
     entries.append(entry);
   }
 
   /** Cuts the log back to before {@code index}; a committed entry is never cut. */
   public void truncateFrom(long index) {
-    Checks.that(index > known, "a committed entry is never cut", index, known);
+    Checks.that(index > known, "a committed entry is never truncated", index, known);
     entries.truncateFrom(index);
     writes.cut(index);
     durable = Math.min(durable, index - 1);
@@ -243,7 +244,8 @@ public final class RaftLog {
   }
 
   public void applied(long index) {
-    Checks.that(index <= applying, "applied only what was given", index, applying);
+    Checks.that(
+        index <= applying, "only entries given to the state machine are applied", index, applying);
     applied = Math.max(applied, index);
   }
 
@@ -252,7 +254,8 @@ public final class RaftLog {
    * when the rest exceeds {@code retainedBytes}. Entries after the snapshot always stay.
    */
   public void compact(SnapshotMeta meta, long retainFrom, long retainedBytes) {
-    Checks.that(meta.index() <= applied, "a snapshot is of applied state", meta.index(), applied);
+    Checks.that(
+        meta.index() <= applied, "a snapshot covers only applied entries", meta.index(), applied);
     long first = meta.index() + 1;
     long bytes = 0;
     while (first > Math.max(firstIndex(), retainFrom)) {
@@ -271,8 +274,12 @@ public final class RaftLog {
 
   /** Starts the log anew after an installed snapshot (figure 13). */
   public void reset(SnapshotMeta meta) {
-    Checks.that(!isKept(), "a log that is kept is never started anew");
-    Checks.that(meta.index() > known, "an installed snapshot is news", meta.index(), known);
+    Checks.that(!isKept(), "a log that is never compacted is never reset");
+    Checks.that(
+        meta.index() > known,
+        "an installed snapshot is beyond the commit index",
+        meta.index(),
+        known);
     writes.cut(1);
     entries.reset(meta.index() + 1);
     termBeforeFirst = meta.term();

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 public record Configuration(Set<NodeId> voters, Set<NodeId> outgoing, Set<NodeId> learners) {
 
   public Configuration {
-    Checks.argument(!voters.isEmpty(), "a configuration has at least one voter");
+    Checks.argument(!voters.isEmpty(), "a configuration must have at least one voter");
     voters = java.util.Collections.unmodifiableSet(new TreeSet<>(voters));
     outgoing = java.util.Collections.unmodifiableSet(new TreeSet<>(outgoing));
     learners = java.util.Collections.unmodifiableSet(new TreeSet<>(learners));

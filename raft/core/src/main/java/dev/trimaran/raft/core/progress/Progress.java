@@ -71,7 +71,7 @@ public final class Progress {
           next = lastIndex + 1;
         }
       }
-      case SNAPSHOT -> Checks.that(false, "no entries are sent while a snapshot is");
+      case SNAPSHOT -> Checks.that(false, "no entries are sent during a snapshot transfer");
     }
   }
 

@@ -128,7 +128,7 @@ public final class SessionTable<R> {
   public static <R> SessionTable<R> decode(
       byte[] encoded, SessionLimits limits, ResultCodec<R> codec) {
     var in = ByteBuffer.wrap(encoded);
-    Checks.that(in.get() == VERSION, "a session table of a known version");
+    Checks.that(in.get() == VERSION, "a session table has a known version");
     var table = new SessionTable<R>(limits);
     for (int left = in.getInt(); left > 0; left--) {
       long id = in.getLong();

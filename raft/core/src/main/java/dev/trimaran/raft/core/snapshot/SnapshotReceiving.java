@@ -100,7 +100,7 @@ public final class SnapshotReceiving {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     Checks.that(
         incomingSnapshot.isInstalling() && meta.equals(incomingSnapshot.meta()),
-        "an install was asked for");
+        "an installed snapshot was requested by the core");
     NodeId leader = incomingSnapshot.leader();
     incomingSnapshot.end();
     state.log().reset(meta);

@@ -161,7 +161,7 @@ public final class CoreState {
 
   /** Enters a later term, without a vote. */
   void enterTerm(long newTerm) {
-    Checks.that(newTerm > term, "terms only rise", newTerm, term);
+    Checks.that(newTerm > term, "the term only increases", newTerm, term);
     term = newTerm;
     vote = null;
     hardStateChanged = true;
@@ -169,7 +169,7 @@ public final class CoreState {
 
   /** Gives this term's one vote. */
   public void voteFor(NodeId candidate) {
-    Checks.that(vote == null || vote.equals(candidate), "one vote for each term");
+    Checks.that(vote == null || vote.equals(candidate), "a node votes at most once per term");
     if (vote == null) {
       vote = candidate;
       hardStateChanged = true;

@@ -69,7 +69,7 @@ public final class EffectQueue {
    * those of a term before {@code term}.
    */
   void persisted(long sequence, long term) {
-    Checks.that(sequence <= issued, "only what was issued is durable", sequence, issued);
+    Checks.that(sequence <= issued, "only an issued write can become durable", sequence, issued);
     durable = Math.max(durable, sequence);
     while (!held.isEmpty() && held.getFirst().sequence() <= durable) {
       Held next = held.removeFirst();
