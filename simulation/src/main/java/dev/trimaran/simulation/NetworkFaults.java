@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** The faults that a harness can cause in the network. Cuts are silent: no node is notified. */
+/** Injects faults into the simulated network. Partitions are silent: no node is notified. */
 public final class NetworkFaults {
 
   private final Fabric fabric;
@@ -19,28 +19,31 @@ public final class NetworkFaults {
     this.all = all;
   }
 
-  /** Sets the behaviour of every link without its own settings from now on. */
+  /** Changes the default settings, which apply to every link without settings of its own. */
   public void settings(LinkSettings settings) {
     fabric.settings = settings;
   }
 
-  /** Sets the behaviour of the link from one node to another from now on. */
+  /** Changes the settings of the link from one node to another. */
   public void settings(NodeId from, NodeId to, LinkSettings settings) {
     link(from, to).settings = settings;
   }
 
-  /** Cuts both directions; frames under way are lost too. */
+  /** Blocks both directions between two nodes. Frames in flight are lost too. */
   public void cut(NodeId one, NodeId other) {
     cutOneWay(one, other);
     cutOneWay(other, one);
   }
 
-  /** Loses every frame that goes from {@code from} to {@code to}. */
+  /** Drops every frame from {@code from} to {@code to}. */
   public void cutOneWay(NodeId from, NodeId to) {
     link(from, to).cut = true;
   }
 
-  /** Cuts a node from all others that have a world; it may have none itself yet. */
+  /**
+   * Partitions a node from all other nodes known to the simulation. The node does not have to be
+   * running yet.
+   */
   public void isolate(NodeId node) {
     for (SimulatedNode other : List.copyOf(all)) {
       if (!other.id.equals(node)) {
@@ -49,7 +52,7 @@ public final class NetworkFaults {
     }
   }
 
-  /** Cuts everything between the groups; a node in no group keeps all its links. */
+  /** Blocks all links between the groups. A node that is in no group keeps all its links. */
   public void partition(List<List<NodeId>> groups) {
     for (int i = 0; i < groups.size(); i++) {
       for (int j = i + 1; j < groups.size(); j++) {
@@ -68,7 +71,7 @@ public final class NetworkFaults {
     link(other, one).cut = false;
   }
 
-  /** Restores all links and removes the settings of single links; the common settings stay. */
+  /** Restores all links and removes per-link settings. The default settings are unchanged. */
   public void heal() {
     for (SimulatedNode from : all) {
       for (SimulatedNode to : all) {

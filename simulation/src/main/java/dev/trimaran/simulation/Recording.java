@@ -13,7 +13,9 @@ final class Recording implements Trace.Listener {
   private int count;
 
   /**
-   * @param limit the most events to keep
+   * Creates an empty recording.
+   *
+   * @param limit the maximum number of events to keep
    */
   Recording(int limit) {
     this.limit = limit;
@@ -34,7 +36,7 @@ final class Recording implements Trace.Listener {
     fields[at + 3] = payload;
   }
 
-  /** The number of the first event that differs in {@code other}. */
+  /** Returns the index of the first event that differs from {@code other}. */
   int firstDifference(Recording other) {
     int length = Math.min(count, other.count) * WIDTH;
     int at = Arrays.mismatch(fields, 0, length, other.fields, 0, length);

@@ -5,8 +5,10 @@ package dev.trimaran.simulation;
 interface ScheduledEvent {
 
   /**
-   * @param token the number given when the event was scheduled; it shows whether the event is stale
-   * @return whether anything happened; false for a stale occurrence
+   * Runs the event.
+   *
+   * @param token the value passed when the event was scheduled, used to detect stale events
+   * @return false if the event was stale and did nothing
    */
   boolean run(long token);
 }

@@ -6,9 +6,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of events and the virtual time. It is a binary heap over parallel arrays, ordered by
- * time. Events of the same time run in the order in which they were scheduled, so the order depends
- * only on the run itself.
+ * The event queue and the virtual clock. The queue is a binary heap over parallel arrays, ordered
+ * by time. Events with the same time run in the order in which they were scheduled, which keeps the
+ * simulation deterministic.
  */
 final class Scheduler {
 
@@ -21,7 +21,7 @@ final class Scheduler {
   private long nextOrder;
   private long now;
 
-  /** Virtual nanoseconds since the simulation began. */
+  /** Returns the virtual time since the start of the simulation, in nanoseconds. */
   long now() {
     return now;
   }
@@ -32,10 +32,10 @@ final class Scheduler {
   }
 
   /**
-   * Schedules an event that is dropped if {@code owner} has died, and waits while the owner is
+   * Schedules an event that is dropped if {@code owner} has crashed and deferred while it is
    * paused.
    *
-   * @param delay nanoseconds from now, not negative
+   * @param delay the delay in nanoseconds, which must not be negative
    */
   void schedule(long delay, ScheduledEvent event, long token, @Nullable Incarnation owner) {
     Checks.that(delay >= 0, "an event must not be scheduled in the past", delay, now);
@@ -57,15 +57,15 @@ final class Scheduler {
     owners[hole] = owner;
   }
 
-  /** The time of the next event, {@link Long#MAX_VALUE} when there is none. */
+  /** Returns the time of the next event, or {@link Long#MAX_VALUE} if there is none. */
   long nextTime() {
     return size == 0 ? Long.MAX_VALUE : times[0];
   }
 
   /**
-   * Takes the next event, moves the time forward to it and runs it.
+   * Advances the clock to the next event and runs it.
    *
-   * @return whether anything happened: false when the event was stale, or its owner dead or paused
+   * @return false if the event was stale or its owner has crashed or is paused
    */
   boolean runNext() {
     ScheduledEvent event = Objects.requireNonNull(events[0], "no event is left");
@@ -80,7 +80,7 @@ final class Scheduler {
     return event.run(token);
   }
 
-  /** Moves time to {@code time} when nothing is due before it. */
+  /** Advances the clock to {@code time}. No event may be due before then. */
   void advanceTo(long time) {
     Checks.that(time >= now && nextTime() >= time, "no event is skipped", time, nextTime());
     now = time;

@@ -11,15 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeedRunner {
 
-  /** The most events to keep, to find the first difference between two runs. */
+  /** The maximum number of events recorded to find the first difference between two runs. */
   private static final int MAX_KEPT = 4_000_000;
 
   private SeedRunner() {}
 
   /**
-   * Runs {@code scenario} for {@code count} seeds from {@code firstSeed} on.
+   * Runs {@code scenario} for {@code count} consecutive seeds, starting at {@code firstSeed}.
    *
-   * @throws AssertionError naming the seed, when the scenario fails or is not deterministic
+   * @throws AssertionError if the scenario fails or is not deterministic; the message includes the
+   *     seed
    */
   public static void run(long firstSeed, int count, Consumer<Simulation> scenario) {
     Checks.argument(count > 0, "count must be positive");
@@ -29,10 +30,11 @@ public final class SeedRunner {
   }
 
   /**
-   * Runs {@code scenario} twice.
+   * Runs {@code scenario} twice with the same seed.
    *
-   * @return the hash of both traces
-   * @throws AssertionError naming the seed and the first event that differs
+   * @return the trace hash, which is the same for both runs
+   * @throws AssertionError if the runs differ; the message includes the seed and the first
+   *     differing event
    */
   public static long twice(long seed, Consumer<Simulation> scenario) {
     long first = once(seed, scenario, null);

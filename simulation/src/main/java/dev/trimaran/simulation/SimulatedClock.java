@@ -10,7 +10,7 @@ import dev.trimaran.base.random.SeededRandomness;
  */
 final class SimulatedClock implements Clock {
 
-  /** 2026-01-01T00:00:00Z, the wall clock time at which every simulation begins. */
+  /** 2026-01-01T00:00:00Z, the wall-clock time at which every simulation starts. */
   private static final long EPOCH_MILLIS = 1_767_225_600_000L;
 
   private final Scheduler scheduler;
@@ -37,7 +37,10 @@ final class SimulatedClock implements Clock {
     return EPOCH_MILLIS + skewMillis + elapsed() / 1_000_000;
   }
 
-  /** Nanoseconds of virtual time until this clock shows {@code due}; at least 1 if it does not. */
+  /**
+   * Returns the virtual nanoseconds until this clock reaches {@code due}. The result is 0 only if
+   * it has already done so.
+   */
   long delayUntil(long due) {
     long local = due - nanoTime();
     if (local <= 0) {

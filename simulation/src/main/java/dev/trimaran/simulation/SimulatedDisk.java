@@ -99,7 +99,7 @@ final class SimulatedDisk implements Disk {
     return image.usable();
   }
 
-  /** Ends this port at a crash: some of the writes under way still reach the files. */
+  /** Simulates a crash. Some of the pending writes still reach the files. */
   void die() {
     for (DiskQueue queue : queues) {
       queue.crash(image);

@@ -4,10 +4,10 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
 
-/** Loops that the scheduler drives. */
+/** Event loops that are driven by the scheduler. */
 final class SimulatedLoops implements Loops {
 
-  /** The shortest time of a poll, so that time passes even if a loop is always due. */
+  /** The minimum duration of a poll, so that time advances even if a loop is always due. */
   private static final long POLL_NANOS = 1_000;
 
   private static final long MAX_WAKE_NANOS = 20_000;
@@ -83,7 +83,7 @@ final class SimulatedLoops implements Loops {
       }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // whatever a poller throws stops its loop
+    @SuppressWarnings("CatchingUnchecked") // any exception from a poller stops its loop
     private long poll() {
       polling = true;
       try {

@@ -4,7 +4,8 @@ import dev.trimaran.base.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node: the clock and disk that outlive a crash, and the present incarnation, if there is one.
+ * A simulated machine: the clock and disk, which survive a crash, and the running incarnation, if
+ * any.
  */
 final class SimulatedNode {
 

@@ -12,15 +12,16 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A simulated cluster: virtual time, a network and disks with faults on request, and nodes that
- * crash and restart. A run depends only on the seed and the code; {@link #trace} has its hash.
+ * A simulated cluster with virtual time, a network and disks that fail on request, and nodes that
+ * can crash and restart. A run depends only on the seed and the code. {@link #trace} provides a
+ * hash with which two runs can be compared.
  *
  * <pre>{@code
  * var simulation = new Simulation(seed);
  * var node = start(simulation.world(id));     // runs on simulated ports
  * simulation.afterEveryEvent(invariants::check);
  * simulation.run(Duration.ofSeconds(10));
- * simulation.crash(id);                       // its loops die, unsynced writes may be lost
+ * simulation.crash(id);                       // its loops stop, unsynced writes may be lost
  * node = start(simulation.world(id));         // restarts with the surviving disk
  * }</pre>
  */
@@ -37,7 +38,7 @@ public final class Simulation {
   private Runnable hook = () -> {};
   private long events;
 
-  /** A simulation whose every draw follows from {@code seed}. */
+  /** Creates a simulation in which every random choice is derived from {@code seed}. */
   public Simulation(long seed) {
     this.seed = seed;
     SeededRandomness random = new SeededRandomness(seed);
@@ -47,39 +48,39 @@ public final class Simulation {
     this.networkFaults = new NetworkFaults(fabric, this::node, nodes.values());
   }
 
-  /** The seed that replays this run. */
+  /** Returns the seed that reproduces this run. */
   public long seed() {
     return seed;
   }
 
-  /** Virtual time since the simulation began, in nanoseconds. */
+  /** Returns the virtual time since the start of the simulation, in nanoseconds. */
   public long nowNanos() {
     return scheduler.now();
   }
 
-  /** Events that have happened. */
+  /** Returns the number of events that have run. */
   public long events() {
     return events;
   }
 
-  /** The events so far, and their hash. */
+  /** Returns the trace of this run. */
   public Trace trace() {
     return trace;
   }
 
-  /** The loops that threw. */
+  /** Returns the exceptions that have stopped event loops. */
   public Failures failures() {
     return failures;
   }
 
-  /** Random numbers for the harness, apart from those of the nodes. */
+  /** Returns a random generator for the test harness, independent of the nodes' generators. */
   public Randomness randomness() {
     return harnessRandom;
   }
 
   /**
-   * The world of a node. It is the same until the node crashes; then a new one has whatever the
-   * disk has kept.
+   * Returns the environment of a node, starting a new incarnation if the node is not running. After
+   * a crash, the new incarnation sees the data that survived on the disk.
    */
   public World world(NodeId id) {
     SimulatedNode node = node(id);
@@ -92,14 +93,14 @@ public final class Simulation {
     return incarnation.world;
   }
 
-  /** Whether the node has a world now. */
+  /** Returns whether the node has been started with {@link #world} and has not crashed since. */
   public boolean running(NodeId id) {
     return node(id).incarnation != null;
   }
 
   /**
-   * Ends a node as a power failure would: its loops never poll again, its operations never
-   * complete, and unsynced data may be lost. Its peers find it unreachable.
+   * Simulates a power failure. The node's event loops stop, its pending operations never complete,
+   * and unsynced data may be lost. Its peers are notified that it is unreachable.
    */
   public void crash(NodeId id) {
     SimulatedNode node = node(id);
@@ -109,8 +110,8 @@ public final class Simulation {
   }
 
   /**
-   * Ends a node as SIGKILL would. Its machine keeps running, so the next incarnation reads
-   * everything that this one wrote. Unsynced data can still be lost when that one crashes.
+   * Simulates SIGKILL. The machine keeps running, so the next incarnation can read everything that
+   * this one wrote. Unsynced data can still be lost in a later {@link #crash}.
    */
   public void kill(NodeId id) {
     SimulatedNode node = node(id);
@@ -135,7 +136,9 @@ public final class Simulation {
     return true;
   }
 
-  /** Pauses a node as SIGSTOP would: time passes, and whatever arrives for it waits. */
+  /**
+   * Simulates SIGSTOP. Time continues to pass, and the node's events are deferred until it resumes.
+   */
   public void pause(NodeId id) {
     Incarnation incarnation = node(id).incarnation;
     Checks.argument(incarnation != null, "only a running node can be paused");
@@ -146,8 +149,8 @@ public final class Simulation {
   }
 
   /**
-   * Resumes a paused node, which then handles everything that has waited. Has no effect on any
-   * other node.
+   * Resumes a paused node, which then handles its deferred events. Does nothing if the node is not
+   * paused.
    */
   public void resume(NodeId id) {
     Incarnation incarnation = node(id).incarnation;
@@ -157,7 +160,7 @@ public final class Simulation {
     }
   }
 
-  /** Lets a node's clocks run at {@code rate} times true time from now on; 1 is right. */
+  /** Makes a node's clocks run at {@code rate} times the true speed. A rate of 1 means no drift. */
   public void clockRate(NodeId id, double rate) {
     trace.record(id.value(), Trace.Kind.CLOCK, Double.doubleToLongBits(rate));
     node(id).clock.rate(rate);
@@ -169,17 +172,17 @@ public final class Simulation {
     node(id).clock.jump(by.toMillis());
   }
 
-  /** Faults of the network. */
+  /** Returns the fault injector for the network. */
   public NetworkFaults network() {
     return networkFaults;
   }
 
-  /** Faults of a node's disk. */
+  /** Returns the fault injector for a node's disk. */
   public DiskFaults disk(NodeId id) {
     return new DiskFaults(node(id), trace);
   }
 
-  /** Runs {@code action} of the harness {@code delay} from now. */
+  /** Schedules a test action to run after {@code delay}. */
   public void at(Duration delay, Runnable action) {
     ScheduledEvent event =
         token -> {
@@ -190,7 +193,10 @@ public final class Simulation {
     scheduler.schedule(Durations.nanos(delay), event, events);
   }
 
-  /** Runs {@code newHook} after every event, in place of the one before it; it may throw. */
+  /**
+   * Sets a hook that runs after every event, replacing any previous hook. The hook may throw to
+   * fail the run.
+   */
   public void afterEveryEvent(Runnable newHook) {
     hook = newHook;
   }
@@ -204,7 +210,7 @@ public final class Simulation {
     return stepUntil(Long.MAX_VALUE);
   }
 
-  /** Runs {@code duration} of virtual time. */
+  /** Runs the simulation for {@code duration} of virtual time. */
   public void run(Duration duration) {
     long end = scheduler.now() + Durations.nanos(duration);
     while (stepUntil(end)) {}
@@ -212,9 +218,9 @@ public final class Simulation {
   }
 
   /**
-   * Runs until {@code condition} holds.
+   * Runs the simulation until {@code condition} is true.
    *
-   * @return false when it did not within {@code limit}
+   * @return false if the condition did not become true within {@code limit}
    */
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
     long end = scheduler.now() + Durations.nanos(limit);

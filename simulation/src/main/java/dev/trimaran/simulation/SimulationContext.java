@@ -6,7 +6,7 @@ import dev.trimaran.base.random.SeededRandomness;
 record SimulationContext(
     Scheduler scheduler, Trace trace, SeededRandomness random, Fabric fabric, Failures failures) {
 
-  /** A duration drawn uniformly from {@code [min, max]} nanoseconds. */
+  /** Returns a uniformly distributed duration in {@code [min, max]} nanoseconds. */
   long draw(long min, long max) {
     return min + (max > min ? (long) (random.nextDouble() * (max - min + 1)) : 0);
   }

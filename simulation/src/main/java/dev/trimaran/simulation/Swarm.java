@@ -3,16 +3,18 @@ package dev.trimaran.simulation;
 import dev.trimaran.base.port.Randomness;
 
 /**
- * The kinds of faults in one run, drawn for each seed. A run with few kinds of faults reaches
- * states that a run with all of them never does (Groce et al., "Swarm Testing", 2012).
+ * The kinds of faults enabled in one run, chosen at random for each seed. A run with only a few
+ * kinds of faults can reach states that a run with all of them never reaches (Groce et al., "Swarm
+ * Testing", 2012).
  *
- * @param link how every link behaves
- * @param disk how every disk behaves
- * @param crashes whether nodes crash and come back
- * @param pauses whether nodes pause
- * @param cuts whether links are cut both ways
- * @param oneWayCuts whether links are cut one way
- * @param clockDrift how far a clock's rate may be off, 0.01 for one percent; 0 for none
+ * @param link the settings of every link
+ * @param disk the settings of every disk
+ * @param crashes whether nodes crash and restart
+ * @param pauses whether nodes are paused
+ * @param cuts whether links are blocked in both directions
+ * @param oneWayCuts whether links are blocked in one direction
+ * @param clockDrift the maximum error of a clock's rate, such as 0.01 for one percent, or 0 for no
+ *     drift
  */
 public record Swarm(
     LinkSettings link,
@@ -23,7 +25,9 @@ public record Swarm(
     boolean oneWayCuts,
     double clockDrift) {
 
-  /** Draws a swarm; each kind of fault is on with probability one half. */
+  /**
+   * Returns a random combination in which each kind of fault is enabled with probability one half.
+   */
   public static Swarm draw(Randomness random) {
     LinkSettings link =
         LinkSettings.CALM

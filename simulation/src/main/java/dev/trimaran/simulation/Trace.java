@@ -38,9 +38,11 @@ public final class Trace {
   public interface Listener {
 
     /**
-     * @param atNanos virtual time
-     * @param node the node's id, 0 for the harness
-     * @param payload hash of the bytes sent or written, or a number that identifies the event
+     * Receives one event.
+     *
+     * @param atNanos the virtual time of the event
+     * @param node the node's ID, or 0 for the test harness
+     * @param payload a hash of the bytes sent or written, or a number that identifies the event
      */
     void happened(long atNanos, long node, Kind kind, long payload);
   }
@@ -56,17 +58,17 @@ public final class Trace {
     this.scheduler = scheduler;
   }
 
-  /** The hash over all events so far. */
+  /** Returns the hash of all events so far. */
   public long hash() {
     return hash;
   }
 
-  /** The number of events of this kind. */
+  /** Returns the number of events of the given kind. */
   public long count(Kind kind) {
     return counts[kind.ordinal()];
   }
 
-  /** Sets the listener for later events, in place of the one before. */
+  /** Sets the listener for subsequent events, replacing any previous listener. */
   public void listen(Listener newListener) {
     listener = newListener;
   }
@@ -81,7 +83,7 @@ public final class Trace {
     }
   }
 
-  /** A hash of the remaining bytes. Does not change the buffer's position. */
+  /** Returns a hash of the remaining bytes without changing the buffer's position. */
   static long hash(ByteBuffer bytes) {
     ByteBuffer view = bytes.duplicate().order(ByteOrder.BIG_ENDIAN);
     long result = view.remaining();

@@ -6,10 +6,10 @@ import dev.trimaran.base.port.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests for every healthy {@link Clock}. */
+/** Conformance tests for a {@link Clock} without injected faults. */
 public abstract class ClockConformance {
 
-  /** A clock, the same for all of one test. */
+  /** Returns the clock under test, which must be the same instance throughout a test. */
   protected abstract Clock clock();
 
   /** Lets at least {@code duration} pass. */

@@ -18,16 +18,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests for every {@link Disk}. */
+/** Conformance tests for a {@link Disk}. */
 public abstract class DiskConformance {
 
   /** Outcomes of operations by label, in the order of their completion. */
   private final List<String> done = new ArrayList<>();
 
-  /** An empty disk, the same for all of one test. */
+  /**
+   * Returns the disk under test, which must start empty and be the same instance throughout a test.
+   */
   protected abstract Disk disk();
 
-  /** Waits until {@code condition} holds; fails when it does not in reasonable time. */
+  /** Waits until {@code condition} is true, and fails the test on a timeout. */
   protected abstract void await(BooleanSupplier condition);
 
   private Completion as(String label) {

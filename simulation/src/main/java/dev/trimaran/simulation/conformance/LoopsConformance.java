@@ -11,12 +11,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Tests for all {@link Loops}. */
+/** Conformance tests for {@link Loops}. */
 public abstract class LoopsConformance {
 
   private static final long MILLI = 1_000_000;
 
-  /** A poller that counts; its answers come from a function of the time. */
+  /** A poller that records its polls and computes its result from the current time. */
   private static final class Counting implements Poller {
     private final LongUnaryOperator answer;
     private final List<Long> times = new ArrayList<>();
@@ -42,10 +42,10 @@ public abstract class LoopsConformance {
 
   private final List<Throwable> failures = new ArrayList<>();
 
-  /** Loops, the same for all of one test. */
+  /** Returns the implementation under test, which must be the same instance throughout a test. */
   protected abstract Loops loops();
 
-  /** Waits until {@code condition} holds; fails when it does not in reasonable time. */
+  /** Waits until {@code condition} is true, and fails the test on a timeout. */
   protected abstract void await(BooleanSupplier condition);
 
   private Loop start(Poller poller) {

@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Tests for every {@link Network}: without faults, and after a peer has ended. */
+/** Conformance tests for a {@link Network}, both without faults and after a peer has stopped. */
 public abstract class NetworkConformance {
 
-  /** The nodes of each test. */
+  /** The first of the three test nodes. */
   protected static final NodeId A = new NodeId(1);
 
-  /** See {@link #A}. */
+  /** The second test node. */
   protected static final NodeId B = new NodeId(2);
 
-  /** See {@link #A}. */
+  /** The third test node. */
   protected static final NodeId C = new NodeId(3);
 
-  /** Records the frames and hints that it receives. */
+  /** A receiver that records frames and unreachable notifications. */
   protected static final class Recorder implements Network.Receiver {
 
     private final List<String> seen = new ArrayList<>();
@@ -39,24 +39,26 @@ public abstract class NetworkConformance {
       seen.add("unreachable " + peer);
     }
 
-    /** Frames as {@code sender:text}, and {@code unreachable peer}. */
+    /**
+     * Returns everything received, each item as {@code sender:text} or {@code unreachable peer}.
+     */
     public synchronized List<String> seen() {
       return List.copyOf(seen);
     }
 
-    /** {@link #seen} without hints. */
+    /** Returns only the frames from {@link #seen}. */
     public List<String> frames() {
       return seen().stream().filter(line -> !line.startsWith("unreachable")).toList();
     }
   }
 
-  /** The network of a node of this test's cluster, always the same, not opened. */
+  /** Returns a node's network without opening it. Repeated calls must return the same instance. */
   protected abstract Network network(NodeId node);
 
-  /** Ends a node, so that nothing answers at its address. */
+  /** Stops a node, so that nothing responds at its address. */
   protected abstract void end(NodeId node);
 
-  /** Waits until {@code condition} holds; fails when it does not in reasonable time. */
+  /** Waits until {@code condition} is true, and fails the test on a timeout. */
   protected abstract void await(BooleanSupplier condition);
 
   /** Opens a node's network. */
@@ -66,12 +68,14 @@ public abstract class NetworkConformance {
     return recorder;
   }
 
-  /** The bytes of a text. */
+  /** Returns the UTF-8 encoding of a string. */
   protected static ByteBuffer bytes(String text) {
     return ByteBuffer.wrap(text.getBytes(UTF_8));
   }
 
-  /** Sends until the network accepts the frame: at first there may be no connection. */
+  /**
+   * Retries a send until the network accepts the frame, because the connection may not be open yet.
+   */
   protected final void send(NodeId from, NodeId to, ByteBuffer... parts) {
     await(() -> network(from).send(to, parts));
   }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.base.port.Randomness;
 import org.junit.jupiter.api.Test;
 
-/** Tests for every {@link Randomness}. */
+/** Conformance tests for a {@link Randomness}. */
 public abstract class RandomnessConformance {
 
-  /** A generator, the same for all of one test. */
+  /** Returns the generator under test, which must be the same instance throughout a test. */
   protected abstract Randomness randomness();
 
   @Test

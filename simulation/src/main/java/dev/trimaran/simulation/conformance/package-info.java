@@ -1,6 +1,6 @@
 /**
- * Tests for every implementation of a port: JUnit classes that its own tests extend. Needs JUnit
- * and AssertJ on the class path.
+ * Conformance tests for the ports. The tests of each real or simulated implementation extend these
+ * abstract JUnit classes. JUnit and AssertJ must be on the class path.
  */
 @NullMarked
 package dev.trimaran.simulation.conformance;

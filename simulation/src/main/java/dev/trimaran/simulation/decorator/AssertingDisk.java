@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the callers of a disk: they do not change a buffer while it is written, do not use a
- * closed file, and sync a file before they rename it. Also checks that the disk completes each
- * operation once.
+ * A disk that checks its callers. They must not modify a buffer while it is being written or use a
+ * closed file, and they must sync a file before renaming it. It also checks that the underlying
+ * disk completes each operation only once.
  */
 public final class AssertingDisk implements Disk {
 
   private final Disk disk;
 
-  /** By path, whether a write has no later sync. */
+  /** The paths that have been written since their last sync. */
   private final Map<String, Boolean> unsynced = new HashMap<>();
 
-  /** Around {@code disk}. */
+  /** Wraps {@code disk}. */
   public AssertingDisk(Disk disk) {
     this.disk = disk;
   }

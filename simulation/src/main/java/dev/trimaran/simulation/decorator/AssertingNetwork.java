@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the callers of a network: they open it once and before they use it, do not use it after
- * closing it, and do not change a frame after sending it. The last check is made when the network
- * is closed, and by {@link #check}.
+ * A network that checks its callers. They must open it exactly once before use, must not use it
+ * after closing it, and must not modify a frame after sending it. Frames are checked for
+ * modification by {@link #check} and when the network is closed.
  */
 public final class AssertingNetwork implements Network {
 
@@ -22,7 +22,7 @@ public final class AssertingNetwork implements Network {
   private boolean opened;
   private boolean closed;
 
-  /** Around {@code network}. */
+  /** Wraps {@code network}. */
   public AssertingNetwork(Network network) {
     this.network = network;
   }
@@ -49,7 +49,7 @@ public final class AssertingNetwork implements Network {
     network.close();
   }
 
-  /** Fails when one of the last {@value #REMEMBERED} frames has changed since it was sent. */
+  /** Checks that none of the last {@value #REMEMBERED} frames has changed since it was sent. */
   public synchronized void check() {
     for (int i = 0; i < REMEMBERED; i++) {
       check(i);

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A disk on which every operation fails with the same probability. As on a real disk, a failed
- * operation may or may not have been done, and a file that has failed once always fails.
+ * A disk on which each operation fails with a fixed probability. As on a real disk, a failed
+ * operation may or may not have taken effect, and a file that has failed once keeps failing.
  */
 public final class CrankyDisk implements Disk {
 
@@ -18,7 +18,9 @@ public final class CrankyDisk implements Disk {
   private final double probability;
 
   /**
-   * @param probability that an operation fails
+   * Wraps {@code disk}.
+   *
+   * @param probability the probability that an operation fails
    */
   public CrankyDisk(Disk disk, Randomness random, double probability) {
     this.disk = disk;
@@ -75,8 +77,8 @@ public final class CrankyDisk implements Disk {
   }
 
   /**
-   * Turns a success into a failure, with the given probability. The order of completions stays the
-   * same.
+   * Wraps a completion so that a success is randomly reported as a failure. Completions keep their
+   * order.
    */
   Completion perhapsFailing(String what, Completion completion) {
     return perhaps()

@@ -5,7 +5,7 @@ import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
 import java.nio.ByteBuffer;
 
-/** A network that refuses, loses or duplicates frames, each with the same probability. */
+/** A network that rejects, loses or duplicates frames, each with the same probability. */
 public final class CrankyNetwork implements Network {
 
   private final Network network;
@@ -13,7 +13,9 @@ public final class CrankyNetwork implements Network {
   private final double probability;
 
   /**
-   * @param probability of each fault
+   * Wraps {@code network}.
+   *
+   * @param probability the probability of each kind of fault
    */
   public CrankyNetwork(Network network, Randomness random, double probability) {
     this.network = network;

@@ -1,6 +1,6 @@
 /**
- * Decorators of ports: the asserting ones check their callers, the cranky ones fail at random. They
- * work with real and with simulated ports.
+ * Test decorators for real and simulated ports. The {@code Asserting} decorators check that callers
+ * follow the port's contract. The {@code Cranky} decorators inject random failures.
  */
 @NullMarked
 package dev.trimaran.simulation.decorator;

@@ -18,13 +18,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of the real file system that rejects what the JDK rejects on Windows:
+ * A view of the real file system that rejects the operations that the JDK rejects on Windows:
  *
  * <ul>
- *   <li>opening a directory, and POSIX permissions;
- *   <li>renaming a file onto one that is open;
- *   <li>using the name of a deleted file while that file is still open (newer versions of Windows
- *       release the name at once on NTFS).
+ *   <li>opening a directory or setting POSIX permissions;
+ *   <li>renaming a file onto an open file;
+ *   <li>reusing the name of a deleted file that is still open (newer versions of Windows release
+ *       the name immediately on NTFS).
  * </ul>
  *
  * <pre>{@code
@@ -32,21 +32,22 @@ import org.jspecify.annotations.Nullable;
  * var disk = FileDisk.open(windows.view(temporaryDirectory), "node");
  * }</pre>
  *
- * <p>The syntax of paths is that of the real platform, and power loss is not simulated.
+ * <p>Paths keep the syntax of the real platform. Power failures are not simulated.
  */
 public final class WindowsFileSystem extends FileSystem {
 
   private final FileSystem real = FileSystems.getDefault();
   private final WindowsProvider provider = new WindowsProvider(this);
 
-  /** The path of this file system for a real file or directory. */
+  /** Returns the path in this file system that corresponds to a real file or directory. */
   public Path view(Path path) {
     Class<?>[] types = {Path.class};
     return (Path) Proxy.newProxyInstance(getClass().getClassLoader(), types, new View(this, path));
   }
 
   /**
-   * Makes the next renames or deletions of a file fail, as a virus scanner that has it open does.
+   * Makes the next {@code attempts} renames or deletions of a file fail, as if a virus scanner had
+   * it open.
    */
   public void hold(Path file, int attempts) {
     provider.hold(real(file), attempts);
@@ -57,7 +58,7 @@ public final class WindowsFileSystem extends FileSystem {
     provider.deny(real(path));
   }
 
-  /** The real paths of the files that are open now. */
+  /** Returns the real paths of the files that are currently open. */
   public List<Path> openFiles() {
     return provider.openFiles();
   }
@@ -68,7 +69,7 @@ public final class WindowsFileSystem extends FileSystem {
         : path;
   }
 
-  /** Passes the calls of a {@link Path} to the real one, and wraps the paths that it returns. */
+  /** Delegates calls to the real {@link Path} and wraps the paths that it returns. */
   private record View(WindowsFileSystem system, Path path) implements InvocationHandler {
 
     @Override

@@ -57,7 +57,10 @@ final class WindowsProvider extends FileSystemProvider {
     return List.copyOf(channels.values());
   }
 
-  /** The real path, after completing the deletions whose files have been closed since. */
+  /**
+   * Completes pending deletions of files that have been closed, then checks access and returns the
+   * real path.
+   */
   private synchronized Path reachable(Path path) throws IOException {
     List<Path> open = openFiles();
     for (Path file : List.copyOf(deletePending)) {

@@ -1,10 +1,24 @@
 /**
- * Consensus as a pure function: {@code step(Input) -> Effects}. It uses no IO, threads, clock,
- * locks or logger, and only the randomness that the caller hands in.
+ * The Raft consensus algorithm as a deterministic state machine: {@code step(Input) -> Effects}.
  *
- * <p>Source: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended
- * version); Ongaro, Consensus: Bridging Theory and Practice. More in {@code
- * docs/internals/consensus.md}.
+ * <pre>
+ *   ticks, messages, proposals ──► Input ──► RaftCore.step ──► Effects ──► driver
+ *                                    ▲                                       │ persist, send, apply
+ *                                    └───────────── completions ◄────────────┘
+ * </pre>
+ *
+ * <p>The core performs no I/O and uses no threads, clocks, locks or loggers. Its only source of
+ * randomness is supplied by the caller. It returns the work to be done as effects, and a driver
+ * executes them and reports their completion as new inputs. The same inputs always produce the same
+ * effects, so any failure found in a simulation can be replayed.
+ *
+ * <p>To read the code, start with the types in {@code model}, then {@link
+ * dev.trimaran.raft.core.engine.RaftCore}, and then the packages {@code election} and {@code
+ * replication}. See also {@code docs/internals/consensus.md}.
+ *
+ * <p>Comments cite two sources. "Section" and "figure" refer to the Raft paper: Ongaro and
+ * Ousterhout, <cite>In Search of an Understandable Consensus Algorithm (Extended Version)</cite>.
+ * "Dissertation" refers to Ongaro, <cite>Consensus: Bridging Theory and Practice</cite>.
  */
 @NullMarked
 package dev.trimaran.raft.core;

@@ -23,42 +23,49 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node may take part, and whether a frame comes from the directory that its
- * sender is known by. Runs on the driver's loop, which passes every frame of a peer through here
- * first.
+ * Protects the group from nodes that have lost their data. Raft assumes that a node never forgets a
+ * vote or an acknowledgment, which is false if its data directory was deleted or restored from a
+ * backup. This class runs on the driver's event loop and sees every incoming frame first.
  *
- * <p>Each node records the directory of each peer. While the record is not durable it drops the
- * frames of that directory, and it always drops frames of any other. So it remembers the promises
- * of a peer together with the directory that keeps them.
+ * <p>Each data directory has a random storage ID, which is sent with every frame. A node durably
+ * records the storage ID of each peer. It drops the peer's frames until that record is durable, and
+ * always drops frames with a different ID.
  *
- * <p>A node with a new directory greets all voters, and sends nothing else until one of two rules
- * lets it take part. First rule: a majority of the <em>other</em> voters has recorded its
- * directory. Any two such majorities meet, so if this voter took part before, one of them knows its
- * old directory and refuses. Second rule: nobody has refused for an election timeout, and a
- * majority of all voters, this node included, is new. Then the group itself is new, because Raft
- * does not survive the loss of a majority of directories anyway. The second rule lets a group begin
- * without all its nodes. It is wrong in one case: one voter has reached nobody since the group
- * began, a second has lost its directory, and the network separates these two from all others.
+ * <p>A node with a new directory sends a handshake to all voters, and sends nothing else until one
+ * of two rules admits it:
  *
- * <p>A node that rejoins receives the log but does not vote. It accepts messages only from a leader
- * that knows of the loss and has named a barrier, until this node holds the barrier and learns, in
- * the same term, that it is committed. {@link dev.trimaran.raft.core.replication.Rejoin} explains
- * why that is safe. The node sends greetings until all others know its directory, even when it
- * takes part already and after restarts, since a peer may have been down. A peer refuses whatever
- * arrives before the greeting; such a refusal means nothing.
+ * <ol>
+ *   <li>A majority of the <em>other</em> voters has recorded its storage ID. Any two such
+ *       majorities overlap, so if this voter has participated before, at least one of them knows
+ *       its old ID and rejects it.
+ *   <li>No voter has rejected it for an election timeout, and a majority of all voters, including
+ *       this node, is new. The group itself is then assumed to be new, because Raft cannot survive
+ *       the loss of a majority of directories anyway. This rule lets a group start before all its
+ *       nodes are up. It is wrong in one case: one voter has never reached another node, a second
+ *       voter has lost its directory, and a network partition separates these two from the rest.
+ * </ol>
  *
- * <p>A member that starts first asks the others whether it still has everything that it promised
- * them. If not, its directory is an older copy, and it continues as a node that rejoins.
+ * <p>A rejoining node receives the log but does not vote. It accepts messages only from a leader
+ * that knows about the data loss and has assigned a barrier. This lasts until the node has stored
+ * the barrier and learns, in the same term, that it is committed. {@link
+ * dev.trimaran.raft.core.replication.Rejoin} explains why that is safe. Because a peer may be down,
+ * the node repeats its handshake until all peers know its new storage ID, even after it has been
+ * readmitted or restarted. It ignores rejections in the meantime, since a peer rejects all frames
+ * that arrive before the handshake.
+ *
+ * <p>At startup, an existing member asks its peers whether they have seen votes or acknowledgments
+ * from it that its disk does not contain. If they have, its directory is an older copy, and it
+ * continues as a rejoining node.
  */
 final class Admission {
 
-  /** Ticks between greetings. */
+  /** The number of ticks between handshake attempts. */
   private static final int GREETING_TICKS = 5;
 
-  /** The leader that has registered this node, and the barrier that it named. */
+  /** The leader that accepted this node's rejoin request, and the barrier that it assigned. */
   private record Registered(NodeId leader, long term, long barrier) {}
 
-  /** The services of the node that admission uses. */
+  /** The node services that this class uses. */
   record Context(
       Network network, FrameCodec codec, Randomness randomness, Consumer<IOException> stop) {}
 
@@ -89,7 +96,9 @@ final class Admission {
   private int ticks;
 
   /**
-   * @param log the state that the node found on its disk
+   * Creates the admission state for a starting node.
+   *
+   * @param log the Raft state recovered from disk
    */
   Admission(RaftNodeConfig config, MemberRecord found, View log, MemberFile file, Context context) {
     this.self = config.self();
@@ -111,7 +120,9 @@ final class Admission {
         checks ? new OlderCopyCheck(others, context.randomness().nextLong(), log, patience) : null;
   }
 
-  /** Makes the member state durable, then greets the others and runs {@code then}; called once. */
+  /**
+   * Makes the member state durable, sends the first handshakes and runs {@code then}. Called once.
+   */
   void start(Runnable then) {
     file.save(
         content,
@@ -123,26 +134,33 @@ final class Admission {
   }
 
   /**
-   * Whether a crash may still take the number of this directory. The others must not learn of it so
-   * long: they would refuse the number that the next start draws.
+   * Returns whether this directory's storage ID is not yet durable. Peers must not learn the ID
+   * until it is, because after a crash the node would generate a different ID, which they would
+   * reject.
    */
   boolean isUnborn() {
     return memberState == MemberState.NEWBORN && !hasStarted;
   }
 
   /**
-   * Whether this node counts ticks of the protocol. Without ticks it does not stand for election.
+   * Returns whether this node participates in Raft. If it does not, its core receives no ticks and
+   * never starts an election.
    */
   boolean takesPart() {
     return memberState.takesPart() && olderCopyCheck == null;
   }
 
-  /** Why the group can never elect a leader again, and what to do; null when it can. */
+  /**
+   * Returns an explanation and a remedy if the group has permanently lost its quorum, otherwise
+   * null.
+   */
   @Nullable String quorumLoss() {
     return quorumLoss.why();
   }
 
-  /** Retries a record that found no room on the disk; called regularly. */
+  /**
+   * Retries a write of the member file that failed because the disk was full. Called periodically.
+   */
   void checkSpace() {
     file.checkSpace();
   }
@@ -169,7 +187,7 @@ final class Admission {
     }
   }
 
-  /** Whether to accept a frame of this directory; records a new directory. */
+  /** Returns whether to accept a frame with this storage ID, and records the ID if it is new. */
   boolean admits(NodeId from, long storage, Frame frame) {
     Long known = content.known().get(from);
     boolean replaces = frame instanceof Frame.Greeting greeting && greeting.rejoining();
@@ -182,8 +200,8 @@ final class Admission {
     }
     Long now = durable.get(from);
     if (known != storage && olderCopyCheck != null && !(frame instanceof Frame.Greeting)) {
-      // In an older copy the record of the other directories is old too, so it must not refuse a
-      // peer.
+      // If this directory is an older copy, its record of the peers is outdated too, so do not
+      // reject the peer yet.
       return frame instanceof Frame.StartCheckReply answer && answer.more();
     }
     if (known != storage) {
@@ -196,7 +214,7 @@ final class Admission {
     return now != null;
   }
 
-  /** The record of a peer's directory is durable. */
+  /** Continues after a peer's storage ID has been durably recorded. */
   private void recorded(NodeId from, long storage, Frame frame) {
     if (content.known().getOrDefault(from, 0L) == storage) {
       durable.put(from, storage);
@@ -206,7 +224,7 @@ final class Admission {
     }
   }
 
-  /** Handles the greeting of a peer that may not take part yet. */
+  /** Handles the handshake of a new or rejoining peer. */
   void greeted(NodeId from, Frame.Greeting greeting) {
     if (!greeting.rejoining() && others.contains(from)) {
       newborns.add(from);
@@ -218,11 +236,11 @@ final class Admission {
     welcome(from, durable.getOrDefault(from, 0L), false);
   }
 
-  /** Handles the answer to a greeting. */
+  /** Handles a peer's response to this node's handshake. */
   void welcomed(NodeId from, Frame.Welcome welcome) {
     boolean mine = welcome.directory() == content.storage() && others.contains(from);
     if (!mine) {
-      return; // the answer is for an earlier directory
+      return; // the response is for an earlier storage ID
     }
     if (welcome.refused() && olderCopyCheck != null) {
       logger.warn(
@@ -232,7 +250,7 @@ final class Admission {
       return;
     }
     if (welcome.refused() && rejoinsInThisLife) {
-      return; // the peer has not received the greeting yet; the next one will reach it
+      return; // the peer has not received the handshake yet, and it will be repeated
     }
     if (welcome.refused()) {
       context.stop().accept(new LostDirectoryException(self, from));
@@ -245,14 +263,17 @@ final class Admission {
     promoteNewborn();
   }
 
-  /** Answers a peer that has started, and reports the end of its log. */
+  /**
+   * Responds to the startup check of a peer, reporting whether the peer has lost any of its
+   * promises.
+   */
   void startCheck(NodeId from, Frame.StartCheck found) {
     Frame.StartCheckReply answer =
         new Frame.StartCheckReply(found.start(), promises.exceed(from, found));
     context.network().send(from, context.codec().encode(answer));
   }
 
-  /** Handles the answer of a peer to the check that this node makes at its start. */
+  /** Handles a peer's response to this node's startup check. */
   void startCheckReply(NodeId from, Frame.StartCheckReply answer) {
     OlderCopyCheck check = olderCopyCheck;
     Boolean more = check == null ? null : check.answered(from, answer);
@@ -271,12 +292,12 @@ final class Admission {
     }
   }
 
-  /** Continues as a node that lost its directory, but keeps its log. */
+  /** Switches to rejoining under a new storage ID, but keeps the log. */
   private void rejoin() {
     olderCopyCheck = null;
     rejoinsInThisLife = true;
     memberState = MemberState.REJOINING;
-    renamed = false; // accept nothing before the new number is durable
+    renamed = false; // accept nothing until the new storage ID is durable
     vouching.clear();
     durable.clear(); // the others may have new directories by now
     long storage = context.randomness().nextLong() | 1;
@@ -290,7 +311,7 @@ final class Admission {
         });
   }
 
-  /** Whether the core may receive this message. */
+  /** Returns whether a message may be passed to the core. */
   boolean passes(NodeId from, Message message) {
     quorumLoss.heard(from, message);
     promises.heard(from, message);
@@ -327,7 +348,7 @@ final class Admission {
     return leads && isRegistered;
   }
 
-  /** Called after each poll: a node that rejoins checks whether it holds its barrier. */
+  /** Readmits a rejoining node once its barrier is committed locally. Called after each poll. */
   void observe(View view) {
     leaderKnown = view.leader() != null;
     Registered leader = registered;

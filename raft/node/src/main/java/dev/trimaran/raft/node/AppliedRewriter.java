@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
-/** Rewrites only segments whose entries are all applied. */
+/** A log rewriter that is restricted to segments whose entries have all been applied. */
 final class AppliedRewriter implements LogRewriter {
 
   private final SegmentRewriter segments;

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies committed entries, completes the proposals and reads that wait for them, and captures
- * snapshots. It has its own loop, so that a slow machine never delays heartbeats. A node without
- * peers sends no heartbeats, and applies on the driver's loop.
+ * snapshots. It has its own event loop, so that a slow state machine never delays heartbeats. A
+ * node without peers sends no heartbeats, so it applies entries on the driver's loop instead.
  */
 final class Applier implements Poller {
 
   /** Work for the applier. */
   sealed interface Work {}
 
-  /** Committed entries, consecutive. */
+  /** Consecutive committed entries to apply. */
   record Apply(List<Entry> entries) implements Work {}
 
   /** Reads that may be served once {@code index} is applied. */
@@ -39,19 +39,19 @@ final class Applier implements Poller {
     }
   }
 
-  /** The snapshot at {@code path} replaces the machine. */
+  /** A request to restore the state machine from the snapshot at {@code path}. */
   record Restore(SnapshotMeta meta, String path) implements Work {}
 
-  /** Called on the loop that applies. */
+  /** Callbacks that run on whichever event loop is applying entries. */
   interface Listener {
 
-    /** A snapshot replaced the machine. */
+    /** Called after the state machine has been restored from a snapshot. */
     void restored(SnapshotMeta meta);
 
-    /** A snapshot is due, and must be written. */
+    /** Called with a captured snapshot that must be written to disk. */
     void captured(ReplicatedState.Capture capture);
 
-    /** A stored snapshot cannot be read. */
+    /** Called when a stored snapshot cannot be read. */
     void failed(IOException cause);
   }
 
@@ -66,12 +66,12 @@ final class Applier implements Poller {
   private final Listener listener;
   private final Inbox<Work> inbox = new Inbox<>(Integer.MAX_VALUE);
 
-  /** The loop that applies holds it: the applier's or the driver's. */
+  /** Held by the event loop that is applying entries, either the applier's or the driver's. */
   private final ReentrantLock working = new ReentrantLock();
 
   /**
-   * Whether the applier's loop may have found the lock taken by the driver's; only the applier's
-   * loop writes it.
+   * Whether the applier's loop may have failed to acquire the lock and needs to be woken. Written
+   * only by the applier's loop.
    */
   private volatile boolean turnedAway;
 
@@ -83,12 +83,12 @@ final class Applier implements Poller {
   private boolean writingSnapshot;
 
   /**
-   * Calls that asked for a snapshot. The first {@code capturedCalls} of them wait for the one being
-   * written.
+   * Pending snapshot requests. The first {@code capturedCalls} of them are waiting for the snapshot
+   * that is being written.
    */
   private final Queue<CompletableFuture<Long>> snapshotCalls = new ConcurrentLinkedQueue<>();
 
-  /** A durable snapshot that must replace the machine, but could not be opened yet. */
+  /** A durable snapshot that must be restored but could not be opened yet. */
   private @Nullable Restore postponed;
 
   private int capturedCalls;
@@ -98,8 +98,8 @@ final class Applier implements Poller {
   private volatile long appliedTerm;
 
   /**
-   * As {@code applied}, but a restored snapshot does not change it: the core learns of that as an
-   * install.
+   * Like {@code applied}, but not advanced by a snapshot restore, which is reported to the core
+   * separately.
    */
   private volatile long appliedFromLog;
 
@@ -118,24 +118,28 @@ final class Applier implements Poller {
     return inbox;
   }
 
-  /** Index up to which the machine has applied; any thread. */
+  /** Returns the applied index. Thread-safe. */
   long applied() {
     return applied;
   }
 
-  /** Term of the last entry that was applied since the start, 0 before; any thread. */
+  /**
+   * Returns the term of the last entry applied since startup, or 0 if there is none. Thread-safe.
+   */
   long appliedTerm() {
     return appliedTerm;
   }
 
-  /** Index up to which entries of the log were applied, for the core; any thread. */
+  /**
+   * Returns the index of the last entry applied from the log, as reported to the core. Thread-safe.
+   */
   long appliedFromLog() {
     return appliedFromLog;
   }
 
   /**
-   * Fails reads that have waited too long, for example because the disk is full, and retries a
-   * snapshot that could not be opened; any thread.
+   * Fails reads that have timed out, for example because the disk is full, and retries a snapshot
+   * that could not be opened. Thread-safe.
    */
   void checkReads() {
     inbox.execute(() -> {
@@ -147,13 +151,16 @@ final class Applier implements Poller {
     });
   }
 
-  /** Completes a call with the index of a snapshot that is captured from now on; any thread. */
+  /** Requests a new snapshot and completes the future with its index. Thread-safe. */
   void takeSnapshot(CompletableFuture<Long> call) {
     snapshotCalls.add(call);
     inbox.execute(this::captureWhenDue);
   }
 
-  /** The captured snapshot is durable, up to {@code index}; the next may be captured. */
+  /**
+   * Records that the snapshot at {@code index} is durable, which allows the next one to be
+   * captured.
+   */
   void snapshotWritten(long index) {
     inbox.execute(() -> {
       writingSnapshot = false;
@@ -162,7 +169,10 @@ final class Applier implements Poller {
     });
   }
 
-  /** The disk had no room for the snapshot. The next is due after as many entries as any other. */
+  /**
+   * Records that a snapshot failed because the disk is full. The next snapshot is due after the
+   * usual interval.
+   */
   void snapshotRefused() {
     inbox.execute(() -> {
       writingSnapshot = false;
@@ -182,16 +192,16 @@ final class Applier implements Poller {
   private void endCaptured(Consumer<CompletableFuture<Long>> end) {
     for (; capturedCalls > 0; capturedCalls--) {
       CompletableFuture<Long> call = snapshotCalls.poll();
-      if (call != null) { // else a stop has failed it already
+      if (call != null) { // null if shutdown has already failed it
         end.accept(call);
       }
     }
   }
 
   /**
-   * Runs on the applier's own loop. It never waits while the driver's loop applies: callbacks run
-   * there, and one that stops the node waits until this loop has ended. The driver's loop wakes
-   * this one when it is done.
+   * Runs on the applier's own loop. It must not block while the driver's loop is applying entries,
+   * because a callback there may stop the node and wait for this loop to exit. Instead, the
+   * driver's loop wakes this loop when it has finished.
    */
   @Override
   public long poll(long nowNanos) {
@@ -208,8 +218,8 @@ final class Applier implements Poller {
   }
 
   /**
-   * Applies entries on the driver's loop, after all work that waits. If the applier's loop is at
-   * work, it gets the entries instead: neither loop waits for the other.
+   * Applies entries on the driver's loop, after any queued work. If the applier's loop is busy, the
+   * entries are queued for it instead, so that neither loop blocks.
    */
   void applyNow(List<Entry> entries) {
     if (!working.tryLock()) {
@@ -227,7 +237,7 @@ final class Applier implements Poller {
     }
   }
 
-  /** Fails all calls that still wait; called when the loop has stopped. */
+  /** Fails all pending calls. Called after the loop has stopped. */
   void stop(String why) {
     for (var call = snapshotCalls.poll(); call != null; call = snapshotCalls.poll()) {
       call.completeExceptionally(new RaftException(RaftException.Reason.STOPPED, why));
@@ -286,7 +296,7 @@ final class Applier implements Poller {
     }
     capturedCalls = calls;
     if (machine.index() == 0) {
-      completeCaptured(0); // an empty machine needs no snapshot
+      completeCaptured(0); // an empty state machine needs no snapshot
       return;
     }
     writingSnapshot = true;
@@ -296,8 +306,9 @@ final class Applier implements Poller {
   }
 
   /**
-   * A large snapshot waits until the log has grown by its size, so that snapshots never cost more
-   * than the log itself, however large the state.
+   * Returns whether a snapshot is due. After a large snapshot, the log must grow by that snapshot's
+   * size first. This keeps the cost of snapshots below the cost of the log, however large the state
+   * is.
    */
   private boolean isDue() {
     boolean due =

@@ -7,14 +7,17 @@ import dev.trimaran.raft.core.role.PreCandidate;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
-/** The candidate's side of an election (section 5.2; dissertation 9.6 for the pre-vote). */
+/**
+ * The candidate's side of an election (Raft paper, section 5.2), including the pre-vote
+ * (dissertation, section 9.6).
+ */
 public final class Campaign {
 
   private Campaign() {}
 
   /**
-   * Stands for election after a timeout without a leader. A node that has no vote, or is installing
-   * a snapshot, waits for another timeout.
+   * Starts a pre-vote after an election timeout. A node that is not a voter, or that is installing
+   * a snapshot, waits for another timeout instead.
    */
   public static void stand(CoreState state) {
     if (!mayStand(state)) {
@@ -31,7 +34,8 @@ public final class Campaign {
   }
 
   /**
-   * Stands for election because the leader asked for it: without a pre-vote (dissertation 3.10).
+   * Starts an election at the leader's request. The pre-vote is skipped, because the other nodes
+   * still hear from the leader and would reject it (dissertation, section 3.10).
    */
   public static void standForTransfer(CoreState state) {
     if (mayStand(state)) {
@@ -41,7 +45,8 @@ public final class Campaign {
 
   static void standForReal(CoreState state, boolean transfer) {
     Transitions.toCandidate(state);
-    // This node's own vote must be durable before it counts, and before the others are asked.
+    // The node's vote for itself must be durable before it is counted or other votes are requested.
+    // Otherwise the node could crash, restart and vote again in the same term.
     var own = new Message.VoteResponse(state.term(), false, true);
     state.sendDurable(state.self(), own);
     request(state, state.term(), false, transfer);

@@ -10,7 +10,11 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.PendingTransfer;
 import org.jspecify.annotations.Nullable;
 
-/** The leader's side of a leadership transfer (dissertation 3.10). */
+/**
+ * The leader's side of a leadership transfer (dissertation, section 3.10). The leader stops
+ * accepting proposals, brings the target's log up to date, and then asks the target to start an
+ * election.
+ */
 public final class LeadershipTransfer {
 
   private LeadershipTransfer() {}
@@ -36,7 +40,7 @@ public final class LeadershipTransfer {
     return votes ? null : Refusal.TRANSFER_FAILED;
   }
 
-  /** Called at the end of each step: asks a target that has caught up to stand for election. */
+  /** Sends TimeoutNow once the target has caught up. Called at the end of each step. */
   public static void flush(CoreState state) {
     PendingTransfer transfer = state.transfer();
     Leader leader = state.leading();

@@ -11,7 +11,7 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.PendingTransfer;
 import dev.trimaran.raft.core.state.Transitions;
 
-/** Counts ticks for the election timeout, for check-quorum, and for the limit of a transfer. */
+/** Counts ticks for the election timeout, check-quorum and the leadership transfer timeout. */
 public final class Timeouts {
 
   private Timeouts() {}
@@ -35,7 +35,10 @@ public final class Timeouts {
     }
   }
 
-  /** Steps down when no quorum has answered within an election timeout (section 6.2). */
+  /**
+   * Steps down if no quorum has responded within an election timeout. A partitioned leader cannot
+   * commit anything, and would otherwise keep its clients waiting (dissertation, section 6.2).
+   */
   private static void checkQuorum(CoreState state, Leader leader) {
     if (!leader.tickQuorum(state.limits().electionTicks())) {
       return;
@@ -54,7 +57,8 @@ public final class Timeouts {
   }
 
   /**
-   * The transport lost a peer. This is only a hint: it makes an election sooner, never less safe.
+   * Handles a lost connection to a peer. This is only a hint: it can trigger an election sooner,
+   * but safety does not depend on it.
    */
   public static void unreachable(CoreState state, NodeId peer) {
     switch (state.role()) {

@@ -11,14 +11,15 @@ import dev.trimaran.raft.core.role.PreCandidate;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
-/** Gives votes (sections 5.2 and 5.4.1), and counts them. */
+/** Grants and counts votes (Raft paper, sections 5.2 and 5.4.1). */
 public final class Votes {
 
   private Votes() {}
 
   /**
-   * Whether to ignore a request, its term included. This node hears a leader, so it is the
-   * candidate that is cut off (dissertation 4.2.3).
+   * Returns whether to ignore a vote request, including its higher term. If this node is in contact
+   * with a leader, the candidate is the one that is partitioned, and it must not disrupt the group
+   * (dissertation, section 4.2.3).
    */
   public static boolean ignores(CoreState state, Message.VoteRequest request) {
     if (request.transfer() || request.term() <= state.term()) {
@@ -26,12 +27,16 @@ public final class Votes {
     }
     return switch (state.role()) {
       case Follower follower -> follower.isLed(state.limits().electionTicks());
-      case Leader _ -> true; // check-quorum makes it step down if no quorum hears it
+      case Leader _ -> true; // check-quorum deposes a leader that has lost its quorum
       case PreCandidate _, Candidate _ -> false;
     };
   }
 
-  /** Answers a request of the current term, or a pre-vote for a later one. */
+  /**
+   * Responds to a vote or pre-vote request. A node grants at most one vote per term, and only to a
+   * candidate whose log is at least as up to date as its own. A pre-vote changes no state, so its
+   * response does not wait for the disk.
+   */
   public static void requested(CoreState state, NodeId from, Message.VoteRequest request) {
     if (request.pre()) {
       boolean granted = request.term() > state.term() && isUpToDate(state, request);
@@ -57,7 +62,7 @@ public final class Votes {
         || state.log().isUpToDate(request.lastIndex(), request.lastTerm());
   }
 
-  /** Counts a vote; returns whether this node has won the election and must lead. */
+  /** Counts a vote and returns whether this node has won the election. */
   public static boolean answered(CoreState state, NodeId from, Message.VoteResponse vote) {
     switch (state.role()) {
       case PreCandidate pre -> {

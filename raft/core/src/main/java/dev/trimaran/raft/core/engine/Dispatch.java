@@ -21,8 +21,8 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
 /**
- * Handles messages: first the rule of terms (figure 2, all servers), then one line for each
- * message.
+ * Routes each message to its handler. A message with a higher term first makes this node a follower
+ * in that term (Raft paper, figure 2, "Rules for Servers").
  */
 final class Dispatch {
 
@@ -50,15 +50,18 @@ final class Dispatch {
       case Message.ReadIndexResponse m -> FollowerReads.answered(state, m);
       case Message.RejoinRequest _ -> Rejoin.asked(state, from);
       case Message.RejoinResponse _ -> {
-        // the driver handles it: it holds the node back until the barrier is committed
+        // Handled by the driver, which holds the node back until the barrier is committed.
       }
       case Message.AppendResponse _, Message.SnapshotResponse _, Message.TimeoutNow _ -> {
-        // belongs to an earlier term, so it means nothing in this one
+        // The message is from an earlier term, so it is ignored.
       }
     }
   }
 
-  /** Whether the message names a term that nobody has entered, as a pre-vote does. */
+  /**
+   * Returns whether the message is a pre-vote request or a granted pre-vote. These carry a future
+   * term, which the receiver must not adopt.
+   */
   private static boolean isPreVote(Message message) {
     return (message instanceof Message.VoteRequest request && request.pre())
         || (message instanceof Message.VoteResponse vote && vote.pre() && vote.granted());
@@ -100,7 +103,10 @@ final class Dispatch {
     }
   }
 
-  /** A message came from the one leader of this term. */
+  /**
+   * Handles a message from the leader of the current term: follows it and resets the election
+   * timer.
+   */
   private static void hearLeader(CoreState state, NodeId from) {
     switch (state.role()) {
       case Follower follower when from.equals(follower.leader()) ->

@@ -31,9 +31,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The production core. A step has two halves. First the input changes the state. Then the core
- * emits, once, whatever the new state allows: requests to the followers, one write, and the newly
- * committed entries.
+ * The production implementation of {@link Consensus}. A step first applies the input to the state.
+ * It then emits all effects that the new state calls for: requests to followers, at most one disk
+ * write, and the newly committed entries.
  */
 public final class RaftCore implements Consensus {
 
@@ -52,8 +52,7 @@ public final class RaftCore implements Consensus {
   }
 
   /**
-   * As the other constructor, but with bugs switched on. Tests use it to prove that they find the
-   * bugs.
+   * Creates a core with planted bugs enabled. Tests use this to prove that they detect those bugs.
    */
   public RaftCore(
       NodeId self,
@@ -122,7 +121,7 @@ public final class RaftCore implements Consensus {
 
   private void apply() {
     if (state.incomingSnapshot().isInstalling()) {
-      return; // Apply never overlaps an install
+      return; // no entries are applied while a snapshot is being installed
     }
     List<Entry> committed = state.log().takeCommitted();
     if (!committed.isEmpty()) {

@@ -1,5 +1,5 @@
 /**
- * The production core. Each input is one step, and a step has two halves.
+ * The production implementation of Raft. Each input is processed in one step, which has two phases.
  *
  * <pre>
  *   Input ──► Dispatch ──► handlers: Votes, AppendHandler, Replication, LeaderReads, ...
@@ -8,16 +8,17 @@
  *             flush ───────► requests to followers, one write, committed entries ──► List of Effect
  * </pre>
  *
- * <p>Handlers only change the state. {@code flush} then compares the state with what was sent and
- * written before, and emits the difference. So ten proposals in one input make one write and one
- * request to each follower, and no handler needs to know who else has changed the log.
+ * <p>First, a handler updates the state. Then {@code flush} compares the state with what has
+ * already been sent and written, and emits effects for the difference. Ten proposals in one input
+ * therefore produce one disk write and one request per follower, and no handler needs to know what
+ * other handlers did to the log.
  *
- * <p>A message to the node itself is handled within the same step: a candidate counts its own vote
- * with the code that counts the others. Messages that depend on a write wait in the state until the
- * driver reports the write as durable.
+ * <p>A message that a node sends to itself is handled within the same step, so a candidate counts
+ * its own vote with the same code as any other vote. A message that depends on a disk write is held
+ * back until the driver reports that the write is durable.
  *
- * <p>After every input the core checks its invariants; a violation stops the node before it can
- * spread. More in {@code docs/internals/consensus.md}.
+ * <p>The core checks its invariants after every input. A violation stops the node before the error
+ * can spread to other nodes. See {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.engine;

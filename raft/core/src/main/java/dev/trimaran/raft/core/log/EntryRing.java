@@ -6,8 +6,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Consecutive entries in memory. Appending, indexing and dropping at either end take O(1). Slices
- * copy the references, never the data: other threads still read them when the ring has changed.
+ * A ring buffer of consecutive log entries. Appending, indexing and removing at either end take
+ * O(1) per entry. A slice copies the entry references but not the data, so other threads can keep
+ * reading it after the ring has changed.
  */
 final class EntryRing {
 
@@ -26,7 +27,7 @@ final class EntryRing {
     return first;
   }
 
-  /** Index of the last entry, {@code firstIndex - 1} when empty. */
+  /** Returns the index of the last entry, or {@code firstIndex - 1} if the ring is empty. */
   long lastIndex() {
     return first + size - 1;
   }
@@ -47,7 +48,7 @@ final class EntryRing {
     size++;
   }
 
-  /** Drops the entries from {@code index} on. */
+  /** Removes the entry at {@code index} and all later entries. */
   void truncateFrom(long index) {
     lastSlice = List.of();
     while (size > 0 && lastIndex() >= index) {
@@ -73,7 +74,7 @@ final class EntryRing {
     first = firstIndex;
   }
 
-  /** Entries from {@code from} to {@code to}, both included. The list never changes. */
+  /** Returns an immutable list of the entries from {@code from} to {@code to}, inclusive. */
   List<Entry> slice(long from, long to) {
     if (from > to) {
       return List.of();

@@ -4,13 +4,13 @@ import dev.trimaran.base.Checks;
 import java.util.ArrayDeque;
 
 /**
- * Writes that the disk has not yet made durable, by their sequence. When the log is cut, the writes
- * under way stop counting for the indexes that were cut: another entry may be written at the same
- * index, and only that later write makes it durable (ABA).
+ * Disk writes that are not yet durable, identified by sequence number. When the log is truncated,
+ * pending writes no longer count for the removed indexes. A different entry may be written at the
+ * same index, and only that later write makes it durable (the ABA problem).
  */
 final class PendingWrites {
 
-  /** One write: when it is durable, so is the log up to {@code lastIndex}. */
+  /** A pending write. Once it completes, the log is durable up to {@code lastIndex}. */
   private static final class Write {
     final long sequence;
     long lastIndex;
@@ -29,7 +29,10 @@ final class PendingWrites {
     outstanding.addLast(new Write(sequence, lastIndex));
   }
 
-  /** Returns the index up to which these writes made the log durable, or 0. */
+  /**
+   * Removes all writes up to {@code sequence} and returns the highest index that they made durable,
+   * or 0 if there were none.
+   */
   long completed(long sequence) {
     long index = 0;
     while (!outstanding.isEmpty() && outstanding.getFirst().sequence <= sequence) {

@@ -9,15 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log and its pointers. Always {@code firstIndex - 1 <= snapshot <= applied <= committed <=
- * durable <= last}.
+ * The in-memory log and its indexes. Invariant: {@code firstIndex - 1 <= snapshot <= applied <=
+ * committed <= durable <= last}.
  *
- * <p>{@code known} is the commit index of the protocol. The log exposes only the part of it that is
- * durable here, as {@code committed}.
+ * <p>The field {@code known} is the commit index of the Raft paper. It can be ahead of this node's
+ * disk, because a quorum may not include this node. {@code committed} is the part of it that is
+ * also durable locally, and only that part is applied.
  */
 public final class RaftLog {
 
-  /** Term of an entry that this log does not have. */
+  /** The term reported for an index that is not in this log. */
   public static final long UNKNOWN_TERM = -1;
 
   private final EntryRing entries;
@@ -28,9 +29,16 @@ public final class RaftLog {
   private long snapshotTerm;
   private @Nullable SnapshotMeta snapshot;
   private long applied;
+
+  /** The last index handed to the state machine: {@code applied <= applying}. */
   private long applying;
+
+  /** The highest index known to be committed, whether or not it is durable locally. */
   private long known;
+
   private long durable;
+
+  /** The last index included in a disk write: {@code durable <= issued <= last}. */
   private long issued;
 
   public RaftLog(Restored restored) {
@@ -44,7 +52,7 @@ public final class RaftLog {
     Checks.that(first <= snapshotIndex + 1, "the stored log has a gap", first, snapshotIndex);
     if (!continues(stored, first)) {
       Checks.that(!isKept(), "a log that is never compacted contains the entries of its snapshot");
-      stored = List.of(); // a crash interrupted an install: the snapshot replaces the log
+      stored = List.of(); // a crash interrupted an installation; the snapshot replaces the log
       first = snapshotIndex + 1;
     }
     entries = new EntryRing(first);
@@ -72,7 +80,10 @@ public final class RaftLog {
     return entries.firstIndex();
   }
 
-  /** Whether the disk keeps the whole log, from entry 1 on, and not only the entries in memory. */
+  /**
+   * Returns whether the disk keeps the entire log from index 1, including entries no longer in
+   * memory.
+   */
   public boolean isKept() {
     return retention == Retention.KEEP;
   }
@@ -97,17 +108,19 @@ public final class RaftLog {
     return applied;
   }
 
-  /** Whether the state machine has yet to apply entries that it received. */
+  /** Returns whether the state machine has received entries that it has not yet applied. */
   public boolean isApplying() {
     return applying > applied;
   }
 
-  /** The commit index that other parts see: never beyond what is durable here. */
+  /** Returns the highest index that is both committed and durable on this node. */
   public long committed() {
     return Math.min(known, durable);
   }
 
-  /** The commit index of the quorum, durable here or not. */
+  /**
+   * Returns the highest index known to be committed, even if it is not yet durable on this node.
+   */
   public long knownCommit() {
     return known;
   }
@@ -116,7 +129,7 @@ public final class RaftLog {
     return durable;
   }
 
-  /** The term at {@code index}, or {@link #UNKNOWN_TERM}. */
+  /** Returns the term of the entry at {@code index}, or {@link #UNKNOWN_TERM}. */
   public long termAt(long index) {
     if (entries.contains(index)) {
       return entries.get(index).term();
@@ -135,8 +148,9 @@ public final class RaftLog {
   }
 
   /**
-   * Whether a candidate's log is at least as new as this one: compares the last terms, then the
-   * last indexes (section 5.4.1).
+   * Returns whether a candidate's log is at least as up to date as this log. The last terms are
+   * compared first, then the last indexes. Every committed entry is on a majority, so a candidate
+   * that passes this check on a majority has all committed entries (Raft paper, section 5.4.1).
    */
   public boolean isUpToDate(long candidateLastIndex, long candidateLastTerm) {
     long ownTerm = lastTerm();
@@ -145,8 +159,9 @@ public final class RaftLog {
   }
 
   /**
-   * The largest index up to {@code index} whose term is not above {@code term}. It never lies below
-   * the committed entries, which always match.
+   * Returns the largest index up to {@code index} whose term is at most {@code term}. A follower
+   * sends this as a hint, so that the leader can skip a whole range of conflicting entries. The
+   * search stops at the commit index, because committed entries always match.
    */
   public long lastPossibleMatch(long index, long term) {
     long candidate = Math.min(index, lastIndex());
@@ -157,7 +172,8 @@ public final class RaftLog {
   }
 
   /**
-   * The same on the leader's side: the last index where its log may agree with a follower's hint.
+   * Returns the last index at which the leader's log may match a follower's log, given the
+   * follower's hint.
    */
   public long lastPossibleMatchFor(long hintIndex, long hintTerm) {
     long candidate = Math.min(hintIndex, lastIndex());
@@ -180,7 +196,10 @@ public final class RaftLog {
     entries.append(entry);
   }
 
-  /** Cuts the log back to before {@code index}; a committed entry is never cut. */
+  /**
+   * Removes the entry at {@code index} and all later entries. Committed entries must never be
+   * removed.
+   */
   public void truncateFrom(long index) {
     Checks.that(index > known, "a committed entry is never truncated", index, known);
     entries.truncateFrom(index);
@@ -190,8 +209,8 @@ public final class RaftLog {
   }
 
   /**
-   * Entries from {@code from} on, within both limits; but at least one, however large, if there is
-   * any.
+   * Returns a batch of entries that starts at {@code from} and stays within both limits. The first
+   * entry is included even if it alone exceeds {@code maxBytes}.
    */
   public List<Entry> batch(long from, int maxEntries, int maxBytes) {
     long to = from - 1;
@@ -211,7 +230,10 @@ public final class RaftLog {
     return issued < lastIndex();
   }
 
-  /** Takes the entries appended since the last write; the write {@code sequence} will have them. */
+  /**
+   * Returns the entries appended since the last disk write and assigns them to write {@code
+   * sequence}.
+   */
   public List<Entry> issue(long sequence) {
     List<Entry> batch = entries.slice(issued + 1, lastIndex());
     issued = lastIndex();
@@ -219,19 +241,20 @@ public final class RaftLog {
     return batch;
   }
 
-  /** All writes up to {@code sequence} are durable. */
+  /** Records that all writes up to {@code sequence} are durable. */
   public void persisted(long sequence) {
     durable = Math.max(durable, writes.completed(sequence));
   }
 
-  /** A quorum holds the log up to {@code index}. */
+  /** Records that a quorum has stored the log up to {@code index}. */
   public void commitTo(long index) {
     Checks.that(index <= lastIndex(), "commit is within the log", index, lastIndex());
     known = Math.max(known, index);
   }
 
   /**
-   * Takes the committed entries that the state machine has not received yet; it receives each once.
+   * Returns the committed entries that have not yet been handed to the state machine. Each entry is
+   * returned only once.
    */
   public List<Entry> takeCommitted() {
     long to = committed();
@@ -250,8 +273,9 @@ public final class RaftLog {
   }
 
   /**
-   * Drops entries from memory after a local snapshot: those before {@code retainFrom}, and more
-   * when the rest exceeds {@code retainedBytes}. Entries after the snapshot always stay.
+   * Removes entries from memory after a local snapshot. Entries before {@code retainFrom} are
+   * removed, and so are further entries if the retained ones would exceed {@code retainedBytes}.
+   * Entries after the snapshot are always kept.
    */
   public void compact(SnapshotMeta meta, long retainFrom, long retainedBytes) {
     Checks.that(
@@ -272,7 +296,7 @@ public final class RaftLog {
     entries.dropBefore(first);
   }
 
-  /** Starts the log anew after an installed snapshot (figure 13). */
+  /** Discards the entire log after a snapshot has been installed (Raft paper, figure 13). */
   public void reset(SnapshotMeta meta) {
     Checks.that(!isKept(), "a log that is never compacted is never reset");
     Checks.that(
@@ -293,7 +317,7 @@ public final class RaftLog {
     issued = snapshotIndex;
   }
 
-  /** Checks the order of the pointers; called after every input. */
+  /** Checks the order of the indexes. Called after every input. */
   public void check() {
     Checks.that(
         firstIndex() - 1 <= snapshotIndex, "first <= snapshot", firstIndex(), snapshotIndex);

@@ -1,5 +1,15 @@
 /**
- * The log in memory and its pointers: {@code snapshot <= applied <= committed <= durable <= last}.
+ * The in-memory log and its indexes.
+ *
+ * <pre>
+ *   1 ........ snapshot ........ applied ........ committed ........ durable ........ last
+ *   └ in a snapshot ┘└─ applied ────┘└─ safe to apply ─┘└─ on this disk ─┘└─ being written ─┘
+ * </pre>
+ *
+ * <p>The indexes always satisfy {@code snapshot <= applied <= committed <= durable <= last}.
+ * Entries are appended in memory first and become durable later, when the driver reports that the
+ * write has completed. A new leader may overwrite uncommitted entries, but a committed entry never
+ * changes. See {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.log;

@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A configuration as the data of a log entry: a version byte, then voters, outgoing voters and
- * learners, each a count (32 bits) and that many ids (64 bits), big-endian.
+ * Encodes a configuration as the data of a log entry. The big-endian format is a version byte
+ * followed by the voters, the outgoing voters and the learners. Each set is a 32-bit count followed
+ * by 64-bit node IDs.
  */
 public final class ConfigurationCodec {
 

@@ -8,19 +8,21 @@ import dev.trimaran.raft.core.quorum.Quorum;
 import java.util.ArrayDeque;
 
 /**
- * The configurations of the log. A node uses the latest one in its log, committed or not (section
- * 6). When that entry is cut, the configuration before it applies again.
+ * The configurations in the log. A node uses the latest one, whether or not it is committed (Raft
+ * paper, section 6). If that entry is truncated, the previous configuration takes effect again.
  */
 public final class Membership {
 
-  /** A configuration, and the index of the entry or snapshot that has it. */
+  /** A configuration and the index of the entry or snapshot that contains it. */
   private record Placed(long index, Configuration configuration) {}
 
   private final ArrayDeque<Placed> placed = new ArrayDeque<>();
   private Quorum quorum;
 
   /**
-   * @param index from this index on {@code base} applies
+   * Starts with a single configuration.
+   *
+   * @param index the log index from which {@code base} is in effect
    */
   public Membership(long index, Configuration base) {
     placed.addLast(new Placed(index, base));
@@ -35,7 +37,7 @@ public final class Membership {
     return quorum;
   }
 
-  /** An entry was appended; returns whether it changed the configuration. */
+  /** Processes an appended entry and returns whether it changed the configuration. */
   public boolean appended(Entry entry) {
     if (entry.kind() != EntryKind.CONFIGURATION) {
       return false;
@@ -45,7 +47,7 @@ public final class Membership {
     return true;
   }
 
-  /** The log was cut from {@code index} on. */
+  /** Discards the configurations at {@code index} and later, after the log has been truncated. */
   public void truncatedFrom(long index) {
     while (placed.size() > 1 && placed.getLast().index() >= index) {
       placed.removeLast();
@@ -54,8 +56,8 @@ public final class Membership {
   }
 
   /**
-   * Forgets the configurations that no cut can restore, since entries up to {@code index} are
-   * final.
+   * Discards the configurations that no truncation can restore, given that the entries up to {@code
+   * index} are committed.
    */
   public void settledUpTo(long index) {
     while (placed.size() > 1) {
@@ -67,13 +69,13 @@ public final class Membership {
     }
   }
 
-  /** Called after every input: the log has the configuration that applies. */
+  /** Checks that the log contains the current configuration. Called after every input. */
   public void check(long lastIndex) {
     long index = placed.getLast().index();
     Checks.that(index <= lastIndex, "configuration <= last", index, lastIndex);
   }
 
-  /** A snapshot replaced the log; its configuration is the only one left. */
+  /** Replaces all configurations with the configuration of an installed snapshot. */
   public void reset(long index, Configuration configuration) {
     placed.clear();
     placed.addLast(new Placed(index, configuration));

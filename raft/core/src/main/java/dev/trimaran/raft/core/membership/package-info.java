@@ -1,20 +1,22 @@
 /**
- * The configuration that applies: the latest one in the log, committed or not (section 6).
+ * Tracks the current configuration, which is the latest one in the log, whether or not it is
+ * committed (Raft paper, section 6).
  *
  * <pre>
  *   log              ...  12  13  14  15  16  17
  *   configurations         A           B
- *                          │           └ applies as soon as entry 15 is in the log
- *                          └ applies again if the entries from 15 on are cut
+ *                          │           └ takes effect as soon as entry 15 is appended
+ *                          └ takes effect again if the log is truncated at entry 15
  * </pre>
  *
- * <p>A configuration is an entry of the log, so all nodes agree on its place. A node must not wait
- * until the entry is committed: committing it already takes a majority of the new voters. So {@link
- * dev.trimaran.raft.core.membership.Membership} remembers every configuration that a cut could
- * restore, and forgets the older ones with each snapshot.
+ * <p>A configuration is a log entry, so all nodes agree on its position. A node must not wait for
+ * that entry to be committed, because committing it already requires a majority of the new voters.
+ * An uncommitted entry can still be overwritten, so {@link
+ * dev.trimaran.raft.core.membership.Membership} remembers every configuration that a truncation
+ * could restore. Older configurations are discarded with each snapshot.
  *
- * <p>{@link dev.trimaran.raft.core.quorum.Quorum} counts majorities of the configuration that
- * applies. More in {@code docs/internals/consensus.md}.
+ * <p>{@link dev.trimaran.raft.core.quorum.Quorum} computes majorities for the current
+ * configuration. See {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.membership;

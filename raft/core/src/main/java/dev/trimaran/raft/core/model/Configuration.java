@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members of a group. In joint consensus (section 6) {@code outgoing} has the old voters, and
- * every decision needs a majority of both sets; otherwise it is empty.
+ * The members of a Raft group. During joint consensus (Raft paper, section 6), every decision needs
+ * a majority of both the new and the old voters.
  *
- * @param voters the voters (in joint consensus, the incoming ones); never empty
- * @param outgoing the old voters while joint, else empty
- * @param learners replicate the log, but neither vote nor count towards a quorum
+ * @param voters the voters, or the new voters during joint consensus; never empty
+ * @param outgoing the old voters during joint consensus, otherwise empty
+ * @param learners the members that replicate the log but do not vote or count toward a quorum
  */
 public record Configuration(Set<NodeId> voters, Set<NodeId> outgoing, Set<NodeId> learners) {
 
@@ -22,25 +22,27 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> outgoing, Set<NodeId
     learners = java.util.Collections.unmodifiableSet(new TreeSet<>(learners));
   }
 
-  /** A plain configuration of voters. */
+  /** Returns a configuration that consists only of the given voters. */
   public static Configuration of(Set<NodeId> voters) {
     return new Configuration(voters, Set.of(), Set.of());
   }
 
+  /** Returns whether the group is in joint consensus. */
   public boolean joint() {
     return !outgoing.isEmpty();
   }
 
-  /** Whether there is one voter and nobody else to replicate to. */
+  /** Returns whether the group consists of one voter and no other members. */
   public boolean single() {
     return voters.size() == 1 && outgoing.isEmpty() && learners.isEmpty();
   }
 
+  /** Returns whether the node is a new or an outgoing voter. */
   public boolean isVoter(NodeId node) {
     return voters.contains(node) || outgoing.contains(node);
   }
 
-  /** All nodes that have the log, the leader included. */
+  /** Returns all voters and learners, including the leader. */
   public Set<NodeId> members() {
     var all = new TreeSet<>(voters);
     all.addAll(outgoing);

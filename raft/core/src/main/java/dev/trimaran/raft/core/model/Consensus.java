@@ -3,24 +3,25 @@ package dev.trimaran.raft.core.model;
 import java.util.List;
 
 /**
- * The consensus of one node: the production core, or an implementation of your own.
- * Single-threaded.
+ * The consensus algorithm of one node: either the production core or your own implementation. It is
+ * called from one thread at a time.
  *
- * <p>The contract between the core and its driver:
+ * <p>The driver, which is the code that calls {@link #step}, must follow these rules:
  *
  * <ul>
- *   <li>The driver executes effects in the order given.
- *   <li>The driver answers each {@link Effect.Persist}, in order, with one {@link Input.Persisted}
- *       once its content is durable. The core itself holds back every message that depends on it.
- *   <li>{@link Effect.Send} is best effort.
- *   <li>The driver persists, sends and applies nothing but effects.
+ *   <li>It executes effects in the order in which they are returned.
+ *   <li>It responds to each {@link Effect.Persist}, in order, with an {@link Input.Persisted} once
+ *       the data is durable. The core is responsible for holding back messages that depend on the
+ *       write.
+ *   <li>It delivers {@link Effect.Send} on a best-effort basis.
+ *   <li>It persists, sends and applies only what an effect requests.
  * </ul>
  */
 public interface Consensus {
 
-  /** Takes one input and returns the effects to execute. */
+  /** Processes one input and returns the effects to execute. */
   List<Effect> step(Input input);
 
-  /** The visible state, immutable. */
+  /** Returns an immutable view of the current state. */
   View view();
 }

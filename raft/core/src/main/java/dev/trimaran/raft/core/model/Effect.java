@@ -4,65 +4,70 @@ import dev.trimaran.base.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the core asks its driver to do. */
+/** An action that the core asks its driver to perform. */
 public sealed interface Effect {
 
   /**
-   * Write to the log and make it durable; {@link Input.Persisted} is the answer.
+   * Writes to the log and makes the write durable. The driver responds with {@link
+   * Input.Persisted}.
    *
-   * @param sequence 1, 2, 3, ... in order of issue
-   * @param hardState to be recorded, or null when unchanged
-   * @param entries consecutive; when the first is not past the end of the log, the log is first cut
-   *     back to before it (section 5.3); may be empty
+   * @param sequence the number of this write, counting from 1
+   * @param hardState the term and vote to store, or null if they are unchanged
+   * @param entries consecutive entries, possibly none. If the log already contains the first index,
+   *     the driver first removes that entry and all later ones (Raft paper, section 5.3).
    */
   record Persist(long sequence, @Nullable HardState hardState, List<Entry> entries)
       implements Effect {}
 
-  /** Send, best effort. */
+  /** Sends a message on a best-effort basis. */
   record Send(NodeId to, Message message) implements Effect {}
 
-  /** Hand committed entries, consecutive and each once, to the state machine. */
+  /** Passes consecutive committed entries to the state machine. Each entry is passed only once. */
   record Apply(List<Entry> entries) implements Effect {}
 
   /** A linearizable read may be served once {@code index} is applied. */
   record ReadReady(long id, long index) implements Effect {}
 
+  /** Reports that a read was rejected. */
   record ReadRefused(long id, Refusal why) implements Effect {}
 
-  /** These proposals of this node were certainly not appended. */
+  /** Reports that these proposals from this node were definitely not appended. */
   record ProposalsRefused(List<Long> ids, Refusal why, @Nullable NodeId leader) implements Effect {}
 
-  /** A transfer ended; {@code failure} is null when the target leads. */
+  /**
+   * Reports the result of a leadership transfer. {@code failure} is null if the target is now the
+   * leader.
+   */
   record TransferEnded(long id, @Nullable Refusal failure) implements Effect {}
 
   /**
-   * Read a part of the stored snapshot for a follower; {@link Input.SnapshotChunkRead} is the
-   * answer.
+   * Reads a chunk of the stored snapshot for a follower. The driver responds with {@link
+   * Input.SnapshotChunkRead} or {@link Input.SnapshotChunkFailed}.
    */
   record ReadSnapshotChunk(NodeId to, long snapshotIndex, long offset, int maxBytes)
       implements Effect {}
 
   /**
-   * Write a received chunk to the pending snapshot file; offset 0 starts a new file. {@link
-   * Input.SnapshotChunkWritten} is the answer.
+   * Writes a received chunk to the pending snapshot file. Offset 0 starts a new file. The driver
+   * responds with {@link Input.SnapshotChunkWritten}.
    */
   record WriteSnapshotChunk(SnapshotMeta meta, long offset, byte[] data) implements Effect {}
 
   /**
-   * The pending snapshot is complete: verify it, make it durable, restore the state machine from it
-   * and start the log anew after it. {@link Input.SnapshotInstalled} is the answer.
+   * Installs the completely received snapshot. The driver verifies it, makes it durable, restores
+   * the state machine from it, resets the log, and responds with {@link Input.SnapshotInstalled}.
    */
   record InstallSnapshot(SnapshotMeta meta) implements Effect {}
 
   /**
-   * Read entries that are no longer in memory, for a follower that is far behind; only with a kept
-   * log ({@link Retention#KEEP}). {@link Input.EntriesRead} or {@link Input.EntriesUnreadable} is
-   * the answer.
+   * Reads entries that are no longer in memory for a follower that is far behind. Used only with
+   * {@link Retention#KEEP}. The driver responds with {@link Input.EntriesRead} or {@link
+   * Input.EntriesUnreadable}.
    *
-   * @param from first index wanted; the term of the entry before it is wanted too
-   * @param last not beyond this index; all up to it is committed
-   * @param maxEntries 0 when only that term is wanted
-   * @param maxBytes of data; one entry may exceed it
+   * @param from the first index to read; the driver also reports the term of the preceding entry
+   * @param last the highest index that may be read; all entries up to it are committed
+   * @param maxEntries the maximum number of entries, or 0 to read only the preceding term
+   * @param maxBytes the maximum size of the entries' data; a single entry may exceed it
    */
   record ReadEntries(NodeId to, long from, long last, int maxEntries, int maxBytes)
       implements Effect {}
@@ -70,6 +75,6 @@ public sealed interface Effect {
   /** Entries before {@code firstIndex} may be dropped from the stored log. */
   record CompactLog(long firstIndex) implements Effect {}
 
-  /** Role, term or leader changed: for metrics, leases and readers of the status. */
+  /** Reports a change of role, term or leader. Used for metrics, leases and status reports. */
   record RoleChanged(Role role, long term, @Nullable NodeId leader) implements Effect {}
 }

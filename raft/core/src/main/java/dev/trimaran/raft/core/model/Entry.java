@@ -1,17 +1,18 @@
 package dev.trimaran.raft.core.model;
 
 /**
- * One entry of the log.
+ * A log entry.
  *
- * @param index position in the log, from 1
- * @param term term of the leader that appended it
- * @param data the command, encoded once where it was proposed; never changed afterwards
+ * @param index the position in the log, starting at 1
+ * @param term the term of the leader that created the entry
+ * @param data the payload, which is encoded once by the proposer and must not be modified
+ *     afterwards
  */
 public record Entry(long index, long term, EntryKind kind, byte[] data) {
 
   private static final byte[] NOTHING = new byte[0];
 
-  /** The entry with which a leader opens its term. */
+  /** Returns the empty entry that a leader appends at the start of its term. */
   public static Entry noop(long index, long term) {
     return new Entry(index, term, EntryKind.NOOP, NOTHING);
   }

@@ -1,11 +1,16 @@
 package dev.trimaran.raft.core.model;
 
-/** What an entry carries. */
+/** The type of a log entry. */
 public enum EntryKind {
-  /** Nothing. A new leader appends it to commit the entries of earlier terms (section 8). */
+  /**
+   * An empty entry. A new leader appends one so that it can commit the entries of earlier terms
+   * (Raft paper, section 8).
+   */
   NOOP,
-  /** A command of the state machine. */
+  /** A command for the state machine. */
   COMMAND,
-  /** A {@link Configuration}; takes effect when appended (section 6). */
+  /**
+   * A {@link Configuration}, which takes effect as soon as it is appended (Raft paper, section 6).
+   */
   CONFIGURATION
 }

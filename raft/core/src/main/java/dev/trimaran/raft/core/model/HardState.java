@@ -4,10 +4,11 @@ import dev.trimaran.base.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that must survive a crash besides the log (figure 2, persistent state).
+ * The state that must survive a crash in addition to the log (Raft paper, figure 2, "Persistent
+ * state"). Without it, a restarted node could vote twice in one term.
  *
- * @param term latest term seen
- * @param vote candidate that received the vote in {@code term}, or null
+ * @param term the latest term that the node has seen
+ * @param vote the candidate for which the node voted in {@code term}, or null
  */
 public record HardState(long term, @Nullable NodeId vote) {
 

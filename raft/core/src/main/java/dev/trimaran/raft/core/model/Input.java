@@ -4,73 +4,89 @@ import dev.trimaran.base.NodeId;
 import java.util.List;
 
 /**
- * An event that the core handles: a tick, a message, a request of a client, or the answer to an
+ * An event for the core to process: a tick, a message, a client request, or the completion of an
  * effect.
  */
 public sealed interface Input {
 
-  /** One unit of time passed. */
+  /** One unit of time has passed. */
   record Tick() implements Input {}
 
-  /** A message arrived. */
+  /** A message has arrived from another node. */
   record Received(NodeId from, Message message) implements Input {}
 
-  /** Clients of this node propose. */
+  /** Clients of this node have proposed commands. */
   record Proposed(List<Proposal> proposals) implements Input {}
 
   /**
-   * Clients of this node want to read.
+   * Clients of this node have requested a linearizable read.
    *
-   * @param id chosen by the driver; {@link Effect.ReadReady} or {@link Effect.ReadRefused} names it
+   * @param id an ID chosen by the driver, which is returned in {@link Effect.ReadReady} or {@link
+   *     Effect.ReadRefused}
    */
   record ReadRequested(long id) implements Input {}
 
-  /** The operator wants {@code target} to lead. {@link Effect.TransferEnded} is the answer. */
+  /**
+   * An operator has requested a leadership transfer to {@code target}. The core reports the result
+   * with {@link Effect.TransferEnded}.
+   */
   record TransferRequested(long id, NodeId target) implements Input {}
 
   /**
-   * The effect {@link Effect.Persist} with this sequence, and all before it, are durable.
+   * The {@link Effect.Persist} with this sequence number and all earlier ones are durable.
    *
-   * @param sequence never an index: an index can be written twice (ABA)
+   * @param sequence the number of the write. A log index would be ambiguous, because the same index
+   *     can be written again after a truncation.
    */
   record Persisted(long sequence) implements Input {}
 
-  /** The state machine has applied up to here. */
+  /** The state machine has applied all entries up to {@code index}. */
   record Applied(long index) implements Input {}
 
   /**
-   * A snapshot of the state machine is durable; the log before it is no longer needed by this node.
+   * A snapshot of the state machine is durable, so this node no longer needs the entries that it
+   * covers.
    *
-   * @param retainFrom first index to keep all the same, for followers that lag a little
-   * @param retainedBytes most bytes of commands to keep for them, since a few large commands can
-   *     fill the memory
+   * @param retainFrom the first index to keep anyway, for followers that are slightly behind
+   * @param retainedBytes the maximum size of the retained commands, because a few large commands
+   *     could fill the heap
    */
   record SnapshotTaken(SnapshotMeta meta, long retainFrom, long retainedBytes) implements Input {}
 
-  /** The answer to {@link Effect.ReadSnapshotChunk}. */
+  /** The result of {@link Effect.ReadSnapshotChunk}. */
   record SnapshotChunkRead(NodeId to, SnapshotMeta meta, long offset, byte[] data, boolean last)
       implements Input {}
 
-  /** The snapshot is gone or unreadable; the core starts again with the latest one. */
+  /**
+   * The snapshot has been deleted or cannot be read. The core restarts the transfer with the latest
+   * snapshot.
+   */
   record SnapshotChunkFailed(NodeId to, long snapshotIndex) implements Input {}
 
-  /** The answer to {@link Effect.WriteSnapshotChunk}: the chunk is written. */
+  /** The completion of {@link Effect.WriteSnapshotChunk}. */
   record SnapshotChunkWritten(long snapshotIndex, long nextOffset) implements Input {}
 
-  /** The answer to {@link Effect.InstallSnapshot}: durable, machine and log replaced. */
+  /**
+   * The completion of {@link Effect.InstallSnapshot}. The snapshot is durable and has replaced the
+   * state machine and the log.
+   */
   record SnapshotInstalled(SnapshotMeta meta) implements Input {}
 
   /**
-   * The answer to {@link Effect.ReadEntries}.
+   * The result of {@link Effect.ReadEntries}.
    *
-   * @param prevTerm term of the entry before {@code from}, 0 when there is none
-   * @param entries consecutive from {@code from}; at least one if any were wanted
+   * @param prevTerm the term of the entry before {@code from}, or 0 if there is none
+   * @param entries consecutive entries starting at {@code from}; at least one, unless none were
+   *     requested
    */
   record EntriesRead(NodeId to, long from, long prevTerm, List<Entry> entries) implements Input {}
 
-  /** The entries are damaged, or the disk failed; the core asks again later. */
+  /** The requested entries are corrupt or the disk failed. The core retries later. */
   record EntriesUnreadable(NodeId to, long from) implements Input {}
 
-  /** The transport could not reach the peer, or lost its connection. A hint, never a proof. */
+  /**
+   * The transport could not reach the peer or lost its connection. This is only a hint: the peer
+   * may still be running.
+   */
   record Unreachable(NodeId peer) implements Input {}
 }

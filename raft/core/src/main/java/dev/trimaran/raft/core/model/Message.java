@@ -4,35 +4,39 @@ import dev.trimaran.base.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A message between nodes. Every message has the sender's term, or 0 where the term does not
- * matter.
- */
+/** A Raft message between nodes. */
 public sealed interface Message {
 
+  /** Returns the sender's term, or 0 if the term is irrelevant to this message. */
   long term();
 
   /**
-   * RequestVote (figure 2), or its trial without a new term when {@code pre} (dissertation 9.6).
+   * The RequestVote RPC (Raft paper, figure 2).
    *
-   * @param term the term the candidate stands for: when {@code pre}, one more than its own
-   * @param transfer the leader asked for this election: check-quorum does not refuse it
+   * @param term the term in which the candidate wants to be elected; for a pre-vote, its current
+   *     term plus one
+   * @param pre whether this is a pre-vote, which asks whether the candidate could win without
+   *     changing anyone's term (dissertation, section 9.6)
+   * @param transfer whether the leader requested this election, in which case voters respond even
+   *     though they are in contact with a leader
    */
   record VoteRequest(long term, boolean pre, boolean transfer, long lastIndex, long lastTerm)
       implements Message {}
 
   /**
-   * The answer.
+   * The response to a {@link VoteRequest}.
    *
-   * @param term the term of the request when granted, else the voter's own
+   * @param term the term of the request if the vote is granted, otherwise the voter's current term
    */
   record VoteResponse(long term, boolean pre, boolean granted) implements Message {}
 
   /**
-   * AppendEntries (figure 2); without entries it is a probe, or asserts leadership.
+   * The AppendEntries RPC (Raft paper, figure 2). A request without entries is a heartbeat or a
+   * probe.
    *
-   * @param readContext number of the leader's latest heartbeat round, echoed in the answer; a
-   *     quorum of echoes confirms leadership for reads (dissertation 6.4)
+   * @param readContext the number of the leader's latest read round, which the follower echoes.
+   *     Echoes from a quorum confirm that the sender is still the leader (dissertation, section
+   *     6.4).
    */
   record AppendRequest(
       long term,
@@ -44,69 +48,74 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * The answer; sent only after what it acknowledges is durable.
+   * The response to an {@link AppendRequest}. It is sent only after the acknowledged entries are
+   * durable.
    *
-   * @param success whether the log matched at {@code prevIndex}
-   * @param matchIndex when successful, the last index known to match and durable; else the {@code
-   *     prevIndex} that was refused
-   * @param hintIndex when refused, the largest index at which the logs may still agree
-   * @param hintTerm term of the follower's entry at {@code hintIndex}
+   * @param success whether the follower's log matched at {@code prevIndex}
+   * @param matchIndex on success, the last index known to match and to be durable; otherwise the
+   *     rejected {@code prevIndex}
+   * @param hintIndex on rejection, the largest index at which the logs may still match
+   * @param hintTerm the term of the follower's entry at {@code hintIndex}
    */
   record AppendResponse(
       long term, boolean success, long matchIndex, long hintIndex, long hintTerm, long readContext)
       implements Message {
 
-    /** The same, of a shorter part of the log. */
+    /** Returns a copy that acknowledges the log only up to {@code match}. */
     public AppendResponse upTo(long match) {
       return new AppendResponse(term, success, match, hintIndex, hintTerm, readContext);
     }
   }
 
-  /** One chunk of InstallSnapshot (figure 13). */
+  /** One chunk of the InstallSnapshot RPC (Raft paper, figure 13). */
   record SnapshotChunk(long term, SnapshotMeta meta, long offset, byte[] data, boolean last)
       implements Message {}
 
   /**
-   * The answer to a chunk.
+   * The response to a {@link SnapshotChunk}.
    *
-   * @param snapshotIndex which snapshot
-   * @param nextOffset the offset of the chunk that the follower wants next; 0 from a follower that
-   *     restarted
+   * @param snapshotIndex the last log index of the snapshot, which identifies it
+   * @param nextOffset the offset of the chunk that the follower expects next, which is 0 after it
+   *     has restarted
    * @param installed whether the whole snapshot is durable and installed
    */
   record SnapshotResponse(long term, long snapshotIndex, long nextOffset, boolean installed)
       implements Message {}
 
-  /** The leader asks its successor to stand for election without a timeout (dissertation 3.10). */
+  /**
+   * Asks the target of a leadership transfer to start an election immediately (dissertation,
+   * section 3.10).
+   */
   record TimeoutNow(long term) implements Message {}
 
   /** Proposals that a follower forwards to the leader, in batches. */
   record ForwardedProposals(long term, List<Proposal> proposals) implements Message {}
 
-  /** The receiver of forwarded proposals appended none of these. */
+  /** Reports that none of these forwarded proposals were appended. */
   record ProposalsRefused(long term, List<Long> ids, Refusal why, @Nullable NodeId leader)
       implements Message {}
 
-  /** A follower asks for a read index (dissertation 6.4). */
+  /** A follower's request for a read index (dissertation, section 6.4). */
   record ReadIndexRequest(long term, long context) implements Message {}
 
   /**
-   * The answer.
+   * The response to a {@link ReadIndexRequest}.
    *
-   * @param index read index, or -1 when refused
+   * @param index the read index, or -1 if the request was rejected
    */
   record ReadIndexResponse(long term, long context, long index) implements Message {}
 
   /**
-   * A voter that lost its log and vote asks the leader what it must hold before it counts again.
+   * Sent by a voter that has lost its log and vote. It asks the leader which entry it must store
+   * before it counts toward a quorum again.
    */
   record RejoinRequest(long term) implements Message {}
 
   /**
-   * The answer.
+   * The response to a {@link RejoinRequest}.
    *
-   * @param barrier index of an entry that the leader appended in {@code term} after it heard of the
-   *     loss
+   * @param barrier the index of an entry that the leader appended in {@code term} after it learned
+   *     of the data loss
    */
   record RejoinResponse(long term, long barrier) implements Message {}
 }

@@ -1,11 +1,13 @@
 package dev.trimaran.raft.core.model;
 
-/** How a leader sends to a follower. */
+/** The mode in which a leader replicates to a follower. */
 public enum ProgressState {
-  /** The leader does not know where the logs agree, and sends one request at a time. */
+  /**
+   * The leader is searching for the point where the logs match, and sends one request at a time.
+   */
   PROBE,
-  /** The logs agree, and the leader pipelines requests. */
+  /** The logs match, and the leader pipelines requests. */
   REPLICATE,
-  /** The follower needs entries that the leader has compacted, and gets the snapshot. */
+  /** The follower needs entries that the leader has compacted, so the leader sends its snapshot. */
   SNAPSHOT
 }

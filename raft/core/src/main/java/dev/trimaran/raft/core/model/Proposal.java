@@ -1,9 +1,9 @@
 package dev.trimaran.raft.core.model;
 
 /**
- * A command to be appended.
+ * A command to be appended to the log.
  *
- * @param id chosen by the node that proposes it, and unique there while in flight; a refusal names
- *     it
+ * @param id an ID chosen by the proposing node, unique among its pending proposals, that identifies
+ *     the proposal in a rejection
  */
 public record Proposal(long id, byte[] data) {}

@@ -3,18 +3,20 @@ package dev.trimaran.raft.core.model;
 import dev.trimaran.base.Checks;
 
 /**
- * Timeouts and limits of the protocol.
+ * Timeouts and size limits of the Raft protocol.
  *
- * @param electionTicks minimum ticks without a leader before standing; the timeout is drawn from
- *     {@code [electionTicks, 2 * electionTicks)} (section 5.2)
- * @param heartbeatTicks ticks between heartbeats of a leader
- * @param maxBatchBytes bytes of entries in one AppendEntries (one entry may exceed it)
- * @param maxBatchEntries entries in one AppendEntries
- * @param maxInflightMessages AppendEntries in flight to one follower
- * @param maxInflightBytes bytes in flight to one follower
- * @param maxUncommittedBytes of entries that are not committed, or not durable on the leader
- *     itself; proposals beyond it are refused as overloaded
- * @param snapshotChunkBytes size of a snapshot chunk
+ * @param electionTicks the minimum number of ticks without a leader before a node starts an
+ *     election. The actual timeout is random in {@code [electionTicks, 2 * electionTicks)}, which
+ *     makes split votes rare (Raft paper, section 5.2).
+ * @param heartbeatTicks the number of ticks between heartbeats
+ * @param maxBatchBytes the maximum size of the entries in one AppendEntries request; a single entry
+ *     may exceed it
+ * @param maxBatchEntries the maximum number of entries in one AppendEntries request
+ * @param maxInflightMessages the maximum number of unacknowledged requests per follower
+ * @param maxInflightBytes the maximum number of unacknowledged bytes per follower
+ * @param maxUncommittedBytes the maximum size of the entries that are uncommitted or not yet
+ *     durable on the leader; further proposals are rejected with {@link Refusal#OVERLOADED}
+ * @param snapshotChunkBytes the size of a snapshot chunk
  */
 public record RaftLimits(
     int electionTicks,

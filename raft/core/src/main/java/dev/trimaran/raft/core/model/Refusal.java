@@ -1,13 +1,16 @@
 package dev.trimaran.raft.core.model;
 
-/** Why a request was refused. Nothing was appended for it. */
+/** The reason why a request was rejected. A rejected request was not appended to the log. */
 public enum Refusal {
-  /** This node knows no leader, or the node that was asked does not lead. */
+  /** This node knows no leader, or the node that received the request is not the leader. */
   NO_LEADER,
-  /** The leader holds as many uncommitted bytes or entries as it may. */
+  /** The leader has reached its limit of uncommitted data. */
   OVERLOADED,
   /** The leader is transferring its leadership. */
   TRANSFERRING,
-  /** A transfer did not finish within an election timeout, or its target cannot lead. */
+  /**
+   * A leadership transfer did not finish within an election timeout, or its target cannot become
+   * leader.
+   */
   TRANSFER_FAILED
 }

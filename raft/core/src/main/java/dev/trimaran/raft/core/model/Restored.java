@@ -4,13 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that storage found at start.
+ * The state recovered from storage at startup.
  *
- * @param snapshot latest durable snapshot, already restored into the state machine, or null
- * @param entries the stored log after {@code firstIndex}, consecutive; they begin at the snapshot's
- *     index + 1 or before, never after it; of a kept log only the entries that the snapshot does
- *     not include
- * @param retention whether storage still has what comes before {@code entries}
+ * @param snapshot the latest durable snapshot, already loaded into the state machine, or null
+ * @param entries consecutive stored entries that start no later than the snapshot's index + 1; with
+ *     {@link Retention#KEEP}, only the entries after the snapshot
+ * @param retention whether storage still holds the entries that precede {@code entries}
  */
 public record Restored(
     HardState hardState,
@@ -18,10 +17,10 @@ public record Restored(
     List<Entry> entries,
     Retention retention) {
 
-  /** A node that has never run. */
+  /** The state of a node that has never run. */
   public static final Restored NOTHING = new Restored(HardState.INITIAL, null, List.of());
 
-  /** For a log that is compacted. */
+  /** Creates the state for a log with {@link Retention#COMPACT}. */
   public Restored(HardState hardState, @Nullable SnapshotMeta snapshot, List<Entry> entries) {
     this(hardState, snapshot, entries, Retention.COMPACT);
   }

@@ -1,13 +1,16 @@
 package dev.trimaran.raft.core.model;
 
-/** What happens to stored entries once a snapshot includes them. */
+/** The policy for stored entries that are covered by a snapshot. */
 public enum Retention {
-  /** They are dropped; a follower that needs them gets the snapshot (section 7). */
+  /**
+   * The entries are deleted. A follower that needs them receives the snapshot instead (Raft paper,
+   * section 7).
+   */
   COMPACT,
   /**
-   * They stay, from entry 1 on: the log is the data. A snapshot only saves the replay after a
-   * restart. A follower that is far behind gets the entries themselves, which the leader reads from
-   * its disk.
+   * All entries are kept, because the log itself is the application's data. A snapshot only
+   * shortens the replay after a restart. A follower that is far behind receives entries that the
+   * leader reads from its disk.
    */
   KEEP
 }

@@ -1,6 +1,9 @@
 package dev.trimaran.raft.core.model;
 
-/** The roles of section 5.1; a pre-candidate asks first whether it could win (dissertation 9.6). */
+/**
+ * The role of a node (Raft paper, section 5.1). A pre-candidate checks whether it could win an
+ * election before it increments its term (dissertation, section 9.6).
+ */
 public enum Role {
   FOLLOWER,
   PRE_CANDIDATE,

@@ -3,9 +3,9 @@ package dev.trimaran.raft.core.model;
 import java.util.Set;
 
 /**
- * The settings of a node, which never change.
+ * The immutable settings of a consensus core.
  *
- * @param bugs switched on by tests only; empty in production
+ * @param bugs the planted bugs that a test has enabled; empty in production
  */
 public record Settings(RaftLimits limits, Set<PlantedBug> bugs) {
 

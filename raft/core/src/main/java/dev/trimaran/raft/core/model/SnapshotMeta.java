@@ -1,10 +1,10 @@
 package dev.trimaran.raft.core.model;
 
 /**
- * Which part of the log a snapshot replaces.
+ * Describes the prefix of the log that a snapshot replaces.
  *
- * @param index last entry it includes
- * @param term term of that entry
- * @param configuration configuration as of {@code index}
+ * @param index the index of the last entry included in the snapshot
+ * @param term the term of that entry
+ * @param configuration the configuration in effect at {@code index}
  */
 public record SnapshotMeta(long index, long term, Configuration configuration) {}

@@ -5,10 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The visible state of one node. {@code firstIndex - 1 <= snapshotIndex <= applied <= committed <=
- * durable <= lastIndex}.
+ * The observable state of one node. Invariant: {@code firstIndex - 1 <= snapshotIndex <= applied <=
+ * committed <= durable <= lastIndex}.
  *
- * @param followers what a leader knows of each other member; empty in any other role
+ * @param followers the replication progress of the other members if this node is the leader,
+ *     otherwise empty
  */
 public record View(
     NodeId self,
@@ -27,10 +28,10 @@ public record View(
     List<FollowerProgress> followers) {
 
   /**
-   * One follower, as its leader sees it.
+   * The replication progress of one follower, as seen by the leader.
    *
-   * @param match the last index that it is known to hold
-   * @param next the index that it is sent next
+   * @param match the highest index known to be stored on the follower
+   * @param next the index of the next entry to send
    */
   public record FollowerProgress(NodeId node, long match, long next, ProgressState state) {}
 
@@ -38,7 +39,7 @@ public record View(
     followers = List.copyOf(followers);
   }
 
-  /** Without followers. */
+  /** Creates a view without follower progress. */
   public View(
       NodeId self,
       Role role,

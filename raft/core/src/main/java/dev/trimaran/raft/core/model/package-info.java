@@ -1,6 +1,6 @@
 /**
- * The vocabulary of consensus: entries, messages, inputs, effects and the visible state. Values
- * only.
+ * The value types of the consensus API: log entries, messages, inputs, effects and the observable
+ * state of a node.
  */
 @NullMarked
 package dev.trimaran.raft.core.model;

@@ -3,8 +3,8 @@ package dev.trimaran.raft.core.progress;
 import java.util.Arrays;
 
 /**
- * The unanswered requests to one follower: a ring of their last indexes and sizes. The number of
- * requests and their bytes are bounded.
+ * The unacknowledged requests to one follower, stored as a ring of last indexes and sizes. Both the
+ * number of requests and their total size are bounded.
  */
 final class Inflight {
 
@@ -41,7 +41,7 @@ final class Inflight {
     count++;
   }
 
-  /** The follower has answered all requests up to {@code index}. */
+  /** Removes the requests whose entries have been acknowledged up to {@code index}. */
   void freeUpTo(long index) {
     while (count > 0 && lastIndexes[head] <= index) {
       bytes -= sizes[head];

@@ -6,8 +6,8 @@ import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.raft.core.model.RaftLimits;
 
 /**
- * What a leader knows of one follower: nextIndex and matchIndex of figure 2, and the pipeline.
- * Always {@code 0 <= match < next}.
+ * The leader's replication state for one follower: {@code nextIndex} and {@code matchIndex} from
+ * figure 2 of the Raft paper, and the requests in flight. Invariant: {@code 0 <= match < next}.
  */
 public final class Progress {
 
@@ -25,7 +25,7 @@ public final class Progress {
   private long snapshotOffset;
   private int snapshotTicks;
 
-  /** First index of a read of stored entries that is under way, else 0. */
+  /** The first index of the disk read in progress for this follower, or 0. */
   private long fetching;
 
   /** Index of the last entry that was read from the disk and sent. */
@@ -42,17 +42,17 @@ public final class Progress {
     return state;
   }
 
-  /** Highest index known to be durable on the follower. */
+  /** Returns the highest index known to be durable on the follower. */
   public long match() {
     return match;
   }
 
-  /** Index of the next entry to send. */
+  /** Returns the index of the next entry to send. */
   public long next() {
     return next;
   }
 
-  /** Whether entries may be sent now. */
+  /** Returns whether more entries may be sent now. */
   public boolean isReady() {
     return switch (state) {
       case PROBE -> !probeSent;
@@ -61,7 +61,7 @@ public final class Progress {
     };
   }
 
-  /** A request went out with entries up to {@code lastIndex}. */
+  /** Records that a request with entries up to {@code lastIndex} was sent. */
   public void sent(long lastIndex, long bytes) {
     switch (state) {
       case PROBE -> probeSent = true;
@@ -76,8 +76,8 @@ public final class Progress {
   }
 
   /**
-   * The follower holds the leader's log up to {@code index}; returns whether it acknowledged more
-   * than before.
+   * Records that the follower has stored the leader's log up to {@code index}, and returns whether
+   * the match index advanced.
    */
   public boolean acknowledged(long index) {
     inflight.freeUpTo(index);
@@ -92,8 +92,11 @@ public final class Progress {
   }
 
   /**
-   * The follower refused {@code prevIndex}; {@code possible} is the largest index where the logs
-   * may agree. Returns false when the refusal is older than what is known.
+   * Records that the follower rejected a request, and moves {@code next} back.
+   *
+   * @param prevIndex the {@code prevIndex} of the rejected request
+   * @param possible the largest index at which the logs may match
+   * @return false if the rejection is stale and was ignored
    */
   public boolean refused(long prevIndex, long possible) {
     if (state == ProgressState.SNAPSHOT || prevIndex <= match) {
@@ -107,7 +110,8 @@ public final class Progress {
   }
 
   /**
-   * Returns to one request at a time, from {@code from} on, or after the match if that is later.
+   * Switches to probing, starting at {@code from} or just after the match index, whichever is
+   * later.
    */
   public void becomeProbe(long from) {
     state = ProgressState.PROBE;
@@ -120,20 +124,24 @@ public final class Progress {
   }
 
   /**
-   * Whether the disk may read entries for this follower: one read at a time, while at most one
-   * request of the pipeline is unanswered. So a follower that is far behind gets as much as it can
-   * store, and other messages to it wait behind two batches at most.
+   * Returns whether to read more entries from disk for this follower. Only one read runs at a time,
+   * and only while at most one request is unacknowledged. A lagging follower therefore receives
+   * entries as fast as it can store them, while other messages to it wait behind at most two
+   * batches.
    */
   public boolean mayFetch() {
     return fetching == 0 && isReady() && inflight.count() <= 1;
   }
 
-  /** Notes that the disk reads stored entries from {@code next} on. */
+  /** Records that a disk read starting at {@code next} has been requested. */
   public void fetch() {
     fetching = next;
   }
 
-  /** The read from {@code from} on has ended; returns whether its entries are still wanted. */
+  /**
+   * Records that the disk read starting at {@code from} has finished, and returns whether its
+   * entries are still needed.
+   */
   public boolean fetched(long from) {
     boolean wanted = fetching == from && next == from && isReady();
     if (fetching == from) {
@@ -142,21 +150,21 @@ public final class Progress {
     return wanted;
   }
 
-  /** Notes the last entry that was read from the disk and sent. */
+  /** Records the last entry that was read from disk and sent. */
   public void sentFetched(long index, long term) {
     fetchedIndex = index;
     fetchedTerm = term;
   }
 
   /**
-   * The term at {@code index} if that is the last entry read from the disk, else {@link
+   * Returns the term at {@code index} if that is the last entry read from disk, otherwise {@link
    * RaftLog#UNKNOWN_TERM}.
    */
   public long fetchedTerm(long index) {
     return index == fetchedIndex ? fetchedTerm : RaftLog.UNKNOWN_TERM;
   }
 
-  /** The read failed; the leader asks the disk again after the next heartbeat. */
+  /** Records a failed disk read. The leader retries after the next heartbeat. */
   public void unreadable(long from) {
     if (fetched(from)) {
       becomeProbe(next);
@@ -164,7 +172,10 @@ public final class Progress {
     }
   }
 
-  /** The transport lost the requests under way. The next heartbeat finds out where to continue. */
+  /**
+   * Records that the requests in flight were lost with the connection. Probing resumes at the next
+   * heartbeat.
+   */
   public void connectionLost() {
     if (state == ProgressState.REPLICATE) {
       becomeProbe(match + 1);
@@ -174,9 +185,9 @@ public final class Progress {
   }
 
   /**
-   * Called before each heartbeat. An unanswered probe is repeated, now without entries, since the
-   * follower may be down for long. A pipeline without progress since the last heartbeat may have
-   * lost requests.
+   * Detects lost requests before each heartbeat. An unanswered probe is repeated without entries,
+   * because the follower may be down for a long time. A pipeline that has not advanced since the
+   * last heartbeat is marked as stalled.
    */
   public void heartbeatTick() {
     bare = probeSent;
@@ -185,17 +196,20 @@ public final class Progress {
     matchAtHeartbeat = match;
   }
 
-  /** Whether a heartbeat should ask for the end of the pipeline. */
+  /**
+   * Returns whether the pipeline is stalled, so that the next heartbeat should check for lost
+   * requests.
+   */
   public boolean isStalled() {
     return state == ProgressState.REPLICATE && stalled;
   }
 
-  /** Whether a probe goes without entries. */
+  /** Returns whether the next probe should be sent without entries. */
   public boolean isBare() {
     return state == ProgressState.PROBE && bare;
   }
 
-  /** The highest commit index that was sent to the follower. */
+  /** Returns the highest commit index that has been sent to the follower. */
   public long commitSent() {
     return commitSent;
   }
@@ -204,7 +218,7 @@ public final class Progress {
     commitSent = Math.max(commitSent, index);
   }
 
-  /** Whether the follower was heard since the last {@link #forgetActive}. */
+  /** Returns whether the follower has responded since the last call to {@link #forgetActive}. */
   public boolean isActive() {
     return active;
   }
@@ -233,18 +247,18 @@ public final class Progress {
     return snapshotIndex;
   }
 
-  /** Offset of the one chunk in flight. */
+  /** Returns the offset of the snapshot chunk in flight. */
   public long snapshotOffset() {
     return snapshotOffset;
   }
 
-  /** The follower wants the chunk at {@code offset} next. */
+  /** Sets the offset of the chunk that the follower expects next. */
   public void snapshotOffset(long offset) {
     snapshotOffset = offset;
     snapshotTicks = 0;
   }
 
-  /** Counts one tick; returns true once the chunk in flight counts as lost. */
+  /** Counts one tick and returns true if the snapshot chunk in flight has timed out. */
   public boolean snapshotTick(int patience) {
     if (state != ProgressState.SNAPSHOT || ++snapshotTicks < patience) {
       return false;
@@ -253,7 +267,7 @@ public final class Progress {
     return true;
   }
 
-  /** Called after every input. */
+  /** Checks the invariant. Called after every input. */
   public void check() {
     Checks.that(0 <= match, "0 <= match", 0, match);
     Checks.that(match < next, "match < next", match, next);

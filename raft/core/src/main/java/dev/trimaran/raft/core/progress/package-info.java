@@ -1,5 +1,5 @@
 /**
- * What a leader knows of each follower: how far its log matches, and which requests are in flight.
+ * The leader's record of each follower: how far its log matches, and which requests are in flight.
  */
 @NullMarked
 package dev.trimaran.raft.core.progress;

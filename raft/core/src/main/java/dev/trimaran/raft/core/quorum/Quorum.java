@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Finds out whether a quorum of one configuration agrees. In a joint configuration that is a
- * majority of the incoming voters and a majority of the outgoing ones (section 6). Learners never
- * count.
+ * Decides whether a quorum of a configuration agrees. A quorum is a majority of the voters, so any
+ * two quorums overlap. A joint configuration needs majorities of both the new and the old voters,
+ * so that neither set can decide alone (Raft paper, section 6). Learners never count.
  */
 public final class Quorum {
 
@@ -28,25 +28,25 @@ public final class Quorum {
     return new Quorum(configuration);
   }
 
-  /** Whether this node alone is a quorum. */
+  /** Returns whether this node alone forms a quorum. */
   public boolean isOnly(NodeId node) {
     return incoming.length == 1
         && incoming[0].equals(node)
         && (outgoing.length == 0 || (outgoing.length == 1 && outgoing[0].equals(node)));
   }
 
-  /** The largest index that a quorum has reached; {@code match} returns the index of each voter. */
+  /** Returns the largest index that a quorum has reached, given the index of each voter. */
   public long reachedIndex(ToLongFunction<NodeId> match) {
     long index = majorityIndex(incoming, match);
     return outgoing.length == 0 ? index : Math.min(index, majorityIndex(outgoing, match));
   }
 
-  /** Whether the voters for which {@code holds} is true form a quorum. */
+  /** Returns whether the voters that satisfy the predicate form a quorum. */
   public boolean reached(Predicate<NodeId> holds) {
     return majority(incoming, holds) && (outgoing.length == 0 || majority(outgoing, holds));
   }
 
-  /** The state of an election after these votes: true is a granted vote, false a refused one. */
+  /** Returns the state of an election, given the votes received so far (true if granted). */
   public VoteResult tally(Map<NodeId, Boolean> votes) {
     if (reached(voter -> Boolean.TRUE.equals(votes.get(voter)))) {
       return VoteResult.WON;

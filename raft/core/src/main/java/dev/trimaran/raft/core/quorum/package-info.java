@@ -1,4 +1,4 @@
-/** Majorities: of one set of voters, or of both sets of a joint configuration. */
+/** Majority calculations for a set of voters, or for both sets of a joint configuration. */
 @NullMarked
 package dev.trimaran.raft.core.quorum;
 

@@ -14,7 +14,8 @@ import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
 /**
- * Reads on the node where the client asked for them. A follower asks the leader for the read index.
+ * Handles reads on the node that received them from the client. A follower asks the leader for the
+ * read index.
  */
 public final class FollowerReads {
 
@@ -35,7 +36,10 @@ public final class FollowerReads {
     }
   }
 
-  /** Called at the end of each step: forwards the next batch, under a context of its own. */
+  /**
+   * Requests a read index for the next batch of reads, under a new context ID. Called at the end of
+   * each step.
+   */
   public static void flush(CoreState state) {
     if (!(state.role() instanceof Follower follower) || !follower.reads().canAsk()) {
       return;
@@ -51,7 +55,7 @@ public final class FollowerReads {
   public static void answered(CoreState state, Message.ReadIndexResponse answer) {
     if (!(state.role() instanceof Follower follower)
         || !follower.reads().isAsked(answer.context())) {
-      return; // the answer belongs to an earlier request
+      return; // a response to an earlier request
     }
     ForwardedReads reads = follower.reads();
     if (answer.index() < 0) {
@@ -63,7 +67,7 @@ public final class FollowerReads {
     }
   }
 
-  /** Refuses the forwarded reads when no answer came within an election timeout. */
+  /** Rejects the forwarded reads if the leader has not responded within an election timeout. */
   public static void tick(CoreState state) {
     if (state.role() instanceof Follower follower
         && follower.reads().tick(state.limits().electionTicks())) {

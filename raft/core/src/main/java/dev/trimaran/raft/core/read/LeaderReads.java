@@ -10,12 +10,12 @@ import dev.trimaran.raft.core.role.ReadRounds.Read;
 import dev.trimaran.raft.core.state.CoreState;
 import java.util.List;
 
-/** ReadIndex on the leader (dissertation 6.4). */
+/** The leader's side of the ReadIndex protocol (dissertation, section 6.4). */
 public final class LeaderReads {
 
   private LeaderReads() {}
 
-  /** A follower asks for a read index, for the reads of its clients. */
+  /** Handles a follower's request for a read index. */
   public static void asked(CoreState state, NodeId from, Message.ReadIndexRequest request) {
     Leader leader = state.leading();
     if (leader == null) {
@@ -27,8 +27,8 @@ public final class LeaderReads {
   }
 
   /**
-   * Called at the end of each step: starts a round for the reads that wait, unless one is under
-   * way.
+   * Starts a heartbeat round for the waiting reads, unless a round is in progress. Called at the
+   * end of each step.
    */
   public static void flush(CoreState state) {
     Leader leader = state.leading();
@@ -36,7 +36,7 @@ public final class LeaderReads {
       return;
     }
     long commit = state.log().knownCommit();
-    // A leader knows the commit index only once an entry of its own term is committed.
+    // A new leader's commit index may be out of date until it commits an entry of its own term.
     boolean ready =
         commit >= leader.openingIndex() || state.has(PlantedBug.READ_BEFORE_OWN_TERM_COMMIT);
     if (!ready) {
@@ -59,7 +59,10 @@ public final class LeaderReads {
         || state.has(PlantedBug.READ_WITHOUT_QUORUM);
   }
 
-  /** A follower echoed a round in the current term. */
+  /**
+   * Records a follower's echo of a round, and completes the round's reads once a quorum has echoed
+   * it.
+   */
   public static void echoed(CoreState state, NodeId from, long context) {
     Leader leader = state.leading();
     if (leader == null || !leader.reads().echo(from, context)) {

@@ -7,12 +7,15 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.state.CoreState;
 
-/** The follower's side of AppendEntries (figure 2; section 5.3). */
+/** The follower's side of AppendEntries (Raft paper, figure 2 and section 5.3). */
 public final class AppendHandler {
 
   private AppendHandler() {}
 
-  /** A request of the current term, from its leader. */
+  /**
+   * Handles a request from the leader of the current term. Entries are acknowledged only once they
+   * are durable, because the leader counts the acknowledgment toward a commit.
+   */
   public static void received(CoreState state, NodeId from, Message.AppendRequest request) {
     RaftLog log = state.log();
     if (state.incomingSnapshot().isInstalling()) {
@@ -39,7 +42,8 @@ public final class AppendHandler {
   }
 
   /**
-   * The log accepts nothing while a snapshot replaces it, but its committed entries still match.
+   * Responds while a snapshot is being installed. The log accepts no entries, but its committed
+   * prefix still matches the leader's log.
    */
   private static void duringInstall(CoreState state, NodeId from, Message.AppendRequest request) {
     long committed = state.log().committed();
@@ -55,15 +59,15 @@ public final class AppendHandler {
     if (state.has(PlantedBug.APPEND_WITHOUT_LOG_CHECK) && request.prevIndex() <= log.lastIndex()) {
       return true;
     }
-    // Every later leader has the entries that are committed here (leader completeness).
+    // Committed entries always match, because every later leader has them (Leader Completeness).
     return request.prevIndex() <= log.knownCommit()
         || log.matches(request.prevIndex(), request.prevTerm());
   }
 
   /**
-   * Appends the missing entries. An entry that is already there stays, and so do those after it: a
-   * late request must not cut entries that a later request appended. Only an entry of another term
-   * is cut, with all after it.
+   * Appends the entries that are missing. If an existing entry has a different term, it is removed
+   * together with all later entries. Matching entries are left alone, because a delayed request
+   * must not remove entries that a newer request has appended (Raft paper, figure 2).
    */
   private static void accept(CoreState state, Message.AppendRequest request) {
     RaftLog log = state.log();
@@ -94,7 +98,10 @@ public final class AppendHandler {
     state.sendAfterTerm(from, answer);
   }
 
-  /** Answers a request of an earlier term. Its sender learns the later term, and steps down. */
+  /**
+   * Rejects a request from an earlier term. The sender learns the current term from the response
+   * and steps down.
+   */
   public static void stale(CoreState state, NodeId from, Message.AppendRequest request) {
     var answer = new Message.AppendResponse(state.term(), false, request.prevIndex(), 0, 0, 0);
     state.out().send(from, answer);

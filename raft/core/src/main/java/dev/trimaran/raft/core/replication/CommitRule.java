@@ -6,14 +6,19 @@ import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;
 
 /**
- * The commit rule (sections 5.3 and 5.4.2): a leader counts replicas only for entries of its own
- * term; earlier entries are committed with them.
+ * The commit rule (Raft paper, sections 5.3 and 5.4.2). A leader commits an entry of its own term
+ * once a quorum has stored it, which also commits all earlier entries. It never counts replicas for
+ * an entry of an earlier term, because such an entry can still be overwritten even when it is on a
+ * majority (figure 8).
  */
 public final class CommitRule {
 
   private CommitRule() {}
 
-  /** Called when the match of a follower, or this node's own durable index, has advanced. */
+  /**
+   * Advances the commit index if possible. Called when a follower's match index or the leader's
+   * durable index has advanced.
+   */
   public static void advance(CoreState state) {
     Leader leader = state.leading();
     if (leader != null) {
@@ -23,8 +28,8 @@ public final class CommitRule {
   }
 
   /**
-   * Entries that are committed, and durable here too, stop counting against the limit of
-   * uncommitted bytes.
+   * Stops counting entries against the limit on uncommitted bytes once they are committed and
+   * locally durable.
    */
   private static void settle(RaftLog log, Leader leader) {
     for (long i = leader.settled() + 1; i <= log.committed(); i++) {

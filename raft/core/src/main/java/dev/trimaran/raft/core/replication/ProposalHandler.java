@@ -11,12 +11,14 @@ import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;
 import java.util.List;
 
-/** Handles proposals: the leader appends or refuses them, and other nodes forward them to it. */
+/**
+ * Handles proposals. The leader appends or rejects them, and followers forward them to the leader.
+ */
 public final class ProposalHandler {
 
   private ProposalHandler() {}
 
-  /** Clients of this node propose. */
+  /** Handles proposals from this node's clients. */
   public static void proposed(CoreState state, List<Proposal> proposals) {
     NodeId leader = state.role().leader();
     if (state.leading() == null && leader != null) {
@@ -27,12 +29,12 @@ public final class ProposalHandler {
     take(state, state.self(), proposals);
   }
 
-  /** Another node forwarded proposals. */
+  /** Handles proposals that another node has forwarded. */
   public static void forwarded(CoreState state, NodeId from, Message.ForwardedProposals forwarded) {
     take(state, from, forwarded.proposals());
   }
 
-  /** The node that received these forwarded proposals appended none of them. */
+  /** Handles the rejection of proposals that this node forwarded. */
   public static void refused(CoreState state, Message.ProposalsRefused refused) {
     var effect = new Effect.ProposalsRefused(refused.ids(), refused.why(), refused.leader());
     state.out().emit(effect);
@@ -52,8 +54,8 @@ public final class ProposalHandler {
     for (Proposal proposal : proposals) {
       int bytes = proposal.data().length;
       long total = leader.uncommittedBytes() + bytes;
-      // The leader always takes one proposal, however large: else it would refuse that one every
-      // time.
+      // With nothing uncommitted, accept a proposal of any size. Otherwise a proposal that is
+      // larger than the limit could never succeed.
       if (total > state.limits().maxUncommittedBytes() && leader.uncommittedBytes() > 0) {
         break;
       }

@@ -7,27 +7,36 @@ import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;
 
 /**
- * The leader's side when a voter returns that lost its log and its vote.
+ * The leader's side of the protocol that readmits a voter that has lost its log and its vote.
  *
- * <p>The rule: after the leader has heard of the loss it appends an entry, the barrier. It counts
- * the voter for nothing (commits, reads, check-quorum) until the others alone have committed the
- * barrier. Until the voter holds the barrier and hears, in the same term, that it is committed, it
- * gives no vote, does not stand for election, and acknowledges nothing to any other leader.
+ * <p>When the leader learns of the loss, it appends an entry called the barrier. It excludes the
+ * voter from all quorums (commits, reads and check-quorum) until the other voters have committed
+ * the barrier without it. The voter, in turn, does not vote, start elections or acknowledge any
+ * other leader until it has stored the barrier and has learned, in the same term, that the barrier
+ * is committed.
  *
- * <p>Why this is enough: let T be the term, and Q the majority that holds the barrier of T. All of
- * Q are other voters. (1) The leader's log has every entry that was committed with an
- * acknowledgement the voter gave before its loss. The other holders of such an entry are at least a
- * majority less one, so one of them is in Q, and nobody in Q had entered a later term. So whoever
- * holds the barrier holds that entry too. (2) A vote that it gave in a term after T, and has
- * forgotten, can elect nobody. Besides that vote the candidate needs a majority less one of the
- * others; one of them is in Q, and refuses a log without the barrier. Had a candidate won with that
- * vote before Q answered, it would have brought one of Q into the later term.
+ * <p>To see why this is safe, let T be the leader's term and Q the majority that stored the barrier
+ * in T. The rejoining voter is not in Q.
+ *
+ * <ol>
+ *   <li>No committed entry is lost. Consider an entry that was committed with an acknowledgment
+ *       that the voter sent before its loss. At least a majority minus one of the other voters also
+ *       store that entry, so one of them is in Q. No member of Q had entered a term after T. The
+ *       leader's log therefore contains the entry, and so does every log that contains the barrier.
+ *   <li>A forgotten vote in a term after T cannot elect a leader. In addition to that vote, the
+ *       candidate needs a majority minus one of the other voters. One of them is in Q and rejects a
+ *       log without the barrier. If the candidate had won before Q stored the barrier, a member of
+ *       Q would already have been in the later term and would have rejected the barrier.
+ * </ol>
  */
 public final class Rejoin {
 
   private Rejoin() {}
 
-  /** A voter that lost everything asks which entry it must hold to count again. */
+  /**
+   * Handles a rejoin request: appends a barrier if the voter has none yet, and replies with its
+   * index.
+   */
   public static void asked(CoreState state, NodeId from) {
     Leader leader = state.leading();
     if (leader == null || !state.membership().current().isVoter(from)) {

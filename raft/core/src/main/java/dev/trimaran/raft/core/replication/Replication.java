@@ -14,13 +14,17 @@ import dev.trimaran.raft.core.state.PendingTransfer;
 import dev.trimaran.raft.core.state.Transitions;
 import java.util.List;
 
-/** The leader's side of AppendEntries: sends requests, and learns from the answers. */
+/**
+ * The leader's side of AppendEntries: sends requests and processes the responses (Raft paper,
+ * section 5.3).
+ */
 public final class Replication {
 
   private Replication() {}
 
   /**
-   * Becomes leader after a won election, and opens the term with an entry of its own (section 8).
+   * Becomes leader and appends an empty entry. Committing this entry also commits the entries of
+   * earlier terms (Raft paper, section 8).
    */
   public static void lead(CoreState state) {
     Leader leader = Transitions.toLeader(state);
@@ -49,7 +53,7 @@ public final class Replication {
         });
   }
 
-  /** Handles an answer of the current term. */
+  /** Handles a response from the current term. */
   public static void answered(CoreState state, NodeId from, Message.AppendResponse answer) {
     Leader leader = state.leading();
     Progress progress = leader == null ? null : leader.follower(from);
@@ -64,7 +68,7 @@ public final class Replication {
       return;
     }
     if (answer.matchIndex() > log.lastIndex()) {
-      return; // the follower has entries that this log lacks
+      return; // the follower acknowledged entries that are not in this log
     }
     boolean news = progress.acknowledged(answer.matchIndex());
     if (progress.state() == ProgressState.SNAPSHOT && canContinue(log, progress.match() + 1)) {
@@ -75,7 +79,9 @@ public final class Replication {
     }
   }
 
-  /** Called at the end of each step: sends each follower whatever its progress allows. */
+  /**
+   * Sends each follower the heartbeats and entries that are due. Called at the end of each step.
+   */
   public static void flush(CoreState state) {
     Leader leader = state.leading();
     if (leader == null) {
@@ -94,9 +100,10 @@ public final class Replication {
   }
 
   /**
-   * Asserts leadership, and carries the number of the latest read round. The heartbeat names the
-   * last index that is known to match. When the pipeline stands still it names the end of the
-   * pipeline instead, and a refusal then shows that a request was lost.
+   * Sends a heartbeat, which asserts leadership and carries the number of the latest read round.
+   * Its {@code prevIndex} is normally the match index, which the follower always accepts. If the
+   * pipeline is stalled, it is the last index sent instead, so that a rejection reveals a lost
+   * request.
    */
   private static void heartbeat(CoreState state, Leader leader, NodeId to, Progress progress) {
     RaftLog log = state.log();
@@ -110,7 +117,7 @@ public final class Replication {
     }
     if (prevTerm == RaftLog.UNKNOWN_TERM) {
       if (progress.isStalled()) {
-        progress.becomeProbe(progress.match() + 1); // the pipeline's end was compacted meanwhile
+        progress.becomeProbe(progress.match() + 1); // the last entry sent has been compacted
       }
       prev = 0;
       prevTerm = 0;
@@ -146,7 +153,8 @@ public final class Replication {
   }
 
   /**
-   * The follower needs an entry that is not in memory: reads it from the disk, or sends a snapshot.
+   * Serves a follower that needs an entry that is no longer in memory, by reading the entry from
+   * disk or by sending a snapshot.
    */
   private static void fromDisk(CoreState state, NodeId to, Progress progress) {
     RaftLog log = state.log();
@@ -164,7 +172,7 @@ public final class Replication {
     }
   }
 
-  /** Sends stored entries that were read for a follower, as it sends those in memory. */
+  /** Sends entries that were read from disk for a follower. */
   public static void fetched(CoreState state, Input.EntriesRead read) {
     Leader leader = state.leading();
     Progress progress = leader == null ? null : leader.follower(read.to());
@@ -181,7 +189,7 @@ public final class Replication {
     progress.sentFetched(last, batch.isEmpty() ? read.prevTerm() : batch.getLast().term());
   }
 
-  /** The disk could not read the entries for a follower. */
+  /** Handles a failure to read a follower's entries from disk. */
   public static void unreadable(CoreState state, Input.EntriesUnreadable read) {
     Leader leader = state.leading();
     Progress progress = leader == null ? null : leader.follower(read.to());
@@ -191,7 +199,8 @@ public final class Replication {
   }
 
   /**
-   * Sends a new commit index without waiting for the next heartbeat: followers answer clients too.
+   * Sends a new commit index without waiting for the next heartbeat, because the follower's clients
+   * are waiting for their commands to be applied.
    */
   private static void commitNews(CoreState state, Leader leader, NodeId to, Progress progress) {
     long prev = progress.match();

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate for the leadership of the current term (section 5.2). */
+/** The state of a node that is seeking election in the current term (Raft paper, section 5.2). */
 public final class Candidate implements RoleState {
 
   private final Map<NodeId, Boolean> votes = new HashMap<>();
@@ -32,7 +32,7 @@ public final class Candidate implements RoleState {
     return timer;
   }
 
-  /** Counts a vote; only the first answer of a voter counts. */
+  /** Counts a vote and returns the state of the election. Only a voter's first response counts. */
   public VoteResult count(NodeId voter, boolean granted, Quorum quorum) {
     votes.putIfAbsent(voter, granted);
     return quorum.tally(votes);

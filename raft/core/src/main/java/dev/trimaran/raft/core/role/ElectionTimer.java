@@ -1,6 +1,6 @@
 package dev.trimaran.raft.core.role;
 
-/** Counts ticks towards the next election. */
+/** Counts ticks until the election timeout. */
 public final class ElectionTimer {
 
   private int elapsed;
@@ -10,7 +10,7 @@ public final class ElectionTimer {
     this.timeout = timeout;
   }
 
-  /** Counts one tick; returns whether the time is up. */
+  /** Counts one tick and returns whether the timeout has expired. */
   public boolean tick() {
     elapsed++;
     return elapsed >= timeout;
@@ -25,7 +25,7 @@ public final class ElectionTimer {
     timeout = newTimeout;
   }
 
-  /** Shortens the timeout, so that it ends after at most {@code ticks} more. */
+  /** Shortens the timeout so that it expires within {@code ticks} ticks. */
   public void shorten(int ticks) {
     timeout = Math.min(timeout, elapsed + ticks);
   }

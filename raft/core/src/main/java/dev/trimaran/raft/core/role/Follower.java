@@ -4,7 +4,9 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Role;
 import org.jspecify.annotations.Nullable;
 
-/** A follower: its leader, its election timer, and the reads that it forwarded to the leader. */
+/**
+ * The state of a follower: its leader, its election timer and the reads forwarded to the leader.
+ */
 public final class Follower implements RoleState {
 
   private final @Nullable NodeId leader;
@@ -35,20 +37,21 @@ public final class Follower implements RoleState {
     return reads;
   }
 
-  /** A message of the leader arrived. */
+  /** Restarts the election timer after a message from the leader. */
   public void heard(int newTimeout) {
     suspicious = false;
     timer.restart(newTimeout);
   }
 
-  /** The transport lost its connection to the leader. */
+  /** Shortens the election timeout after the connection to the leader was lost. */
   public void suspect(int ticks) {
     suspicious = true;
     timer.shorten(ticks);
   }
 
   /**
-   * Whether a leader was heard within the minimum election timeout. The node gives no vote then.
+   * Returns whether the node has heard from a leader within the minimum election timeout. While it
+   * has, it ignores vote requests.
    */
   public boolean isLed(int electionTicks) {
     return leader != null && !suspicious && timer.elapsed() < electionTicks;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads of a follower. The leader has one batch at a time, under a context of its own; reads that
- * arrive meanwhile form the next batch.
+ * A follower's pending reads. One batch at a time is forwarded to the leader, identified by a
+ * context ID. Reads that arrive in the meantime form the next batch.
  */
 public final class ForwardedReads {
 
@@ -22,7 +22,7 @@ public final class ForwardedReads {
     return asked.isEmpty() && !waiting.isEmpty();
   }
 
-  /** Forwards the waiting reads under a new context. */
+  /** Marks the waiting reads as forwarded under a new context ID. */
   public void ask(long newContext) {
     asked = waiting;
     waiting = new ArrayList<>();
@@ -34,14 +34,14 @@ public final class ForwardedReads {
     return !asked.isEmpty() && context == answeredContext;
   }
 
-  /** Takes the batch that the leader was asked about. */
+  /** Removes and returns the forwarded batch. */
   public List<Long> takeAsked() {
     List<Long> taken = asked;
     asked = List.of();
     return taken;
   }
 
-  /** Takes every read, forwarded or waiting. */
+  /** Removes and returns all reads, both forwarded and waiting. */
   public List<Long> takeAll() {
     var all = new ArrayList<>(takeAsked());
     all.addAll(waiting);
@@ -49,7 +49,7 @@ public final class ForwardedReads {
     return all;
   }
 
-  /** Counts one tick; returns whether the answer counts as lost. */
+  /** Counts one tick and returns whether the forwarded batch has timed out. */
   public boolean tick(int patience) {
     if (asked.isEmpty()) {
       return false;

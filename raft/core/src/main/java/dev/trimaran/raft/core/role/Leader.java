@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader: the progress of its followers, its reads, and its timers for heartbeats and
- * check-quorum.
+ * The state of a leader: the progress of its followers, its pending reads, and its heartbeat and
+ * check-quorum timers.
  */
 public final class Leader implements RoleState {
 
@@ -30,8 +30,10 @@ public final class Leader implements RoleState {
   private long settled;
 
   /**
-   * @param openingIndex index of the entry that opens the term; every later entry belongs to the
-   *     term too
+   * Creates the state for a new term.
+   *
+   * @param openingIndex the index of the leader's first entry in this term; all later entries are
+   *     in this term too
    */
   public Leader(NodeId self, long openingIndex) {
     this.self = self;
@@ -49,7 +51,10 @@ public final class Leader implements RoleState {
     return self;
   }
 
-  /** Adopts a configuration: probes new members from {@code next} and forgets those that left. */
+  /**
+   * Adopts a configuration. New members are probed starting at {@code next}, and removed members
+   * are dropped.
+   */
   public void configure(Configuration configuration, long next, RaftLimits limits) {
     followers.keySet().retainAll(configuration.members());
     for (NodeId member : configuration.members()) {
@@ -63,7 +68,7 @@ public final class Leader implements RoleState {
     return followers;
   }
 
-  /** Of each follower, for a {@link View}. */
+  /** Returns the progress of each follower, for a {@link View}. */
   public List<View.FollowerProgress> progress() {
     var all = new View.FollowerProgress[followers.size()];
     int count = 0;
@@ -78,7 +83,10 @@ public final class Leader implements RoleState {
     return followers.get(node);
   }
 
-  /** The last index that {@code node} is known to hold; for this node that is {@code durable}. */
+  /**
+   * Returns the match index with which {@code node} counts toward a commit. For the leader itself,
+   * this is {@code durable}.
+   */
   public long match(NodeId node, long durable) {
     if (node.equals(self)) {
       return durable;
@@ -88,28 +96,28 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * Whether the answers of {@code node} count towards a quorum: it has lost nothing, or its barrier
-   * is committed.
+   * Returns whether {@code node} counts toward a quorum. A rejoining voter does not count until its
+   * barrier is committed.
    */
   public boolean counts(NodeId node) {
     return !barriers.containsKey(node);
   }
 
-  /** The entry that {@code node} must hold before it counts, 0 when it counts. */
+  /** Returns the index of the uncommitted barrier of a rejoining voter, or 0 if there is none. */
   public long barrier(NodeId node) {
     return barriers.getOrDefault(node, 0L);
   }
 
   /**
-   * A voter lost its log: the leader sends it everything again, and counts it once the barrier is
-   * committed.
+   * Resets the progress of a voter that has lost its log, and excludes it from quorums until the
+   * barrier is committed.
    */
   public void lostAll(NodeId node, long barrier, RaftLimits limits) {
     barriers.put(node, barrier);
     followers.put(node, new Progress(barrier, limits));
   }
 
-  /** The voters that count have committed the entries up to {@code index}. */
+  /** Readmits the rejoining voters whose barriers are committed, given the new commit index. */
   public void committed(long index) {
     barriers.values().removeIf(barrier -> barrier <= index);
   }
@@ -132,7 +140,7 @@ public final class Leader implements RoleState {
     return due;
   }
 
-  /** One tick; returns whether a heartbeat is due. */
+  /** Counts one tick and returns whether a heartbeat is due. */
   public boolean tickHeartbeat(int interval) {
     heartbeatTicks++;
     if (heartbeatTicks < interval) {
@@ -143,7 +151,7 @@ public final class Leader implements RoleState {
     return true;
   }
 
-  /** Counts one tick; returns whether it is time to check that a quorum answered. */
+  /** Counts one tick and returns whether check-quorum is due. */
   public boolean tickQuorum(int interval) {
     quorumTicks++;
     if (quorumTicks < interval) {
@@ -158,20 +166,20 @@ public final class Leader implements RoleState {
   }
 
   /**
-   * The last entry of this term that is committed and durable here; before there is one, {@code
-   * openingIndex - 1}.
+   * Returns the last index of this term that is committed and locally durable, or {@code
+   * openingIndex - 1} if there is none.
    */
   public long settled() {
     return settled;
   }
 
-  /** The next entry is committed and durable here. */
+  /** Records that the entry at {@code index} is committed and locally durable. */
   public void settle(long index, int bytes) {
     settled = index;
     uncommittedBytes -= bytes;
   }
 
-  /** Bytes of the entries of this term that are not settled; never negative. */
+  /** Returns the size of this term's entries after {@link #settled}, which is never negative. */
   public long uncommittedBytes() {
     return uncommittedBytes;
   }
@@ -180,7 +188,7 @@ public final class Leader implements RoleState {
     uncommittedBytes += bytes;
   }
 
-  /** Called after every input. */
+  /** Checks the invariants. Called after every input. */
   public void check() {
     Checks.that(uncommittedBytes >= 0, "0 <= uncommittedBytes", 0, uncommittedBytes);
     followers.values().forEach(Progress::check);

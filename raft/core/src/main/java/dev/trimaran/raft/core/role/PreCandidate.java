@@ -9,7 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that asks whether it could win, before a new term disturbs the others (dissertation 9.6).
+ * The state of a node during a pre-vote. It asks whether it could win before it increments its
+ * term, because a higher term would depose a healthy leader (dissertation, section 9.6).
  */
 public final class PreCandidate implements RoleState {
 
@@ -34,7 +35,9 @@ public final class PreCandidate implements RoleState {
     return timer;
   }
 
-  /** Counts a vote; only the first answer of a voter counts. */
+  /**
+   * Counts a pre-vote and returns the state of the election. Only a voter's first response counts.
+   */
   public VoteResult count(NodeId voter, boolean granted, Quorum quorum) {
     votes.putIfAbsent(voter, granted);
     return quorum.tally(votes);

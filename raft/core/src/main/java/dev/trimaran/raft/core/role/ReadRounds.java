@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads of a leader. A round of heartbeats confirms leadership for every read that came before it.
- * There is one round at a time; reads that arrive during a round wait for the next.
+ * A leader's pending reads. A round of heartbeats confirms leadership for all reads that arrived
+ * before the round started. Only one round runs at a time, and reads that arrive during a round
+ * wait for the next.
  */
 public final class ReadRounds {
 
   /**
-   * A read.
+   * A pending read.
    *
-   * @param origin the node whose client reads
-   * @param id the read's id when {@code origin} is this node, else the context of its batch
+   * @param origin the node that received the read from its client
+   * @param id the read's ID if {@code origin} is this node, otherwise the context ID of the
+   *     follower's batch
    */
   public record Read(NodeId origin, long id) {}
 
@@ -34,7 +36,7 @@ public final class ReadRounds {
     return inRound.isEmpty() && !waiting.isEmpty();
   }
 
-  /** Starts a round for all reads that wait; each gets {@code readIndex} as its answer. */
+  /** Starts a round for all waiting reads, which will complete with {@code readIndex}. */
   public void start(long readIndex) {
     inRound = waiting;
     waiting = new ArrayList<>();
@@ -43,7 +45,7 @@ public final class ReadRounds {
     index = readIndex;
   }
 
-  /** Number of the latest round. */
+  /** Returns the number of the latest round. */
   public long context() {
     return context;
   }
@@ -52,7 +54,7 @@ public final class ReadRounds {
     return index;
   }
 
-  /** Notes an echo; returns whether it belongs to a round under way. */
+  /** Records an echo and returns whether it is the sender's first for the round in progress. */
   public boolean echo(NodeId from, long echoed) {
     return !inRound.isEmpty() && echoed == context && echoes.add(from);
   }
@@ -61,14 +63,14 @@ public final class ReadRounds {
     return echoes.contains(node);
   }
 
-  /** Takes the reads of the round under way. */
+  /** Removes and returns the reads of the current round. */
   public List<Read> takeRound() {
     List<Read> taken = inRound;
     inRound = List.of();
     return taken;
   }
 
-  /** Takes every read. */
+  /** Removes and returns all reads. */
   public List<Read> takeAll() {
     var all = new ArrayList<>(takeRound());
     all.addAll(waiting);

@@ -9,6 +9,6 @@ public sealed interface RoleState permits Follower, PreCandidate, Candidate, Lea
 
   Role role();
 
-  /** The leader of the current term, if known. */
+  /** Returns the leader of the current term, or null if it is unknown. */
   @Nullable NodeId leader();
 }

@@ -1,20 +1,21 @@
 /**
- * The four roles, each with the state that exists only while a node has this role.
+ * The four roles. Each class holds the state that exists only while a node has that role.
  *
  * <pre>
- *                 timeout                 majority would vote          majority votes
+ *                 timeout                 wins the pre-vote            wins the vote
  *   Follower ───────────────► PreCandidate ─────────────► Candidate ──────────────► Leader
  *      ▲                           │                          │                        │
  *      └───────────────────────────┴──────────────────────────┴────────────────────────┘
- *               a later term, another leader, a lost election, no answer from a quorum
+ *              a higher term, another leader, a lost election, no response from a quorum
  * </pre>
  *
- * <p>A change of role makes a new object, so nothing is left of the old role: votes, the progress
- * of followers and waiting reads disappear with it. Before that {@link
- * dev.trimaran.raft.core.state.Transitions} refuses the reads that nobody can answer now.
+ * <p>A role change creates a new object, so no state from the old role can leak into the new one.
+ * Vote counts, follower progress and pending reads are discarded with the old object. {@link
+ * dev.trimaran.raft.core.state.Transitions} first rejects the pending reads so that their clients
+ * can retry.
  *
- * <p>Term, vote and log outlive the role, and are in {@link
- * dev.trimaran.raft.core.state.CoreState}. More in {@code docs/internals/consensus.md}.
+ * <p>The term, the vote and the log survive role changes and are kept in {@link
+ * dev.trimaran.raft.core.state.CoreState}. See {@code docs/internals/consensus.md}.
  */
 @NullMarked
 package dev.trimaran.raft.core.role;

@@ -1,17 +1,19 @@
 package dev.trimaran.raft.core.session;
 
-/** What the session table knows of a command that is about to be applied. */
+/** The result of looking up a command in the session table before it is applied. */
 public sealed interface Lookup<R> {
 
-  /** It was never applied: apply it, then {@link SessionTable#record}. */
+  /** The command is new. The caller applies it and then calls {@link SessionTable#record}. */
   record Fresh<R>() implements Lookup<R> {}
 
-  /** It was applied before, with this result. */
+  /** The command is a duplicate, and its first application produced {@code result}. */
   record Previous<R>(R result) implements Lookup<R> {}
 
-  /** It was applied and its result acknowledged. Nobody waits for it: neither apply nor answer. */
+  /** The proposer no longer waits for the command. The caller neither applies it nor responds. */
   record Stale<R>() implements Lookup<R> {}
 
-  /** The session holds as many unacknowledged results as it may: apply nothing, refuse. */
+  /**
+   * The session has reached its limit of unacknowledged results. The caller rejects the command.
+   */
   record Full<R>() implements Lookup<R> {}
 }

@@ -1,6 +1,6 @@
 package dev.trimaran.raft.core.session;
 
-/** Results of the state machine as bytes, for snapshots. */
+/** Serializes state machine results for inclusion in snapshots. */
 public interface ResultCodec<R> {
 
   byte[] encode(R result);

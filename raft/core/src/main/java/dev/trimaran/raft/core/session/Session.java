@@ -4,9 +4,9 @@ import dev.trimaran.base.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results of one session, kept from its low-water mark on: a ring addressed by sequence number that
- * grows to the session's window. The command of an empty slot within the window was not applied
- * yet.
+ * The results of one session, from its low-water mark upward. They are stored in a ring that is
+ * indexed by sequence number and grows up to the session's window. An empty slot means that the
+ * command has not been applied yet.
  */
 final class Session<R> {
 
@@ -23,19 +23,19 @@ final class Session<R> {
   }
 
   /**
-   * The proposer has acknowledged every command below this number, though some may never have been
-   * applied.
+   * Returns the low-water mark. The proposer has acknowledged all lower sequence numbers, although
+   * some of those commands may never have been applied.
    */
   long lowest() {
     return lowest;
   }
 
-  /** Highest sequence number that was applied or acknowledged. */
+  /** Returns the highest sequence number that has been applied or acknowledged. */
   long highest() {
     return highest;
   }
 
-  /** Index of the entry that was last applied for this session. */
+  /** Returns the log index of this session's most recent command. */
   long lastApplied() {
     return lastApplied;
   }

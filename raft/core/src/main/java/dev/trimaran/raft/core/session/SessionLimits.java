@@ -3,11 +3,12 @@ package dev.trimaran.raft.core.session;
 import dev.trimaran.base.Checks;
 
 /**
- * Bounds of a session table. All nodes of a group must have the same bounds, because these decide
- * which commands are applied.
+ * The limits of a session table. All nodes of a group must use the same limits, because they
+ * determine which commands are applied.
  *
- * @param maxSessions sessions kept; when one more is opened, the least recently applied goes
- * @param maxWindow sequence numbers above a session's low-water mark; beyond, commands are refused
+ * @param maxSessions the maximum number of sessions; opening another evicts the least recently used
+ * @param maxWindow how far a sequence number may exceed the session's low-water mark; commands
+ *     beyond the window are rejected
  */
 public record SessionLimits(int maxSessions, int maxWindow) {
 

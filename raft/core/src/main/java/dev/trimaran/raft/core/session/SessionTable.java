@@ -8,19 +8,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exactly-once application (dissertation 6.3). A client may propose a command several times under
- * the same session and sequence number, and the machine applies it once. The table is part of the
- * replicated state, so every node decides alike.
+ * Detects duplicate commands (dissertation, section 6.3). A proposer that times out cannot know
+ * whether its command was committed, so it proposes the command again with the same session and
+ * sequence number. This table ensures that the state machine applies it only once. The table is
+ * part of the replicated state, so all nodes make the same decision.
  *
- * <p>A session is a 64-bit number chosen by the proposer, opened by its first command. Commands of
- * one session may arrive in any order. Each carries the lowest sequence number whose result the
- * proposer still waits for: results below are dropped.
+ * <p>A session is identified by a 64-bit number that the proposer chooses, and is opened by its
+ * first command. Commands of a session may arrive in any order. Each command carries the lowest
+ * sequence number for which the proposer is still waiting, and results below that number are
+ * discarded.
  *
- * <p>When the table is full, the session that was used least recently expires. If its proposer
- * comes back, the session starts anew, and a command that it retries may be applied twice. So the
- * limit is far above the number of proposers.
+ * <p>When the table is full, the least recently used session expires. If its proposer returns, it
+ * gets an empty session, and a retried command may be applied twice. The limit should therefore be
+ * far above the number of proposers.
  *
- * @param <R> result of applying a command
+ * @param <R> the result of applying a command
  */
 public final class SessionTable<R> {
 
@@ -30,7 +32,7 @@ public final class SessionTable<R> {
 
   private final SessionLimits limits;
 
-  /** The least recently used first: it is the next to expire. */
+  /** The sessions in eviction order, least recently used first. */
   private final LinkedHashMap<Long, Session<R>> sessions = new LinkedHashMap<>(64, 0.75f, true);
 
   private final Lookup<R> fresh = new Lookup.Fresh<>();
@@ -42,10 +44,10 @@ public final class SessionTable<R> {
   }
 
   /**
-   * Called for every command in the order of the log, before it is applied.
+   * Decides whether a command should be applied. Must be called for every command, in log order.
    *
-   * @param index of the entry that carries it
-   * @param lowestUnacknowledged lowest sequence number the proposer still waits for
+   * @param index the log index of the command
+   * @param lowestUnacknowledged the lowest sequence number for which the proposer is still waiting
    */
   public Lookup<R> lookup(long session, long seq, long lowestUnacknowledged, long index) {
     Checks.argument(
@@ -67,7 +69,7 @@ public final class SessionTable<R> {
     return seq - known.lowest() >= limits.maxWindow() ? full : fresh;
   }
 
-  /** Stores the result of a command that {@link #lookup} has just called fresh. */
+  /** Stores the result of a command for which {@link #lookup} has just returned {@code Fresh}. */
   public void record(long session, long seq, R result) {
     Session<R> known = sessions.get(session);
     Checks.that(known != null, "recorded after lookup");
@@ -76,12 +78,14 @@ public final class SessionTable<R> {
     }
   }
 
-  /** Number of open sessions. */
+  /** Returns the number of open sessions. */
   public int size() {
     return sessions.size();
   }
 
-  /** Index of the last entry of a session, or null when it is not open. */
+  /**
+   * Returns the log index of a session's most recent command, or null if the session is not open.
+   */
   public @Nullable Long lastApplied(long session) {
     for (Map.Entry<Long, Session<R>> entry : sessions.entrySet()) {
       if (entry.getKey() == session) {
@@ -101,9 +105,13 @@ public final class SessionTable<R> {
   }
 
   /**
-   * Version (8 bits), number of sessions (32), then for each, in order of expiry: id, last applied
-   * index, low-water mark (64 each), number of results (32), and for each: sequence (64), length
-   * (32), result. Big-endian.
+   * Serializes the table. The format is big-endian, with sizes in bits:
+   *
+   * <pre>
+   *   table:    version (8), session count (32), sessions in eviction order
+   *   session:  ID (64), last applied index (64), low-water mark (64), result count (32), results
+   *   result:   sequence number (64), length (32), bytes
+   * </pre>
    */
   public byte[] encode(ResultCodec<R> codec) {
     var out = ByteBuffer.allocate(1024).put(VERSION).putInt(sessions.size());
@@ -124,7 +132,7 @@ public final class SessionTable<R> {
     return Arrays.copyOf(out.array(), out.position());
   }
 
-  /** Reads the format of {@link #encode}; any other bytes fail a check. */
+  /** Deserializes a table written by {@link #encode}. Other input causes an unchecked exception. */
   public static <R> SessionTable<R> decode(
       byte[] encoded, SessionLimits limits, ResultCodec<R> codec) {
     var in = ByteBuffer.wrap(encoded);

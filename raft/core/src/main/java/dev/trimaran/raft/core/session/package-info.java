@@ -1,4 +1,7 @@
-/** Exactly-once application of commands that are proposed more than once (dissertation 6.3). */
+/**
+ * Client sessions, which ensure that a command is applied exactly once even if it is proposed
+ * several times (dissertation, section 6.3).
+ */
 @NullMarked
 package dev.trimaran.raft.core.session;
 

@@ -5,7 +5,7 @@ import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.state.CoreState;
 
-/** Log compaction after a local snapshot (section 7). */
+/** Compacts the log after a local snapshot (Raft paper, section 7). */
 public final class LogCompaction {
 
   private LogCompaction() {}
@@ -13,7 +13,7 @@ public final class LogCompaction {
   public static void taken(CoreState state, Input.SnapshotTaken taken) {
     RaftLog log = state.log();
     if (taken.meta().index() <= log.snapshotIndex()) {
-      return; // an installed snapshot is later
+      return; // a newer snapshot was installed in the meantime
     }
     long first = log.firstIndex();
     log.compact(taken.meta(), taken.retainFrom(), taken.retainedBytes());

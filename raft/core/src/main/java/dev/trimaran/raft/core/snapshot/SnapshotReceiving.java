@@ -10,17 +10,18 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.IncomingSnapshot;
 
-/** The follower's side of InstallSnapshot (figure 13). */
+/** The follower's side of InstallSnapshot (Raft paper, figure 13). */
 public final class SnapshotReceiving {
 
   private SnapshotReceiving() {}
 
-  /** A chunk of the current term, from its leader. */
+  /** Handles a chunk from the leader of the current term. */
   public static void received(CoreState state, NodeId from, Message.SnapshotChunk chunk) {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
     SnapshotMeta meta = chunk.meta();
     if (incomingSnapshot.isInstalling() || state.log().isKept()) {
-      return; // the answer follows after the install; no snapshot replaces a kept log
+      // An installation responds when it finishes. A log that is never compacted is never replaced.
+      return;
     }
     if (isHeld(state, meta)) {
       incomingSnapshot.end();
@@ -32,7 +33,7 @@ public final class SnapshotReceiving {
       incomingSnapshot.begin(from, state.term(), meta);
     }
     if (incomingSnapshot.phase() != IncomingSnapshot.Phase.WAITING) {
-      return; // one chunk at a time; the answer follows once it is written
+      return; // one chunk at a time; the response is sent once it is written
     }
     if (chunk.offset() != incomingSnapshot.nextOffset()) {
       state.sendAfterTerm(
@@ -44,7 +45,8 @@ public final class SnapshotReceiving {
   }
 
   /**
-   * Whether the log has every entry that the snapshot includes: then nothing needs to be replaced.
+   * Returns whether the log already contains every entry that the snapshot covers, which makes the
+   * snapshot unnecessary.
    */
   private static boolean isHeld(CoreState state, SnapshotMeta meta) {
     RaftLog log = state.log();
@@ -74,7 +76,8 @@ public final class SnapshotReceiving {
   }
 
   /**
-   * Called at the end of each step: installs once the state machine has applied all it was given.
+   * Installs a complete snapshot once the state machine has applied all pending entries. Called at
+   * the end of each step.
    */
   public static void flush(CoreState state) {
     IncomingSnapshot incomingSnapshot = state.incomingSnapshot();
@@ -93,7 +96,7 @@ public final class SnapshotReceiving {
   }
 
   /**
-   * The driver has replaced log and machine: the log starts anew, with the configuration of the
+   * Resets the log and adopts the snapshot's configuration after the driver has installed the
    * snapshot.
    */
   public static void installed(CoreState state, SnapshotMeta meta) {

@@ -9,7 +9,10 @@ import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.state.CoreState;
 import org.jspecify.annotations.Nullable;
 
-/** The leader's side of InstallSnapshot: one chunk in flight for each follower. */
+/**
+ * The leader's side of InstallSnapshot (Raft paper, figure 13). Each follower has at most one chunk
+ * in flight.
+ */
 public final class SnapshotSending {
 
   private SnapshotSending() {}
@@ -25,7 +28,10 @@ public final class SnapshotSending {
     state.out().send(chunk.to(), message);
   }
 
-  /** The snapshot is gone or unreadable: starts again with the latest one. */
+  /**
+   * Restarts the transfer with the latest snapshot, because the current one was deleted or cannot
+   * be read.
+   */
   public static void chunkFailed(CoreState state, Input.SnapshotChunkFailed failed) {
     Progress progress = sending(state, failed.to(), failed.snapshotIndex());
     if (progress != null) {
@@ -34,7 +40,7 @@ public final class SnapshotSending {
     }
   }
 
-  /** Handles an answer of the current term. */
+  /** Handles a response from the current term. */
   public static void answered(CoreState state, NodeId from, Message.SnapshotResponse answer) {
     Leader leader = state.leading();
     Progress follower = leader == null ? null : leader.follower(from);

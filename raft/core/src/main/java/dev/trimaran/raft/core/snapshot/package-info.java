@@ -1,4 +1,16 @@
-/** Snapshots: compaction, and installation in chunks (section 7). */
+/**
+ * Log compaction, and the transfer of snapshots in chunks (Raft paper, section 7).
+ *
+ * <pre>
+ *   leader     ReadSnapshotChunk ──► SnapshotChunk ──►   follower   WriteSnapshotChunk
+ *                      ▲                                                   │ after the last chunk
+ *                      └────────── SnapshotResponse ◄─────────────── InstallSnapshot
+ * </pre>
+ *
+ * <p>A snapshot of the state machine replaces a prefix of the log, which keeps the log from growing
+ * without bound. A follower that needs the discarded entries receives the snapshot instead, one
+ * chunk at a time. See {@code docs/internals/consensus.md}.
+ */
 @NullMarked
 package dev.trimaran.raft.core.snapshot;
 

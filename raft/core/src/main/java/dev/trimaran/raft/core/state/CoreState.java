@@ -24,8 +24,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole state of one node: term, vote, role, log, membership, and the effects that it has yet
- * to return.
+ * The complete state of one node: its term, vote, role, log and membership, and the effects that it
+ * has not yet returned.
  */
 public final class CoreState {
 
@@ -66,14 +66,15 @@ public final class CoreState {
     }
     Checks.that(term >= log.lastTerm(), "the log is not ahead of the term", term, log.lastTerm());
     out = new EffectQueue(self);
-    // Random, so that no answer to a request from before a restart passes for a new one.
+    // Start at a random value, so that a response to a request sent before a restart is not
+    // mistaken for a response to a new one.
     readContext = randomness.nextLong();
     role = new Follower(null, isAlone() ? 1 : randomTimeout());
   }
 
   /**
-   * Whether this node is the only voter. It stands for election at once, as there is nobody to wait
-   * for.
+   * Returns whether this node is the only voter, in which case it starts an election on its first
+   * tick.
    */
   private boolean isAlone() {
     Configuration current = membership.current();
@@ -124,7 +125,7 @@ public final class CoreState {
     role = newRole;
   }
 
-  /** This node's leadership, or null when it does not lead. */
+  /** Returns the leader state, or null if this node is not the leader. */
   public @Nullable Leader leading() {
     return role instanceof Leader leader ? leader : null;
   }
@@ -141,25 +142,32 @@ public final class CoreState {
     return bugs.contains(bug);
   }
 
-  /** A timeout from {@code [electionTicks, 2 * electionTicks)} (section 5.2). */
+  /**
+   * Returns a random election timeout in {@code [electionTicks, 2 * electionTicks)}. Randomization
+   * makes split votes rare (Raft paper, section 5.2).
+   */
   public int randomTimeout() {
     long ticks = (long) limits.electionTicks() + randomness.nextInt(limits.electionTicks());
     return (int) Math.min(ticks, Integer.MAX_VALUE);
   }
 
   /**
-   * A short random countdown, so that the followers of a dead leader seldom stand at the same time.
+   * Returns a short random timeout for use after the leader has become unreachable. It is random so
+   * that followers rarely start elections at the same time.
    */
   public int randomHaste() {
     return 1 + randomness.nextInt(2 * limits.heartbeatTicks());
   }
 
-  /** A number that no earlier request of this node carried, not even before a restart. */
+  /**
+   * Returns a context ID that no earlier read request from this node has used, even before a
+   * restart.
+   */
   public long nextReadContext() {
     return ++readContext;
   }
 
-  /** Enters a later term, without a vote. */
+  /** Advances to a higher term and clears the vote. */
   void enterTerm(long newTerm) {
     Checks.that(newTerm > term, "the term only increases", newTerm, term);
     term = newTerm;
@@ -167,7 +175,7 @@ public final class CoreState {
     hardStateChanged = true;
   }
 
-  /** Gives this term's one vote. */
+  /** Records this node's vote for the current term. */
   public void voteFor(NodeId candidate) {
     Checks.that(vote == null || vote.equals(candidate), "a node votes at most once per term");
     if (vote == null) {
@@ -190,7 +198,10 @@ public final class CoreState {
     membership.truncatedFrom(index);
   }
 
-  /** Sends a message that depends on the present term, vote or log, once all of that is durable. */
+  /**
+   * Sends a message once the current term, vote and log are durable. Otherwise a crash could make
+   * the node forget a promise that it has already sent (Raft paper, figure 2).
+   */
   public void sendDurable(NodeId to, Message message) {
     if (has(PlantedBug.REPLY_BEFORE_PERSIST)) {
       out.send(to, message);
@@ -200,7 +211,7 @@ public final class CoreState {
     out.sendAfter(unissued ? out.issued() + 1 : out.issued(), to, message);
   }
 
-  /** Sends a message that depends on the term, and on no entry that is not durable yet. */
+  /** Sends a message once the current term is durable, without waiting for pending log entries. */
   public void sendAfterTerm(NodeId to, Message message) {
     if (hardStateChanged) {
       sendDurable(to, message);
@@ -209,7 +220,7 @@ public final class CoreState {
     }
   }
 
-  /** Writes the changes of this step, in at most one write. */
+  /** Emits a single disk write for all changes made in this step, if there are any. */
   public void issueWrite() {
     if (!hardStateChanged && !log.hasUnissued()) {
       return;

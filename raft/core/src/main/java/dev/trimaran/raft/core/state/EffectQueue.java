@@ -10,12 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of a step, in order, and the messages that wait until a write is durable. They wait
- * for the number of the write, never for an index: an index can be written twice (ABA).
+ * The ordered effects of a step, and the messages that are waiting for a write to become durable.
+ * Messages wait for a write's sequence number rather than a log index, because the same index can
+ * be written again after a truncation (the ABA problem).
  */
 public final class EffectQueue {
 
-  /** A message that may leave once the write {@code sequence} is durable. */
+  /** A message that may be sent once write {@code sequence} is durable. */
   private record Held(long sequence, NodeId to, Message message) {}
 
   private final NodeId self;
@@ -51,7 +52,7 @@ public final class EffectQueue {
     }
   }
 
-  /** Sequence of the latest write. */
+  /** Returns the sequence number of the latest write. */
   long issued() {
     return issued;
   }
@@ -65,8 +66,8 @@ public final class EffectQueue {
   }
 
   /**
-   * Writes up to {@code sequence} are durable. Sends the messages that waited for them, and drops
-   * those of a term before {@code term}.
+   * Records that all writes up to {@code sequence} are durable and sends the messages that were
+   * waiting for them. Messages from a term before {@code term} are dropped.
    */
   void persisted(long sequence, long term) {
     Checks.that(sequence <= issued, "only an issued write can become durable", sequence, issued);
@@ -83,7 +84,7 @@ public final class EffectQueue {
     return toSelf.pollFirst();
   }
 
-  /** Takes the effects of this step. */
+  /** Removes and returns the effects of this step. */
   List<Effect> take() {
     if (effects.isEmpty()) {
       return List.of();

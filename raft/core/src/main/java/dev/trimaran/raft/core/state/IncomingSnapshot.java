@@ -5,21 +5,21 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshot that this node receives from the leader. It belongs to one leader in one term, so a
- * file never has chunks of two leaders.
+ * The state of a snapshot that this node is receiving. A transfer belongs to one leader in one
+ * term, so a file never mixes chunks from different leaders.
  */
 public final class IncomingSnapshot {
 
   /** The steps from the first chunk to the installed snapshot. */
   public enum Phase {
     IDLE,
-    /** The node waits for the next chunk. */
+    /** Waiting for the next chunk. */
     WAITING,
-    /** The disk writes a chunk. */
+    /** A chunk is being written to disk. */
     WRITING,
-    /** The snapshot is complete, and waits until the state machine has applied all it was given. */
+    /** All chunks are written. Waiting for the state machine to apply its pending entries. */
     COMPLETE,
-    /** The node verifies and restores the snapshot; the log does not change meanwhile. */
+    /** The snapshot is being verified and restored. The log does not change in this phase. */
     INSTALLING
   }
 

@@ -3,8 +3,8 @@ package dev.trimaran.raft.core.state;
 import dev.trimaran.base.NodeId;
 
 /**
- * A transfer of leadership to {@code target}. It outlives the role of the leader that started it
- * (dissertation 3.10).
+ * A leadership transfer in progress (dissertation, section 3.10). It is kept outside the leader's
+ * role state, because the result is known only after the leader has stepped down.
  */
 public final class PendingTransfer {
 
@@ -26,20 +26,20 @@ public final class PendingTransfer {
     return target;
   }
 
-  /** Counts one tick; returns whether the time is up. */
+  /** Counts one tick and returns whether the transfer has timed out. */
   public boolean tick(int limit) {
     ticks++;
     return ticks >= limit;
   }
 
-  /** Whether the target must be asked to stand for election; true only the first time. */
+  /** Returns whether TimeoutNow should be sent to the target, and records that it was sent. */
   public boolean urge() {
     boolean first = !urged;
     urged = true;
     return first;
   }
 
-  /** Lets {@link #urge} return true once more. */
+  /** Allows TimeoutNow to be sent again, in case it was lost. */
   public void urgeAgain() {
     urged = false;
   }

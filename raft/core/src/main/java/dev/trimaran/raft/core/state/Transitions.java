@@ -15,15 +15,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of role (figure 4). A node that leaves a role first refuses the reads that it can no
- * longer answer.
+ * The role transitions (Raft paper, figure 4). Before a node leaves a role, it rejects the reads
+ * that it can no longer serve.
  */
 public final class Transitions {
 
   private Transitions() {}
 
   /**
-   * Enters a later term that a message named: this node has not voted in it, and knows no leader.
+   * Becomes a follower in a higher term that was seen in a message. The node has not voted in that
+   * term and does not know its leader.
    */
   public static void enterTerm(CoreState state, long term) {
     settleReads(state);
@@ -31,7 +32,10 @@ public final class Transitions {
     state.role(new Follower(null, state.randomTimeout()));
   }
 
-  /** Follows {@code leader}, or nobody yet, in the current term. The vote of this term stays. */
+  /**
+   * Becomes a follower in the current term, with an unknown leader if {@code leader} is null. The
+   * vote is kept, because clearing it would allow a second vote in the same term.
+   */
   public static void follow(CoreState state, @Nullable NodeId leader) {
     settleReads(state);
     if (state.has(PlantedBug.VOTE_CLEARED_ON_STEP_DOWN)) {
@@ -65,7 +69,10 @@ public final class Transitions {
     return leader;
   }
 
-  /** Ends a transfer under way once there is a leader: it succeeded if the target leads. */
+  /**
+   * Finishes a pending transfer once a leader is known. The transfer succeeded if that leader is
+   * the target.
+   */
   private static void settleTransfer(CoreState state) {
     PendingTransfer transfer = state.transfer();
     NodeId leader = state.role().leader();
@@ -81,7 +88,7 @@ public final class Transitions {
     state.transfer(null);
   }
 
-  /** Refuses the reads that the old role accepted and can no longer answer. */
+  /** Rejects the pending reads of the old role. */
   private static void settleReads(CoreState state) {
     switch (state.role()) {
       case Follower follower -> refuse(state, follower.reads().takeAll());

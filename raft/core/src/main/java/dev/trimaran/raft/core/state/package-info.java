@@ -1,4 +1,4 @@
-/** The state of one node, the changes of role, and the effects of a step. */
+/** The mutable state of one node, its role transitions, and the effects collected during a step. */
 @NullMarked
 package dev.trimaran.raft.core.state;
 
