@@ -38,7 +38,8 @@ final class CommandCodec {
               + Byte.toUnsignedInt(data[0])
               + ", and this release reads format "
               + VERSION
-              + ": a newer release wrote it; start this node with that release, its files are whole");
+              + ": a newer release wrote it; start this node with that release. Its files are"
+              + " intact");
     }
     return data.length >= HEADER_BYTES
         && sequence(data) >= lowestUnacknowledged(data)

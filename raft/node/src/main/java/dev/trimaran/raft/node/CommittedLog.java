@@ -53,14 +53,14 @@ final class CommittedLog implements LogReader {
   @Override
   public Entry read(long index) throws IOException {
     Checks.argument(
-        index >= 1 && index <= lastIndex(), "the index is from 1 to the last one committed");
+        index >= 1 && index <= lastIndex(), "the index must be between 1 and the commit index");
     return reader.read(index, index, 1, Integer.MAX_VALUE).getFirst();
   }
 
   @Override
   public List<Entry> read(long from, int maxEntries, int maxBytes) throws IOException {
-    Checks.argument(from >= 1, "an index is positive");
-    Checks.argument(maxEntries > 0 && maxBytes > 0, "the limits are positive");
+    Checks.argument(from >= 1, "the index must be positive");
+    Checks.argument(maxEntries > 0 && maxBytes > 0, "maxEntries and maxBytes must be positive");
     long last = lastIndex();
     return from > last ? List.of() : reader.read(from, last, maxEntries, maxBytes);
   }

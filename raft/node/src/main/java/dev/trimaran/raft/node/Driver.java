@@ -230,7 +230,9 @@ final class Driver implements Poller {
       refuse(
           pending,
           Reason.OVERLOADED,
-          "more than " + maxApplyLag + " committed entries wait to be applied");
+          "more than "
+              + maxApplyLag
+              + " committed entries are waiting to be applied; try again later");
     } else {
       context.proposals().add(pending);
     }

@@ -34,7 +34,7 @@ final class EntryFeed {
 
   void read(Effect.ReadEntries wanted) {
     KeptLogReader log = reader;
-    Checks.that(log != null, "only a kept log has entries to read");
+    Checks.that(log != null, "entries are read from disk only with Retention.KEEP");
     if (log != null) {
       loop.execute(() -> answers.accept(answer(log, wanted)));
     }
@@ -59,8 +59,7 @@ final class EntryFeed {
     } catch (IOException e) {
       if (!complaint.equals(e.getMessage())) {
         complaint = String.valueOf(e.getMessage());
-        log.logger()
-            .error("node {} lacks entry {}, which cannot be read here", wanted.to(), from, e);
+        log.logger().error("cannot read entry {} from disk for node {}", from, wanted.to(), e);
       }
       return new Input.EntriesUnreadable(wanted.to(), from);
     }

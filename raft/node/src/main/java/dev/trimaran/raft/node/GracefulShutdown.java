@@ -89,9 +89,10 @@ final class GracefulShutdown {
     if (failure == null) {
       future.complete(null);
     } else {
-      String why = failure == Refusal.NO_LEADER ? "this node does not lead" : failure.toString();
+      String why =
+          failure == Refusal.NO_LEADER ? "this node is not the leader" : failure.toString();
       future.completeExceptionally(
-          new RaftException(Reason.TRANSFER, "leadership was not handed over: " + why));
+          new RaftException(Reason.TRANSFER, "leadership was not transferred: " + why));
     }
   }
 

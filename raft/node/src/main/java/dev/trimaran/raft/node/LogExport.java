@@ -32,7 +32,7 @@ final class LogExport implements EntrySource {
    * @throws IOException when it is damaged, another node's, or the node has peers
    */
   LogExport(Disk disk, RaftNodeConfig config) throws IOException {
-    Checks.argument(config.voters().size() == 1, "the node is the only voter");
+    Checks.argument(config.voters().size() == 1, "the node must be the only voter");
     KeptLog log;
     try {
       log = read(disk, config);
@@ -47,7 +47,9 @@ final class LogExport implements EntrySource {
     MemberRecord members = MemberFile.read(disk, config.identity());
     if (members != null && !members.known().keySet().stream().allMatch(config.self()::equals)) {
       throw new IOException(
-          disk.place() + " is of a node with peers, which may know more: back up the cluster");
+          disk.place()
+              + " belongs to a node with peers, which may have newer data; back up the cluster"
+              + " instead");
     }
     return Objects.requireNonNull(
         Recovery.readKept(disk, config.identity(), Long.MAX_VALUE).kept(), "a kept log");

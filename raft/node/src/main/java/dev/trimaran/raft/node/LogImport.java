@@ -55,8 +55,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
       throw new IOException(
           "group "
               + config.group()
-              + " has a log here already; a log is imported into an empty"
-              + " directory");
+              + " already has a log here; a log can be imported only into an empty directory");
     }
     this.source = source;
     this.machine = new ReplicatedState(machine, Configuration.of(config.voters()));
@@ -184,11 +183,11 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
 
   @Override
   public void received(SnapshotMeta meta, String path) {
-    throw new IllegalStateException("nobody sends a snapshot to an import");
+    throw new IllegalStateException("an import cannot receive a snapshot");
   }
 
   @Override
   public void chunkWritten(long snapshotIndex, long nextOffset) {
-    throw new IllegalStateException("nobody sends a snapshot to an import");
+    throw new IllegalStateException("an import cannot receive a snapshot");
   }
 }

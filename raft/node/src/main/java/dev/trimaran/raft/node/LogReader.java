@@ -50,7 +50,7 @@ public interface LogReader {
   static ByteBuffer command(Entry entry) {
     Checks.argument(
         entry.kind() == EntryKind.COMMAND && CommandCodec.isSound(entry.data()),
-        "the entry carries a command");
+        "the entry must contain a command");
     int header = CommandCodec.HEADER_BYTES;
     return ByteBuffer.wrap(entry.data(), header, entry.data().length - header).slice();
   }

@@ -113,7 +113,8 @@ final class LogRepair {
         .reader()
         .logger()
         .warn(
-            "{} entries of segment {} of the log are unreadable, first entry {}: asking the other nodes",
+            "{} entries of segment {} of the log are unreadable, starting at entry {}; requesting"
+                + " them from the other nodes",
             lost.size(),
             segment,
             lost.getFirst());
@@ -208,7 +209,7 @@ final class LogRepair {
         .reader()
         .logger()
         .info(
-            "segment {} of the log is whole again, with {} entries of other nodes",
+            "repaired segment {} of the log with {} entries from other nodes",
             open.segment,
             open.found.size());
     end();
@@ -235,7 +236,10 @@ final class LogRepair {
     stored
         .reader()
         .logger()
-        .warn("segment {} of the log stays damaged until it is read again: {}", segment, why);
+        .warn(
+            "cannot repair segment {} of the log, will retry when it is next read: {}",
+            segment,
+            why);
     end();
   }
 

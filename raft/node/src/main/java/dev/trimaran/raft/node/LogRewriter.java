@@ -67,7 +67,7 @@ public interface LogRewriter {
   static Entry withCommand(Entry entry, byte[] command) {
     Checks.argument(
         entry.kind() == EntryKind.COMMAND && CommandCodec.isSound(entry.data()),
-        "the entry carries a command");
+        "the entry must contain a command");
     byte[] data =
         ByteBuffer.allocate(CommandCodec.HEADER_BYTES + command.length)
             .put(entry.data(), 0, CommandCodec.HEADER_BYTES)

@@ -169,7 +169,7 @@ final class NodeRuntime {
     config
         .logger()
         .info(
-            "found term {}, a snapshot up to entry {}, a log up to entry {}",
+            "recovered term {}, a snapshot up to entry {}, a log up to entry {}",
             found.term(),
             found.snapshotIndex(),
             found.lastIndex());
@@ -377,7 +377,10 @@ final class NodeRuntime {
 
     @Override
     public void refused(IOException cause) {
-      context.config().logger().warn("no room for a snapshot: {}", cause.getMessage());
+      context
+          .config()
+          .logger()
+          .warn("not enough disk space for a snapshot: {}", cause.getMessage());
       applier.snapshotRefused();
     }
 

@@ -62,7 +62,10 @@ final class PeerRequests {
 
   void ask(Question asked) {
     if (open.size() >= MAX_OPEN) {
-      fail(asked.answer(), Reason.OVERLOADED, "too many questions are open");
+      fail(
+          asked.answer(),
+          Reason.OVERLOADED,
+          "too many requests to peers are pending; try again later");
       return;
     }
     long id = ++lastId;

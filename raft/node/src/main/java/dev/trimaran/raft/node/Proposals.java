@@ -85,7 +85,7 @@ final class Proposals {
   void add(Pending pending) {
     advance();
     if (nextSequence - lowest >= WINDOW - 1) {
-      fail(pending, Reason.OVERLOADED, "an older proposal has no outcome yet; try again later");
+      fail(pending, Reason.OVERLOADED, "an older proposal is still pending; try again later");
       return;
     }
     pending.sequence = nextSequence++;
@@ -223,8 +223,10 @@ final class Proposals {
             pending,
             definite ? Reason.NO_LEADER : Reason.TIMEOUT,
             definite
-                ? "no leader took the command within " + limits.proposalTimeout()
-                : "no outcome within " + limits.proposalTimeout() + "; it may still be applied");
+                ? "no leader accepted the command within " + limits.proposalTimeout()
+                : "the command did not complete within "
+                    + limits.proposalTimeout()
+                    + "; it may still be applied");
       }
     }
   }

@@ -83,10 +83,11 @@ final class QuorumLoss {
   private String text(long waiting, int voters) {
     return String.format(
         Locale.ROOT,
-        ("%d of the %d voters of group %d have lost their directories and wait to rejoin. The"
-            + " others are too few to elect a leader, without which nobody rejoins. If the group"
-            + " never had data, stop all nodes, move its directory away on each, and start"
-            + " them without the option to rejoin; else restore a backup, and keep what is there"),
+        "%d of the %d voters of group %d have lost their data directories and are waiting to"
+            + " rejoin. Rejoining requires a leader, and the remaining voters are too few to elect"
+            + " one. If the group never had data, stop all nodes, move the group's directory away"
+            + " on each node, and start them without the option to rejoin. Otherwise, keep the"
+            + " existing directories and restore a backup into new ones",
         waiting,
         voters,
         config.group());

@@ -56,7 +56,7 @@ public final class RaftCluster<M extends StateMachine> {
 
   /** Starts one node, for the first time or with the state on its disk. */
   public RaftNode start(NodeId id) throws IOException {
-    Checks.argument(!members.containsKey(id), "a node that runs is not started");
+    Checks.argument(!members.containsKey(id), "the node is already running");
     M machine = machines.get();
     RunningNode node = (RunningNode) RaftNode.start(worlds.apply(id), config.withSelf(id), machine);
     members.put(id, new Member<>(node, machine));
@@ -104,7 +104,7 @@ public final class RaftCluster<M extends StateMachine> {
   private Member<M> member(NodeId id) {
     Member<M> member = members.get(id);
     if (member == null) {
-      throw new IllegalArgumentException("node " + id + " does not run");
+      throw new IllegalArgumentException("node " + id + " is not running");
     }
     return member;
   }

@@ -70,7 +70,7 @@ public final class RaftGroups implements AutoCloseable {
    *     leader takes between two of them, or its followers come nearer to an election
    */
   public static RaftGroups open(World world, Duration interval) {
-    Checks.argument(interval.isPositive(), "interval is positive");
+    Checks.argument(interval.isPositive(), "interval must be positive");
     SharedNetwork network = new SharedNetwork(world.network(), Durations.nanos(interval));
     Loops.Loop loop =
         world
@@ -79,7 +79,8 @@ public final class RaftGroups implements AutoCloseable {
                 "heartbeats",
                 network,
                 cause -> {
-                  LOG.error("the network of all groups stops because of a fault", cause);
+                  LOG.error(
+                      "closing the network shared by all Raft groups because of a failure", cause);
                   network.close();
                 });
     try {
@@ -114,7 +115,8 @@ public final class RaftGroups implements AutoCloseable {
   public synchronized RaftNode start(
       RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus) throws IOException {
     RaftNode before = nodes.get(config.group());
-    Checks.argument(before == null || before.stopped().isDone(), "a group runs once on a node");
+    Checks.argument(
+        before == null || before.stopped().isDone(), "the group is already running on this node");
     ConsensusFactory decorated = decorator.apply(config.group(), consensus);
     RaftNode node =
         new RunningNode(

@@ -88,7 +88,7 @@ public interface RaftNode extends AutoCloseable {
    */
   default LogReader log() {
     throw new IllegalStateException(
-        "this group drops the log behind its snapshots; Retention.KEEP keeps it");
+        "this group compacts its log after snapshots; use Retention.KEEP to keep it");
   }
 
   /**
@@ -101,7 +101,7 @@ public interface RaftNode extends AutoCloseable {
    */
   default void replay(StateMachine other, BooleanSupplier enough) throws IOException {
     throw new IllegalStateException(
-        "this group drops the log behind its snapshots; Retention.KEEP keeps it");
+        "this group compacts its log after snapshots; use Retention.KEEP to keep it");
   }
 
   /**
@@ -111,7 +111,7 @@ public interface RaftNode extends AutoCloseable {
    */
   default LogRewriter rewriter() {
     throw new IllegalStateException(
-        "this group drops the log behind its snapshots; Retention.KEEP keeps it");
+        "this group compacts its log after snapshots; use Retention.KEEP to keep it");
   }
 
   /**

@@ -44,11 +44,11 @@ public record RaftNodeConfig(
 
   public RaftNodeConfig {
     voters = Set.copyOf(voters);
-    Checks.argument(!voters.isEmpty(), "a group has at least one voter");
-    Checks.argument(tick.isPositive(), "tick is positive");
+    Checks.argument(!voters.isEmpty(), "a group must have at least one voter");
+    Checks.argument(tick.isPositive(), "tick must be positive");
     Checks.argument(
         limits.maxCommandBytes() + CommandCodec.HEADER_BYTES <= wal.maxEntryBytes(),
-        "a command of maxCommandBytes fits a segment of the log: raise segmentBytes");
+        "a command of maxCommandBytes must fit in one log segment: raise segmentBytes");
   }
 
   /** Group 1 with defaults: ticks of 20 ms, so elections after 1 to 2 s. */

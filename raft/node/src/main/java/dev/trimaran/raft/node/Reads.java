@@ -106,7 +106,7 @@ final class Reads {
     if (clock.nanoTime() - calls.getLast().deadlineNanos < 0) {
       return false;
     }
-    String why = "this node has not applied in time what the read is to see";
+    String why = "the read timed out while this node was applying committed entries";
     calls.forEach(call -> fail(call, Reason.TIMEOUT, why));
     return true;
   }

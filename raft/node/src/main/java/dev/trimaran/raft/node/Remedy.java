@@ -27,8 +27,8 @@ final class Remedy {
         .on(disk)
         .withRemedy(
             steps(config, disk)
-                + ". As a last resort, the node can start without the acknowledged writes from the"
-                + " damaged place on, which may be all of them: save a copy of the directory, then"
+                + ". As a last resort, the node can start without the acknowledged writes that"
+                + " follow the damage, which may be all of them: save a copy of the directory, then"
                 + " delete "
                 + quoted(disk.describe("wal/end")));
   }

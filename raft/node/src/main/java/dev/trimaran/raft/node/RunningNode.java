@@ -138,13 +138,13 @@ final class RunningNode implements RaftNode {
 
   @Override
   public CompletableFuture<byte[]> ask(NodeId peer, byte[] question, Duration timeout) {
-    Checks.argument(timeout.isPositive(), "a timeout is positive");
+    Checks.argument(timeout.isPositive(), "timeout must be positive");
     if (question.length > limits.maxAskBytes()) {
       return failed(
           Reason.TOO_LARGE,
           String.format(
               Locale.ROOT,
-              "a question of %d bytes exceeds the limit of %d",
+              "a request of %d bytes exceeds the limit of %d",
               question.length,
               limits.maxAskBytes()));
     }

@@ -154,7 +154,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
             to, chunk.meta(), wanted.offset(), chunk.data(), chunk.last());
       }
     } catch (IOException e) {
-      logger.error("a snapshot is unreadable and cannot be sent: taking another", e);
+      logger.error("cannot send the snapshot because it is unreadable; taking a new one", e);
       renew();
       return null;
     }

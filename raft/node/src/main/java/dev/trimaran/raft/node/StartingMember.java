@@ -41,14 +41,16 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
         config
             .logger()
             .warn(
-                "{} was used before, and has no log: this node has no data", world.disk().place());
+                "{} was used before but contains no log; this node starts with no data",
+                world.disk().place());
       }
       DamagedFileException shorter = stored.log().shorter();
       if (shorter != null && votes) {
         config
             .logger()
             .warn(
-                "{} The other nodes have it: this one catches up",
+                "{} The other nodes have the missing entries, and this node will catch up from"
+                    + " them",
                 shorter.on(world.disk()).getMessage());
         MemberRecord anew = new MemberRecord(drawn, MemberState.REJOINING, found.known());
         return new StartingMember(found, anew);
@@ -58,7 +60,9 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
     } catch (DamagedFileException e) {
       config
           .logger()
-          .warn("{} It is made anew; the data is not touched", e.on(world.disk()).getMessage());
+          .warn(
+              "{} The file will be recreated; no data is affected",
+              e.on(world.disk()).getMessage());
       MemberState anew = votes ? MemberState.REJOINING : MemberState.MEMBER;
       return new StartingMember(null, new MemberRecord(drawn, anew, Map.of()));
     }

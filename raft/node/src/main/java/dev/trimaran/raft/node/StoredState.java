@@ -60,7 +60,8 @@ record StoredState(
       config
           .logger()
           .warn(
-              "{} It was only a checkpoint: the log has all that was in it, and is applied again",
+              "{} The file is only a checkpoint and no data is lost; its content will be rebuilt"
+                  + " from the log",
               damaged.cause().on(world.disk()).getMessage());
     }
     return stored;
@@ -92,7 +93,7 @@ record StoredState(
     boolean whole = entries.isEmpty() ? meta == null : entries.getFirst().index() == from;
     if (!whole || (meta != null && entries.getFirst().term() != meta.term())) {
       throw new DamagedFileException(
-          "wal", 0, "entry " + from + ", to which the latest snapshot goes, is not in the log");
+          "wal", 0, "entry " + from + ", the last entry of the latest snapshot, is not in the log");
     }
     Restored restored = new Restored(log.hardState(), meta, entries, Retention.KEEP);
     return new StoredState(snapshot, sound, log, restored, null);
@@ -140,11 +141,11 @@ record StoredState(
       throw new DamagedFileException(
           "wal",
           0,
-          "it begins at entry "
+          "the log starts at entry "
               + first
-              + ", and the latest snapshot ends at "
+              + ", but the latest snapshot ends at "
               + end
-              + ": a file of either is missing");
+              + ": a log segment or a snapshot file is missing");
     }
   }
 

@@ -201,12 +201,12 @@ public final class MemberFile {
   private static MemberRecord decode(ByteBuffer bytes, StorageIdentity identity, String file)
       throws IOException {
     if (bytes.remaining() < FIXED_BYTES || bytes.getLong(0) != MAGIC) {
-      throw damaged("it does not begin as a file of members does");
+      throw damaged("it does not have a member file header");
     }
     int stored = bytes.getInt(12);
     bytes.putInt(12, 0);
     if (crc(bytes) != stored) {
-      throw damaged("its checksum does not fit");
+      throw damaged("its checksum does not match");
     }
     if (bytes.getInt(8) != VERSION) {
       throw new OtherReleaseException(file, bytes.getInt(8), VERSION);
@@ -218,7 +218,7 @@ public final class MemberFile {
             && count < MAX_NODES
             && bytes.remaining() == FIXED_BYTES + 2 * Long.BYTES * count;
     if (!fits || state < 0 || state >= MemberState.values().length) {
-      throw damaged("its fields do not fit each other");
+      throw damaged("its fields are inconsistent");
     }
     var owner =
         new StorageIdentity(bytes.getLong(16), bytes.getLong(24), new NodeId(bytes.getLong(32)));

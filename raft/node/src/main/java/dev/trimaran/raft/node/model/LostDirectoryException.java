@@ -10,11 +10,11 @@ public final class LostDirectoryException extends IOException {
 
   public LostDirectoryException(NodeId self, NodeId peer) {
     super(
-        "node %s has taken part with another data directory, as node %s knows. If that directory"
+        "node %s previously ran with another data directory, according to node %s."
                 .formatted(self, peer)
-            + " still exists, start the node with it. If it is lost, start the node with an empty"
-            + " one and the option to rejoin (--initial-cluster-state rejoin, or"
-            + " RaftNodeConfig.withRejoin in Java): it then has no say until"
-            + " it holds again what it may have promised.");
+            + " If that directory still exists, start the node with it. If it is lost, start the"
+            + " node with an empty directory and the option to rejoin (--initial-cluster-state"
+            + " rejoin, or RaftNodeConfig.withRejoin in Java). The node will not vote until it has"
+            + " caught up with the leader.");
   }
 }

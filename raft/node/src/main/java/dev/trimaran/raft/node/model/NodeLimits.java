@@ -41,14 +41,15 @@ public record NodeLimits(
   public static final int MAX_WINDOW = 1 << 16;
 
   public NodeLimits {
-    Checks.argument(maxCommandBytes > 0, "maxCommandBytes is positive");
+    Checks.argument(maxCommandBytes > 0, "maxCommandBytes must be positive");
     Checks.argument(
-        maxInFlight > 0 && maxInFlight <= MAX_WINDOW, "maxInFlight is from 1 to " + MAX_WINDOW);
-    Checks.argument(maxReads > 0, "maxReads is positive");
-    Checks.argument(inboxCapacity > 0, "inboxCapacity is positive");
-    Checks.argument(maxApplyLag > 0, "maxApplyLag is positive");
-    Checks.argument(maxAskBytes > 0, "maxAskBytes is positive");
-    Checks.argument(proposalTimeout.isPositive(), "proposalTimeout is positive");
-    Checks.argument(closeTimeout.isPositive(), "closeTimeout is positive");
+        maxInFlight > 0 && maxInFlight <= MAX_WINDOW,
+        "maxInFlight must be from 1 to " + MAX_WINDOW);
+    Checks.argument(maxReads > 0, "maxReads must be positive");
+    Checks.argument(inboxCapacity > 0, "inboxCapacity must be positive");
+    Checks.argument(maxApplyLag > 0, "maxApplyLag must be positive");
+    Checks.argument(maxAskBytes > 0, "maxAskBytes must be positive");
+    Checks.argument(proposalTimeout.isPositive(), "proposalTimeout must be positive");
+    Checks.argument(closeTimeout.isPositive(), "closeTimeout must be positive");
   }
 }

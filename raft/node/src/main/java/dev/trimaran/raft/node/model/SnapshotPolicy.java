@@ -17,8 +17,8 @@ public record SnapshotPolicy(long everyEntries, long everyLogBytes, long retaine
   public static final SnapshotPolicy DEFAULT = new SnapshotPolicy(100_000, 256L << 20, 5_000);
 
   public SnapshotPolicy {
-    Checks.argument(everyEntries > 0, "everyEntries is positive");
-    Checks.argument(everyLogBytes > 0, "everyLogBytes is positive");
-    Checks.argument(retainedEntries >= 0, "retainedEntries is not negative");
+    Checks.argument(everyEntries > 0, "everyEntries must be positive");
+    Checks.argument(everyLogBytes > 0, "everyLogBytes must be positive");
+    Checks.argument(retainedEntries >= 0, "retainedEntries must not be negative");
   }
 }

@@ -10,9 +10,9 @@ public final class WrongDirectoryException extends IOException {
 
   public WrongDirectoryException(String file, StorageIdentity found, StorageIdentity expected) {
     super(
-        "%s belongs to %s, but this is %s. Nothing was changed. Point the data directory of this node"
-                .formatted(file, text(found), text(expected))
-            + " at its own files or, if these are its files, start it with the identity that it had.");
+        "%s belongs to %s, but this is %s.".formatted(file, text(found), text(expected))
+            + " Nothing was changed. Start this node with its own data directory or, if this"
+            + " directory is correct, with its original identity.");
   }
 
   /**
@@ -24,9 +24,8 @@ public final class WrongDirectoryException extends IOException {
     super(
         file
             + (kept
-                ? " is of a log that is kept for ever, but this group drops what its snapshots"
-                    + " hold."
-                : " is of a log that drops what its snapshots hold, but this group keeps all.")
+                ? " belongs to a log that is never compacted, but this group compacts its log."
+                : " belongs to a compacted log, but this group never compacts its log.")
             + " Nothing was changed. Start the group with Retention."
             + (kept ? "KEEP" : "COMPACT")
             + ", which it was created with.");
