@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A command with its session, as the data of an entry. Big-endian: version u8, session u64,
- * sequence u64, lowest unacknowledged sequence u64, then the command.
+ * Encodes a command and its session header as the data of a log entry. The format is big-endian:
+ * version u8, session u64, sequence u64, lowest unacknowledged sequence u64, then the command.
  */
 final class CommandCodec {
 
@@ -26,10 +26,10 @@ final class CommandCodec {
   }
 
   /**
-   * Whether {@code data} is a command. Anything else has no effect on any node.
+   * Returns whether {@code data} is a well-formed command. All nodes skip malformed commands.
    *
-   * @throws InvariantViolation when a newer release wrote it: the other nodes apply it, so this one
-   *     must stop
+   * @throws InvariantViolation if a newer release wrote the command. Other nodes will apply it, so
+   *     this node must stop rather than skip it.
    */
   static boolean isSound(byte[] data) {
     if (data.length > 0 && data[0] != VERSION) {

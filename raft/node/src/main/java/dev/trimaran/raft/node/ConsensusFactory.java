@@ -7,13 +7,17 @@ import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
 
-/** Makes the consensus of a node: the production core, or one of your own. */
+/**
+ * Creates the {@link Consensus} implementation for a node: either the production core or your own.
+ */
 @FunctionalInterface
 public interface ConsensusFactory {
 
   /**
-   * @param initial the configuration until a snapshot or the log has one
-   * @param restored the state that storage found
+   * Creates the consensus for a starting node.
+   *
+   * @param initial the configuration to use until a snapshot or the log provides one
+   * @param restored the state recovered from storage
    */
   Consensus create(
       NodeId self,

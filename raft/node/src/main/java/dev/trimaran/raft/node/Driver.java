@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's main loop: drains the inbox, steps the core, and executes the effects in order. In a
- * node with peers it never waits for disk, network or machine.
+ * The node's main event loop. It drains the inbox, steps the core, and executes the effects in
+ * order. In a node with peers, it never blocks on the disk, the network or the state machine.
  *
  * <pre>
  *   inbox -> step -> effects -+-> frames, grouped by peer
@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class Driver implements Poller {
 
   /**
-   * The parts of the node that execute the effects.
+   * The components that execute effects.
    *
-   * @param repair null when the log is not kept
+   * @param repair the log repairer, or null if the log is compacted
    */
   record Components(
       Wal wal,
@@ -51,7 +51,8 @@ final class Driver implements Poller {
   private static final int SPACE_CHECK_TICKS = 50;
 
   /**
-   * The applier's loop gets more entries than this: they come from a restart, not from a client.
+   * The maximum number of entries to apply inline. Larger batches, which occur during replay after
+   * a restart, go to the applier's loop.
    */
   private static final int APPLIED_AT_ONCE = 1024;
 
@@ -118,8 +119,8 @@ final class Driver implements Poller {
     }
     inboxDepth.set(context.inbox().drain(this::event));
     reportApplied();
-    // Events are handled before a tick, and a pause counts as one tick: a node that was suspended
-    // must read its messages before it may stand for election.
+    // Handle events before the tick, and count a long pause as a single tick. A node that was
+    // suspended must read its queued messages before it starts an election.
     if (nowNanos - nextTick >= 0) {
       tick();
       nextTick = Math.max(nextTick + tickNanos, nowNanos + tickNanos / 2);
@@ -133,7 +134,7 @@ final class Driver implements Poller {
     return shutdown.isStopped() ? IDLE : nextTick;
   }
 
-  /** True: this loop never waits, and the applier and the snapshot loop do the long work. */
+  /** Returns true, because long-running work is left to the applier and the snapshot loop. */
   @Override
   public boolean isShort() {
     return true;
@@ -150,9 +151,9 @@ final class Driver implements Poller {
   }
 
   /**
-   * A snapshot of the machine is durable. The core must first learn how far the machine has
-   * applied, which it may not know yet. If a snapshot from the leader has replaced this one
-   * meanwhile, the core learns of that one when it is installed.
+   * Reports a durable local snapshot to the core, after bringing the core's applied index up to
+   * date. The report is skipped if a snapshot from the leader has superseded the local one, because
+   * the core learns about that snapshot when it is installed.
    */
   void snapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
     reportApplied();
@@ -161,11 +162,12 @@ final class Driver implements Poller {
     }
   }
 
-  /** A received snapshot replaced the machine. */
+  /** Reports that a snapshot from the leader has been restored into the state machine. */
   void installed(SnapshotMeta meta) {
     reportedApplied = meta.index();
     step(new Input.SnapshotInstalled(meta));
-    // The snapshot may include our proposals. Proposing them again finds their results.
+    // The snapshot may include this node's pending proposals. Retrying them retrieves their results
+    // from the session table.
     context.proposals().leaderChanged();
   }
 
@@ -187,8 +189,7 @@ final class Driver implements Poller {
     switch (received.frame()) {
       case Frame.Messages messages -> {
         for (Message message : messages.messages()) {
-          // A node without free disk space does not take over leadership from one that may have
-          // some.
+          // A node that is low on disk space declines a leadership transfer.
           boolean unfit = lowOnSpace && message instanceof Message.TimeoutNow;
           if (admission.passes(from, message) && !unfit) {
             step(new Input.Received(from, message));
@@ -305,7 +306,8 @@ final class Driver implements Poller {
   private void flush() {
     components.outbound().flush();
     components.wal().flush();
-    // Before applying: whoever sees an entry in the machine can then read it from the log.
+    // Publish the view first, so that any entry visible in the state machine can also be read from
+    // the log.
     view = core.view();
     handToApplier();
     components.admission().observe(view);
@@ -317,8 +319,8 @@ final class Driver implements Poller {
   }
 
   /**
-   * Applies new entries on this loop in a node without peers, which has no heartbeats to delay. So
-   * no write waits for another thread.
+   * Passes committed entries to the applier. A node without peers has no heartbeats to delay, so it
+   * applies them inline and saves a thread handoff.
    */
   private void handToApplier() {
     if (toApply.isEmpty()) {

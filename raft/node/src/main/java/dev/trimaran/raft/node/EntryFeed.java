@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads stored entries for followers that are far behind. Runs on the loop of the snapshot files,
- * which may wait for the disk.
+ * Reads stored entries for followers that are far behind. It runs on the snapshot loop, which is
+ * allowed to block on the disk.
  */
 final class EntryFeed {
 
@@ -23,7 +23,7 @@ final class EntryFeed {
   private final Consumer<Input> answers;
   private String complaint = "";
 
-  /** Number of entries read for followers. */
+  /** The number of entries read for followers. */
   final Counter fed = new Counter();
 
   EntryFeed(@Nullable KeptLogReader reader, Executor loop, Consumer<Input> answers) {

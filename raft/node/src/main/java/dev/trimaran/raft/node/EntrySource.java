@@ -4,13 +4,13 @@ import dev.trimaran.raft.core.model.Entry;
 import java.io.IOException;
 import java.util.List;
 
-/** The entries of another log, for an import. */
+/** A source of log entries to import, such as a backup. */
 @FunctionalInterface
 public interface EntrySource {
 
   /**
-   * The next entries, in order and without a gap, the first of all with index 1; empty at the end.
-   * Blocks.
+   * Returns the next batch of entries, or an empty list at the end. Entries must be consecutive and
+   * start at index 1. This method may block.
    */
   List<Entry> next() throws IOException;
 }

@@ -6,15 +6,15 @@ import dev.trimaran.raft.node.wire.Frame;
 /** An event for the driver from a peer or a client. */
 sealed interface Event {
 
-  /** A frame from a peer, whose directory has the number {@code storage}. */
+  /** A frame from a peer whose data directory has the storage ID {@code storage}. */
   record Received(NodeId from, long storage, Frame frame) implements Event {}
 
-  /** A hint that a peer is gone. */
+  /** A hint that a peer is unreachable. */
   record Unreachable(NodeId peer) implements Event {}
 
-  /** A client proposes. */
+  /** A proposal from a client. */
   record Propose(Pending pending) implements Event {}
 
-  /** A client reads. */
+  /** A read request from a client. */
   record Read(Reads.Call call) implements Event {}
 }

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers leadership, and stops the node gracefully: a leader first hands leadership over, then
- * the log drains, then the node stops. Runs on the driver's loop; only {@link #isStopped} is for
- * any thread.
+ * Handles leadership transfers and graceful shutdown. During shutdown, a leader first transfers
+ * leadership, then the node waits for pending log writes, and then it stops. Runs on the driver's
+ * loop; only {@link #isStopped} is thread-safe.
  */
 final class GracefulShutdown {
 
@@ -45,7 +45,10 @@ final class GracefulShutdown {
   private long lastId;
   private boolean handingOver;
 
-  /** When this node, as a leader with a full disk, may ask the others again to take over. */
+  /**
+   * The earliest time at which a leader with a full disk may start another round of transfer
+   * attempts.
+   */
   private long nextRelief;
 
   /** The parts of the node that a shutdown uses. */
@@ -115,9 +118,9 @@ final class GracefulShutdown {
   }
 
   /**
-   * Called regularly while the disk is full. A leader without space can accept no writes, so it
-   * asks another voter to lead. It asks each of them once a minute, since they may have no space
-   * either.
+   * Tries to transfer leadership, because a leader with a full disk cannot accept writes. Called
+   * periodically while the disk is full. Each voter is tried only once per minute, since its disk
+   * may be full too.
    */
   void transferOnFullDisk(View view) {
     if (phase != Phase.RUNNING || view.role() != Role.LEADER) {
@@ -132,7 +135,7 @@ final class GracefulShutdown {
     }
   }
 
-  /** Called at the end of each poll. */
+  /** Advances the shutdown. Called at the end of each poll. */
   void progress(View view) {
     if (phase == Phase.RUNNING || phase == Phase.STOPPED) {
       return;

@@ -6,11 +6,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events and tasks that wait for a loop, in order, from any thread. Two lists swap places, so
- * that a drain takes the lock once however many have arrived. The number of events is bounded. The
- * inbox always accepts tasks of the node itself, which come from a bounded number of operations.
+ * An ordered queue of events and tasks for an event loop, to which any thread may add. It swaps two
+ * lists, so draining takes the lock only once regardless of the number of items. Events from
+ * outside are limited by the capacity. The node's own tasks are always accepted, because they come
+ * from a bounded number of operations.
  *
- * @param <E> events
+ * @param <E> the event type
  */
 final class Inbox<E> implements Executor {
 
@@ -44,7 +45,7 @@ final class Inbox<E> implements Executor {
     return add(event, capacity);
   }
 
-  /** Adds an event of the node itself, however many wait. */
+  /** Adds an event regardless of the capacity. */
   void add(E event) {
     add(event, Integer.MAX_VALUE);
   }
@@ -55,7 +56,7 @@ final class Inbox<E> implements Executor {
     add(task, Integer.MAX_VALUE);
   }
 
-  /** Wakes the loop although nothing was added. */
+  /** Wakes the loop without adding anything. */
   void wake() {
     Loops.Loop woken = loop;
     if (woken != null) {
@@ -63,7 +64,7 @@ final class Inbox<E> implements Executor {
     }
   }
 
-  /** Handles all events and tasks that have arrived; called by the loop. Returns their number. */
+  /** Handles all queued events and tasks, and returns their number. Called by the loop. */
   @SuppressWarnings("unchecked") // an item that is not a task is an event
   int drain(Handler<E> handler) {
     ArrayList<Object> batch;

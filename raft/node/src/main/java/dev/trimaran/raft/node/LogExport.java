@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads the kept log of a node that does not run and has no peers. Such a node commits at its next
- * start whatever is stored, so all of it may be read. The files close with the last page.
+ * Reads the uncompacted log of a stopped node that has no peers. Such a node commits every stored
+ * entry at its next start, so the whole log can be exported. The files are closed after the last
+ * page.
  */
 final class LogExport implements EntrySource {
 
@@ -29,7 +30,7 @@ final class LogExport implements EntrySource {
   /**
    * Opens the log.
    *
-   * @throws IOException when it is damaged, another node's, or the node has peers
+   * @throws IOException if the log is damaged or belongs to another node, or if the node has peers
    */
   LogExport(Disk disk, RaftNodeConfig config) throws IOException {
     Checks.argument(config.voters().size() == 1, "the node must be the only voter");

@@ -18,17 +18,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes the log of another cluster, and a checkpoint of it, into the directory of a node that has
- * never run. The node then starts as if it had applied the log itself. The entries keep index, term
- * and data, so nodes that import the same log agree from the start. Only the voters are those of
- * the new cluster: an entry with a configuration of the old one becomes an empty entry.
+ * Imports another cluster's log into the directory of a node that has never run, and writes a
+ * checkpoint. The node then starts as if it had applied the log itself. Entries keep their index,
+ * term and data, so all nodes that import the same log agree from the start. Configuration entries
+ * of the old cluster become empty entries, because the new cluster has its own voters.
  *
- * <p>Entries are applied while they are written, so memory holds a few batches however long the log
- * is. A crash leaves a part of the log; the caller must remove it before the next attempt.
+ * <p>Entries are applied as they are written, so only a few batches are in memory at a time. A
+ * crash leaves a partial log, which the caller must remove before retrying.
  */
 final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
 
-  /** The most batches that may wait for the disk. */
+  /** The maximum number of batches that may be waiting for the disk. */
   private static final int AHEAD = 4;
 
   private enum Stage {
@@ -68,9 +68,10 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
   }
 
   /**
-   * Starts the import. The future completes with the index of the last entry when all is durable.
+   * Starts the import. The future completes with the index of the last entry once everything is
+   * durable.
    *
-   * @throws IOException when the directory has a log, or cannot be used
+   * @throws IOException if the directory already contains a log or cannot be used
    */
   static CompletableFuture<Long> start(
       World world, RaftNodeConfig config, StateMachine machine, EntrySource source)
@@ -105,7 +106,9 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
     }
   }
 
-  /** Does the next piece of work; returns whether there is more before the disk answers. */
+  /**
+   * Performs the next step and returns whether more work can be done without waiting for the disk.
+   */
   private boolean step() throws IOException {
     switch (stage) {
       case ENTRIES -> {

@@ -8,45 +8,48 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads the committed entries of a kept log from this node's disk while the node runs. For any
- * thread, virtual ones too; reading blocks. Each read uses a sparse index and verifies checksums: a
- * damaged entry is a {@link dev.trimaran.raft.node.model.DamagedFileException} with file and
- * offset, never wrong bytes.
+ * Reads committed entries from the local disk of a running node whose log is never compacted. Reads
+ * block, and may be called from any thread, including virtual threads. Each read uses a sparse
+ * index and verifies checksums. A corrupt entry is never returned: it causes a {@link
+ * dev.trimaran.raft.node.model.DamagedFileException} that gives the file and offset.
  *
- * <p>Memory: the sparse index of up to 64 segments, 16 bytes for each 16 KiB of log, and a window
- * of 64 KiB for each read under way.
+ * <p>The reader caches the sparse indexes of up to 64 segments, at 16 bytes per 16 KiB of log, and
+ * uses a 64 KiB buffer for each read in progress.
  *
- * <p>The log can have a command twice, when it was proposed again after a change of leader. The
- * machine receives it once, at the first of both indexes. So only the machine knows which entries
- * count.
+ * <p>The log can contain a command twice if it was retried after a leader change. The state machine
+ * receives only the first occurrence, so the log alone does not show which entries took effect.
  */
 public interface LogReader {
 
-  /** Index of the first entry: 1, or 0 while the log is empty. */
+  /** Returns the index of the first entry, which is 1, or 0 if the log is empty. */
   long firstIndex();
 
-  /** Index of the last entry that can be read: the last that this node knows to be committed. */
+  /** Returns the index of the last readable entry, which is this node's commit index. */
   long lastIndex();
 
   /**
    * Reads one entry.
    *
-   * @throws IllegalArgumentException when it is not from 1 to {@link #lastIndex}
-   * @throws IOException when it is damaged, the disk fails, the thread is interrupted or the node
-   *     has stopped
+   * @throws IllegalArgumentException if the index is not between 1 and {@link #lastIndex}
+   * @throws IOException if the entry is corrupt, the disk fails, the thread is interrupted or the
+   *     node has stopped
    */
   Entry read(long index) throws IOException;
 
   /**
-   * Reads consecutive entries, from {@code from} on: at least one, however large, else within both
-   * limits; none when {@code from} is after {@link #lastIndex}.
+   * Reads consecutive entries starting at {@code from}, within both limits. The first entry is
+   * returned even if it alone exceeds {@code maxBytes}. The result is empty if {@code from} is
+   * greater than {@link #lastIndex}.
    *
-   * @param maxBytes of data
-   * @throws IOException as for {@link #read(long)}
+   * @param maxBytes the maximum total size of the entries' data
+   * @throws IOException in the same cases as {@link #read(long)}
    */
   List<Entry> read(long from, int maxEntries, int maxBytes) throws IOException;
 
-  /** The command of an entry as it was proposed: a view, not a copy. */
+  /**
+   * Returns the command in an entry as it was proposed, without the session header. The buffer is a
+   * view of the entry's data.
+   */
   static ByteBuffer command(Entry entry) {
     Checks.argument(
         entry.kind() == EntryKind.COMMAND && CommandCodec.isSound(entry.data()),

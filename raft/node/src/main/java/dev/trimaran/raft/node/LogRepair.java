@@ -23,11 +23,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs a kept log. When entries of a full segment are unreadable, it asks the other nodes for
- * them, one node after the other: committed entries are the same everywhere (section 5.3). Then it
- * writes the segment anew with them. It repairs one segment at a time.
+ * Repairs a log that is never compacted. If entries in a full segment are unreadable, it requests
+ * them from the other nodes in turn and rewrites the segment. This is safe because committed
+ * entries are the same on every node (Raft paper, section 5.3). Only one segment is repaired at a
+ * time.
  *
- * <p>Runs on the loop of the snapshot files, which may wait for the disk.
+ * <p>Runs on the snapshot loop, which is allowed to block on the disk.
  */
 final class LogRepair {
 
@@ -37,12 +38,12 @@ final class LogRepair {
   /** The parts of the node that a repair uses. */
   record Context(Clock clock, Network network, FrameCodec codec, Supplier<View> view) {}
 
-  /** How long to wait for an answer. */
+  /** The timeout for a peer's response. */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
-   * The pause after a repair, successful or not. The next read of a damaged entry starts the next
-   * repair.
+   * The pause after a repair attempt. After it, the next read of a damaged entry starts a new
+   * attempt.
    */
   private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -70,7 +71,7 @@ final class LogRepair {
     final TreeSet<Long> lost;
     final TreeMap<Long, Entry> found = new TreeMap<>();
 
-    /** The peers that may still have the entries; the first of them has the question. */
+    /** The peers that may still have the entries. The pending request went to the first of them. */
     final Deque<NodeId> peers;
 
     long question;
@@ -83,7 +84,7 @@ final class LogRepair {
     }
   }
 
-  /** Called when a part of a segment was unreadable. For any thread. */
+  /** Starts a repair of a segment that could not be read. Thread-safe. */
   void damaged(long segment) {
     if (context.clock().nanoTime() - notBefore >= 0 && busy.compareAndSet(false, true)) {
       loop.execute(() -> begin(segment));
@@ -95,7 +96,7 @@ final class LogRepair {
     Deque<NodeId> peers = new ArrayDeque<>(view.configuration().members());
     peers.remove(view.self());
     if (peers.isEmpty()) {
-      end(); // the reader gets an exception that says what to do
+      end(); // the reader's exception explains the remedy
       return;
     }
     List<Long> lost;
@@ -106,7 +107,7 @@ final class LogRepair {
       return;
     }
     if (lost.isEmpty()) {
-      end(); // repaired meanwhile, or still being written
+      end(); // already repaired, or still being written
       return;
     }
     stored
@@ -141,7 +142,7 @@ final class LogRepair {
     giveUp(open.segment, "no other node has entry " + first);
   }
 
-  /** Answers a peer that cannot read its own entries. Called on the driver's loop. */
+  /** Responds to a peer that cannot read its own entries. Called on the driver's loop. */
   void wanted(NodeId from, Frame.EntriesWanted wanted) {
     long last = Math.min(wanted.last(), context.view().get().committed());
     loop.execute(() -> {
@@ -157,11 +158,11 @@ final class LogRepair {
           ? List.of()
           : stored.reader().read(first, last, ANSWER_ENTRIES, ANSWER_BYTES);
     } catch (IOException e) {
-      return List.of(); // the peer asks another node
+      return List.of(); // the peer will try another node
     }
   }
 
-  /** Handles the answer of a peer. Called on the driver's loop. */
+  /** Handles a peer's response. Called on the driver's loop. */
   void found(NodeId from, Frame.EntriesFound answer) {
     loop.execute(() -> {
       Search open = search;
@@ -215,7 +216,7 @@ final class LogRepair {
     end();
   }
 
-  /** Checks the time limit of a question. Called on the driver's loop. */
+  /** Checks whether the pending request has timed out. Called on the driver's loop. */
   void tick() {
     if (search != null) {
       loop.execute(this::checkTime);

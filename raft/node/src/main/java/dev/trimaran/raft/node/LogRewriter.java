@@ -10,60 +10,66 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * Rewrites full segments of a kept log, on this node's disk, while the node runs. A scavenge uses
- * it to remove data that nobody may read any more. Every entry keeps its index, term and kind, so
- * replicas may have different data for an entry and still agree.
+ * Rewrites full segments of an uncompacted log on the local disk of a running node. A scavenge uses
+ * this to remove data that must no longer be readable. Every entry keeps its index, term and kind,
+ * so replicas still agree on the log even if their data for an entry differs.
  *
- * <p>A machine must reach the same state from a rewritten entry as from the original one, because
- * it may receive it after a restart, or on a follower that catches up. The session in front of a
- * command stays: see {@link #withCommand}.
+ * <p>The state machine must reach the same state from a rewritten entry as from the original,
+ * because the rewritten entry may be applied after a restart or on a follower that is catching up.
+ * A command's session header must be preserved; use {@link #withCommand}.
  *
- * <p>For any thread; one rewrite at a time. A crash leaves the old segment or the new one, whole.
+ * <p>Any thread may call these methods, but only one rewrite can run at a time. A crash leaves
+ * either the complete old segment or the complete new one.
  */
 public interface LogRewriter {
 
   /**
-   * A full segment whose entries are all applied here.
+   * A full segment whose entries have all been applied on this node.
    *
-   * @param number its position in the log, from 1
-   * @param firstIndex first entry in force; segments without one are not listed
-   * @param lastIndex last entry in force
-   * @param bytes length of its file
+   * @param number the segment's position in the log, starting at 1
+   * @param firstIndex the first live entry, meaning one that was not overwritten in a later
+   *     segment; segments without live entries are not listed
+   * @param lastIndex the last live entry
+   * @param bytes the size of the segment file
    */
   record FullSegment(long number, long firstIndex, long lastIndex, long bytes) {}
 
-  /** The segments that may be rewritten, oldest first. Blocks. */
+  /** Returns the segments that can be rewritten, oldest first. This method blocks. */
   List<FullSegment> segments() throws IOException;
 
-  /** The last entry of those segments, 0 when there are none. Reads nothing from the disk. */
+  /**
+   * Returns the last index in the segments that can be rewritten, or 0 if there are none. Does not
+   * access the disk.
+   */
   long lastFull();
 
   /**
-   * Replaces the data of commands in one segment, and blocks until the new segment is durable and
-   * readers see it. The disk gets back the space of the old one. When no data was replaced, the
-   * file stays.
+   * Replaces the data of commands in one segment. Blocks until the new segment is durable and
+   * visible to readers, and frees the disk space of the old one. If no data was replaced, the file
+   * is left unchanged.
    *
-   * @param number of a segment that {@link #segments} has returned
-   * @param rewriter receives each entry in force that has a command, in order, on the calling
-   *     thread. Returns this entry, or one with the same index, term and kind. Returning the same
-   *     array keeps the data
-   * @return the bytes the file has now
-   * @throws IllegalArgumentException when the segment cannot be rewritten, or the rewriter returns
-   *     another entry or one that is too large
-   * @throws IllegalStateException when a rewrite is under way
-   * @throws IOException when the disk is full, the segment is damaged, the node has stopped or the
-   *     thread is interrupted while it reads: the segment is as before. A failed sync also stops
-   *     the node
+   * @param number the number of a segment returned by {@link #segments}
+   * @param rewriter a function that is called for each live command entry, in order, on the calling
+   *     thread. It returns either the same entry or one with the same index, term and kind.
+   *     Returning the same data array leaves the entry unchanged.
+   * @return the new size of the file in bytes
+   * @throws IllegalArgumentException if the segment cannot be rewritten, or if the function returns
+   *     an entry that does not match or is too large
+   * @throws IllegalStateException if another rewrite is in progress
+   * @throws IOException if the disk is full, the segment is damaged, the node has stopped or the
+   *     thread is interrupted while reading. The segment is then unchanged. A failed sync also
+   *     stops the node.
    */
   long rewrite(long number, UnaryOperator<Entry> rewriter) throws IOException;
 
   /**
-   * As {@link #rewrite}, but returns when the rewriter has received every entry. Data that is not
-   * yet written waits in memory. The future fails with {@link IOException}.
+   * Works like {@link #rewrite}, but returns as soon as the function has been called for every
+   * entry. Unwritten data is buffered in memory. The future completes with the new file size or
+   * fails with an {@link IOException}.
    */
   CompletableFuture<Long> start(long number, UnaryOperator<Entry> rewriter) throws IOException;
 
-  /** The entry with another command, of the same session and sequence. */
+  /** Returns a copy of the entry with a different command but the same session header. */
   static Entry withCommand(Entry entry, byte[] command) {
     Checks.argument(
         entry.kind() == EntryKind.COMMAND && CommandCodec.isSound(entry.data()),

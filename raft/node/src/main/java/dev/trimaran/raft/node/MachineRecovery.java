@@ -12,24 +12,24 @@ import dev.trimaran.raft.node.wal.KeptLogReader;
 import java.io.IOException;
 import java.util.List;
 
-/** Restores the machine to the state of the latest snapshot. */
+/** Restores the state machine to the index of the latest snapshot at startup. */
 final class MachineRecovery {
 
   private static final int BATCH_ENTRIES = 1000;
   private static final int BATCH_BYTES = 4 << 20;
 
   /**
-   * A restored machine.
+   * A restored state machine.
    *
-   * @param replayed whether the snapshot was unusable, so that the log was applied instead
+   * @param replayed whether the log was replayed because the snapshot was unusable
    */
   record Recovered(ReplicatedState state, boolean replayed) {}
 
   private MachineRecovery() {}
 
   /**
-   * Restores it from the snapshot or, when the machine cannot use that, from the log that the
-   * snapshot includes.
+   * Restores the state machine from the snapshot. If the snapshot is unusable and the log is never
+   * compacted, replays the log up to the snapshot's index instead.
    */
   static Recovered machine(
       StoredState stored, RaftNodeConfig config, Disk disk, StateMachine machine)

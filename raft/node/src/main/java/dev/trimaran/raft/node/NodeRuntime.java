@@ -59,7 +59,7 @@ final class NodeRuntime {
     this.codec = new FrameCodec(config.group(), member.now().storage());
     Configuration initial = Configuration.of(config.voters());
     var recovered = MachineRecovery.machine(stored, config, world.disk(), machine);
-    // Before the log opens files, because a factory of the application may throw.
+    // Create the core before opening the log files, because an application's factory may throw.
     Consensus core =
         factory.create(
             config.self(), initial, config.raft(), stored.restored(), world.randomness());
@@ -72,7 +72,7 @@ final class NodeRuntime {
             world, config.self(), codec, config.limits().maxAskBytes(), context.inbox());
     this.applier = new Applier(recovered.state(), context, new ApplierListener());
     if (recovered.replayed()) {
-      applier.takeSnapshot(new CompletableFuture<>()); // else the next start is slow too
+      applier.takeSnapshot(new CompletableFuture<>()); // avoid another replay at the next start
     }
     var usable = recovered.replayed() ? null : stored.usable();
     this.snapshots = new SnapshotLoop(context, usable, new SnapshotListener());
@@ -147,7 +147,7 @@ final class NodeRuntime {
     return repair;
   }
 
-  /** Starts a node with the state on its disk. */
+  /** Starts a node from the state on its disk. */
   static NodeRuntime start(
       World world,
       RaftNodeConfig config,
@@ -213,7 +213,7 @@ final class NodeRuntime {
     return peerRequests;
   }
 
-  /** Null when the group compacts its log. */
+  /** Returns the committed log, or null if the group compacts its log. */
   @Nullable CommittedLog log() {
     return log;
   }
@@ -254,9 +254,9 @@ final class NodeRuntime {
   }
 
   /**
-   * Stops everything; called on the driver's loop.
+   * Stops all components. Called on the driver's loop.
    *
-   * @param cause the fault, null for a requested stop
+   * @param cause the failure, or null if the stop was requested
    */
   void stop(@Nullable Throwable cause) {
     if (shutdown.isStopped()) {
@@ -292,12 +292,12 @@ final class NodeRuntime {
     driver.step(input);
   }
 
-  /** A part of the node failed on a thread other than the driver's. */
+  /** Stops the node because of a failure on a thread other than the driver's. */
   void failed(Throwable cause) {
     context.inbox().execute(() -> stop(cause));
   }
 
-  /** Receives frames; called on threads of the network. */
+  /** Receives frames on network threads. */
   private final class FrameReceiver implements Network.Receiver {
 
     @Override
@@ -320,7 +320,7 @@ final class NodeRuntime {
     }
   }
 
-  /** Called on the driver's loop when the log has written something, or failed. */
+  /** Receives log completions and failures on the driver's loop. */
   private final class LogListener implements Wal.Listener {
 
     @Override
@@ -353,7 +353,7 @@ final class NodeRuntime {
     }
   }
 
-  /** Called on the loop of the snapshot files. */
+  /** Called on the snapshot loop. */
   private final class SnapshotListener implements SnapshotLoop.Listener {
 
     @Override
@@ -369,7 +369,7 @@ final class NodeRuntime {
       context
           .inbox()
           .execute(() -> {
-            // First, since the caller of takeSnapshot expects a shorter log.
+            // Compact first, because the caller of takeSnapshot expects a shorter log.
             driver.snapshotTaken(meta, from, policy.everyLogBytes());
             applier.snapshotWritten(meta.index());
           });
@@ -392,9 +392,9 @@ final class NodeRuntime {
     @Override
     public void received(SnapshotMeta meta, String path) {
       context.config().logger().info("installing a snapshot up to entry {}", meta.index());
-      // The order is: the snapshot is durable, then the log starts anew, then the machine is
-      // replaced. After a crash in between, the next start finds the new snapshot with an old log,
-      // and drops that.
+      // The order matters: make the snapshot durable, reset the log, then restore the state
+      // machine. After a crash between these steps, the next start finds the new snapshot and
+      // discards the old log.
       context
           .inbox()
           .execute(() -> {

@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that starts asks the others whether it still has everything that it promised them, and
- * sends nothing else before all have answered. Some may not answer, because they are down or of an
- * earlier release. So it waits for at most one election timeout after it has first heard from a
- * peer.
+ * The startup check that detects a data directory restored from an older copy. A starting member
+ * asks its peers whether it has lost any votes or acknowledgments, and sends nothing else until all
+ * have responded. Peers that are down or run an older release do not respond, so the check ends one
+ * election timeout after the first frame from any peer.
  */
 final class OlderCopyCheck {
 
@@ -21,9 +21,11 @@ final class OlderCopyCheck {
   private int ticks;
 
   /**
-   * @param start random number of this start; answers to an earlier start have another
-   * @param found the state of the log at this start
-   * @param patience in ticks
+   * Creates the check for one startup.
+   *
+   * @param start a random ID that distinguishes responses to this startup from earlier ones
+   * @param found the Raft state recovered from disk
+   * @param patience the timeout in ticks
    */
   OlderCopyCheck(Set<NodeId> others, long start, View found, int patience) {
     this.silent = new TreeSet<>(others);
@@ -35,12 +37,12 @@ final class OlderCopyCheck {
     return question;
   }
 
-  /** The peers that have not answered yet. */
+  /** Returns the peers that have not responded yet. */
   Set<NodeId> silent() {
     return silent;
   }
 
-  /** Called for any frame of a peer: from now on the others have a limited time to answer. */
+  /** Starts the timeout if it is not already running. Called for every frame from a peer. */
   void heard() {
     ticks = Math.max(ticks, 1);
   }
@@ -50,10 +52,10 @@ final class OlderCopyCheck {
   }
 
   /**
-   * Handles the answer of a peer.
+   * Handles a peer's response.
    *
-   * @return whether this node promised the peer more than it has now; null when the answer is for
-   *     an earlier start
+   * @return whether this node has lost something that it promised to the peer, or null if the
+   *     response is for an earlier startup
    */
   @Nullable Boolean answered(NodeId from, Frame.StartCheckReply answer) {
     if (answer.start() != question.start()) {

@@ -12,9 +12,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the messages of one poll, and sends them to each peer in few frames. Messages that only
- * repeat the last one, as the heartbeats of an idle leader and the answers to them do, may wait for
- * other messages: they have no entry, no new commit index and no round of reads.
+ * Collects the messages of one poll and sends them to each peer in as few frames as possible. An
+ * idle leader's heartbeats and their responses only repeat the previous message, with no new entry,
+ * commit index or read round. Such messages may be delayed so that they can be batched with other
+ * traffic.
  */
 final class Outbound {
 
@@ -58,7 +59,7 @@ final class Outbound {
     }
   }
 
-  /** Whether the message differs from the last one to this peer. */
+  /** Returns whether the message differs from the previous one sent to this peer. */
   private static boolean isNews(Peer peer, Message message) {
     if (message instanceof Message.AppendRequest request) {
       boolean same = request.entries().isEmpty() && request.equals(peer.lastRequest);

@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The latest promise of each peer to this node since this node started: the term in which the peer
- * acted, and the last entry that it acknowledged in that term. A peer makes a promise durable
- * before it sends it. So a peer that starts with less has an older copy of its directory, for
- * example a restored disk, and has forgotten entries or a vote.
+ * The latest promise that each peer has made to this node since this node started. A promise is a
+ * term in which the peer acted and the last entry that it acknowledged in that term. Peers make
+ * promises durable before sending them. A peer that restarts with less has therefore lost entries
+ * or a vote, for example because its disk was restored from an older copy.
  */
 final class PastPromises {
 
@@ -42,7 +42,7 @@ final class PastPromises {
     latest.remove(peer);
   }
 
-  /** Whether a peer that starts lacks something that it has promised. */
+  /** Returns whether a starting peer has promised more than its disk now contains. */
   boolean exceed(NodeId from, Frame.StartCheck found) {
     Promise promise = latest.get(from);
     return promise != null

@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Requests to peers, and their answers, outside the log. Runs on the driver's loop. */
+/** Requests to peers that bypass the log, and their responses. Runs on the driver's loop. */
 final class PeerRequests {
 
-  /** A request of a client of this node. */
+  /** A request from a client of this node. */
   record Question(
       NodeId peer, byte[] question, long timeoutNanos, CompletableFuture<byte[]> answer) {
 
@@ -80,7 +80,7 @@ final class PeerRequests {
     }
   }
 
-  /** Keeps questions to peers back until {@link #release}; their time runs meanwhile. */
+  /** Holds back requests to peers until {@link #release} is called. Their timeouts keep running. */
   void hold() {
     isHeld = true;
   }
@@ -99,8 +99,8 @@ final class PeerRequests {
     }
   }
 
-  /** Answers the request of a peer. */
-  @SuppressWarnings("CatchingUnchecked") // the peer gets the exception as an answer
+  /** Responds to a peer's request. */
+  @SuppressWarnings("CatchingUnchecked") // the exception is sent to the peer as the response
   void answer(NodeId from, Frame.Ask ask) {
     CompletableFuture<byte[]> answer;
     try {
@@ -111,7 +111,7 @@ final class PeerRequests {
     answer.whenComplete((bytes, failure) -> reply(from, ask.id(), bytes, failure));
   }
 
-  /** Handles the answer of a peer. */
+  /** Handles a peer's response. */
   void answered(NodeId from, Frame.Answer answer) {
     Open asked = open.get(answer.id());
     if (asked == null || !asked.peer().equals(from)) {
@@ -150,7 +150,7 @@ final class PeerRequests {
     open.clear();
   }
 
-  /** Called on any thread. */
+  /** Sends a response. Thread-safe. */
   private void reply(NodeId to, long id, byte @Nullable [] bytes, @Nullable Throwable failure) {
     Frame.Answer answer;
     if (failure != null || bytes == null) {

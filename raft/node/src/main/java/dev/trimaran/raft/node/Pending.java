@@ -4,22 +4,24 @@ import dev.trimaran.raft.core.model.Proposal;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A proposal of a client of this node, until its outcome is known. */
+/** A proposal from a client of this node whose outcome is not yet known. */
 final class Pending {
 
   final byte[] command;
   final CompletableFuture<StateMachine.Result> future = new CompletableFuture<>();
   long sequence;
 
-  /** Set for the first attempt; each later attempt proposes the same. */
+  /** The encoded proposal, created for the first attempt and reused for retries. */
   @Nullable Proposal proposal;
 
   long deadlineNanos;
 
-  /** How often the core received it, and how many of these attempts certainly appended nothing. */
+  /** The number of times that the proposal was passed to the core. */
   int attempts;
 
+  /** The number of attempts that were definitely not appended. */
   int refusals;
+
   long lastAttemptTick;
   boolean waitsForRetry;
 
@@ -27,7 +29,7 @@ final class Pending {
     this.command = command;
   }
 
-  /** Whether no log can have it. */
+  /** Returns whether every attempt was rejected, so that no log can contain the command. */
   boolean certainlyNotAppended() {
     return attempts == refusals;
   }

@@ -16,12 +16,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposals of this node's clients, under one session. A proposal that was refused, or has had
- * no outcome for long, is proposed again under the same sequence number, until its time limit. The
- * session table of the machine makes sure that it is applied once.
+ * Tracks the proposals of this node's clients, which share one session. A proposal that is rejected
+ * or gets no result is retried with the same sequence number until it times out. The session table
+ * ensures that it is applied only once.
  *
- * <p>{@link #admit} is called by any thread, {@link #complete} by the applier, the rest by the
- * driver.
+ * <p>Any thread may call {@link #admit}. The applier calls {@link #complete}, and the driver calls
+ * the other methods.
  */
 final class Proposals {
 
@@ -34,7 +34,10 @@ final class Proposals {
   private final Clock clock;
   private final long patienceTicks;
 
-  /** By sequence. Whoever empties the slot completes the proposal, so only one thread does. */
+  /**
+   * Pending proposals, indexed by sequence number. The thread that clears a slot completes the
+   * proposal, so it is completed only once.
+   */
   private final AtomicReferenceArray<@Nullable Pending> slots = new AtomicReferenceArray<>(WINDOW);
 
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -59,20 +62,20 @@ final class Proposals {
     return session;
   }
 
-  /** Number of proposals without an outcome. */
+  /** Returns the number of proposals without an outcome. */
   int pending() {
     return inFlight.get();
   }
 
   /**
-   * Number of proposals that failed after they were admitted; some may have been applied all the
-   * same.
+   * Returns the number of proposals that failed after admission. Some of them may still have been
+   * applied.
    */
   long failed() {
     return failed.get();
   }
 
-  /** Reserves a place for a proposal in flight; false when there is none. */
+  /** Reserves capacity for a proposal, or returns false if too many are in flight. */
   boolean admit() {
     if (inFlight.incrementAndGet() > limits.maxInFlight()) {
       inFlight.decrementAndGet();
@@ -98,9 +101,9 @@ final class Proposals {
   }
 
   /**
-   * Takes the next proposals for the core, in order; the caller repeats this until the list is
-   * empty. Each list has about a mebibyte, or one larger proposal, since a follower forwards it in
-   * one frame.
+   * Removes and returns the next batch of proposals for the core. The caller repeats this until the
+   * result is empty. A batch is limited to about 1 MiB, or one larger proposal, because a follower
+   * forwards it in a single frame.
    */
   List<Proposal> takeNext() {
     if (next.isEmpty()) {
@@ -117,7 +120,7 @@ final class Proposals {
     return taken;
   }
 
-  /** The core appended none of these; they are tried again after a tick. */
+  /** Schedules rejected proposals for a retry at the next tick. */
   void refused(List<Long> ids, Refusal why) {
     for (long id : ids) {
       Pending pending = slots.get(slot(id));
@@ -128,7 +131,7 @@ final class Proposals {
     }
   }
 
-  /** There is a new leader: proposes everything again that has no outcome. */
+  /** Schedules all pending proposals for a retry after a leader change. */
   void leaderChanged() {
     for (long sequence = lowest; sequence < nextSequence; sequence++) {
       Pending pending = slots.get(slot(sequence));
@@ -139,9 +142,9 @@ final class Proposals {
   }
 
   /**
-   * Counts a tick: proposes again, and fails the proposals that are too old.
+   * Retries proposals that are due and fails those that have timed out.
    *
-   * @param leaderKnown whether there is a leader to propose to
+   * @param leaderKnown whether there is a leader to which proposals can be sent
    */
   void tick(boolean leaderKnown) {
     ticks++;
@@ -167,7 +170,7 @@ final class Proposals {
     }
   }
 
-  /** The command was applied; called by the applier. */
+  /** Completes a proposal whose command has been applied. Called by the applier. */
   void complete(long sequence, StateMachine.Result result) {
     Pending pending = take(sequence);
     if (pending != null) {
@@ -175,7 +178,7 @@ final class Proposals {
     }
   }
 
-  /** Fails every proposal without an outcome. */
+  /** Fails all pending proposals. */
   void stop(String why) {
     for (long sequence = lowest; sequence < nextSequence; sequence++) {
       Pending pending = take(sequence);
@@ -215,7 +218,7 @@ final class Proposals {
         continue;
       }
       if (now - pending.deadlineNanos < 0) {
-        return; // the later ones are younger
+        return; // later proposals have later deadlines
       }
       if (slots.compareAndSet(slot(sequence), pending, null)) {
         boolean definite = pending.certainlyNotAppended();

@@ -8,30 +8,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a group can never elect a leader again by itself: so many voters wait to rejoin that
- * the others are no majority, and a voter needs a leader to rejoin. Runs on the driver's loop.
+ * Detects that a group has permanently lost its quorum. This happens when so many voters are
+ * waiting to rejoin that the rest cannot elect a leader, because rejoining requires a leader. Runs
+ * on the driver's loop.
  */
 final class QuorumLoss {
 
   /**
-   * In election timeouts. A voter that takes part stands for election sooner, and its peers hear of
-   * that.
+   * The detection delay, in election timeouts. A participating voter would start an election within
+   * this time, and its peers would notice.
    */
   private static final int PATIENCE = 10;
 
-  /** The log line is repeated after this many times the patience. */
+  /** The interval at which the error is logged again, as a multiple of the detection delay. */
   private static final int REMINDER = 6;
 
   private final RaftNodeConfig config;
   private final long patience;
 
-  /**
-   * When peers last greeted as voters that rejoin, and when they last sent what only a member
-   * sends.
-   */
+  /** The tick at which each peer last sent a rejoin handshake. */
   private final Map<NodeId, Long> greeted = new HashMap<>();
 
+  /** The tick at which each peer last sent a message that only a participating voter sends. */
   private final Map<NodeId, Long> spoke = new HashMap<>();
+
   private long ticks;
   private long since;
   private @Nullable String why;
@@ -41,12 +41,12 @@ final class QuorumLoss {
     this.patience = (long) PATIENCE * config.raft().electionTicks();
   }
 
-  /** A peer greets as one that rejoins. It may take part already. */
+  /** Records a rejoin handshake. The peer may already have been readmitted. */
   void greeted(NodeId from) {
     greeted.put(from, ticks);
   }
 
-  /** Notes a message that only a member sends. */
+  /** Records a message if it proves that the peer is a participating voter. */
   void heard(NodeId from, Message message) {
     if (!greeted.isEmpty()
         && (message instanceof Message.VoteRequest || message instanceof Message.AppendRequest)) {
@@ -57,7 +57,7 @@ final class QuorumLoss {
   /**
    * Counts a tick.
    *
-   * @param rejoins whether this node itself waits to rejoin
+   * @param rejoins whether this node is itself waiting to rejoin
    */
   void tick(boolean rejoins, boolean leaderKnown) {
     ticks++;
@@ -93,7 +93,7 @@ final class QuorumLoss {
         config.group());
   }
 
-  /** Why the group cannot serve requests, and what to do; null when it can. */
+  /** Returns an explanation and a remedy if the quorum is lost, otherwise null. */
   @Nullable String why() {
     return why;
   }

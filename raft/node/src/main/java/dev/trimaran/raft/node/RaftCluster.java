@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A whole group in one process, for the tests of applications that embed a node. The caller
- * supplies the worlds, real or simulated.
+ * Runs a whole Raft group in one process, for testing applications that embed a node. The caller
+ * supplies each node's environment, which may be real or simulated.
  *
  * <pre>{@code
  * var simulation = new Simulation(seed);
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * simulation.runUntil(() -> cluster.leader().isPresent(), Duration.ofSeconds(10));
  * }</pre>
  *
- * @param <M> the state machine
+ * @param <M> the state machine type
  */
 public final class RaftCluster<M extends StateMachine> {
 
@@ -35,9 +35,11 @@ public final class RaftCluster<M extends StateMachine> {
   private final Map<NodeId, Member<M>> members = new TreeMap<>();
 
   /**
-   * @param config for every node; each gets its own {@code self}
-   * @param worlds returns the world of a node, at each of its starts
-   * @param machines returns an empty machine for each start
+   * Creates a cluster without starting any nodes.
+   *
+   * @param config the configuration for all nodes; {@code self} is replaced for each node
+   * @param worlds returns a node's environment each time the node starts
+   * @param machines returns an empty state machine each time a node starts
    */
   public RaftCluster(RaftNodeConfig config, Function<NodeId, World> worlds, Supplier<M> machines) {
     this.config = config;
@@ -45,7 +47,7 @@ public final class RaftCluster<M extends StateMachine> {
     this.machines = machines;
   }
 
-  /** Starts every voter that does not run. */
+  /** Starts every voter that is not running. */
   public void startAll() throws IOException {
     for (NodeId id : config.voters().stream().sorted().toList()) {
       if (!members.containsKey(id)) {
@@ -54,7 +56,7 @@ public final class RaftCluster<M extends StateMachine> {
     }
   }
 
-  /** Starts one node, for the first time or with the state on its disk. */
+  /** Starts or restarts one node from the state on its disk. */
   public RaftNode start(NodeId id) throws IOException {
     Checks.argument(!members.containsKey(id), "the node is already running");
     M machine = machines.get();
@@ -64,9 +66,9 @@ public final class RaftCluster<M extends StateMachine> {
   }
 
   /**
-   * Ends a node as a crash would: it does not transfer leadership, and requests in flight get no
-   * outcome. Its world keeps all data. To lose unsynced data as well, also call the crash of the
-   * simulation.
+   * Stops a node abruptly, as in a crash. It does not transfer leadership, and the outcome of
+   * pending requests is unknown. Its disk keeps all data. To lose unsynced data as well, also call
+   * {@code Simulation.crash}.
    */
   public void kill(NodeId id) {
     Member<M> member = members.remove(id);
@@ -75,22 +77,22 @@ public final class RaftCluster<M extends StateMachine> {
     }
   }
 
-  /** The running nodes, by id. */
+  /** Returns the running nodes, ordered by ID. */
   public List<RaftNode> nodes() {
     return members.values().stream().map(member -> (RaftNode) member.node()).toList();
   }
 
-  /** A running node. */
+  /** Returns the running node with the given ID. */
   public RaftNode node(NodeId id) {
     return member(id).node();
   }
 
-  /** The machine of a running node. */
+  /** Returns the state machine of a running node. */
   public M machine(NodeId id) {
     return member(id).machine();
   }
 
-  /** The leader of the latest term that any running node knows. */
+  /** Returns the leader of the highest term known to any running node, if there is one. */
   public Optional<NodeId> leader() {
     long term =
         members.values().stream().mapToLong(member -> member.node().view().term()).max().orElse(0);

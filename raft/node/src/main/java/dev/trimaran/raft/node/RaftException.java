@@ -1,21 +1,29 @@
 package dev.trimaran.raft.node;
 
-/** A request to a {@link RaftNode} failed. */
+/**
+ * The failure of a request to a {@link RaftNode}. Use {@link #definite} to find out whether the
+ * command may still have been applied.
+ */
 public final class RaftException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /** Why the request failed. */
   public enum Reason {
-    /** No leader was found in time; nothing was appended. */
+    /** No leader was found before the timeout. Nothing was appended. */
     NO_LEADER,
-    /** Too much is in flight; nothing was appended. Try again later. */
+    /**
+     * Too many requests are in flight. Nothing was appended, and the request can be retried later.
+     */
     OVERLOADED,
-    /** The disk of this node is nearly full; nothing was done. Free space on it. */
+    /**
+     * This node's disk is nearly full. The request had no effect, and can be retried after space is
+     * freed.
+     */
     DISK_FULL,
-    /** No outcome in time: the command may or may not be applied. */
+    /** The request timed out. The command may or may not be applied. */
     TIMEOUT,
-    /** A transfer of leadership is under way, or has failed. */
+    /** A leadership transfer is in progress or has failed. */
     TRANSFER,
     /** The node has stopped: the command may or may not be applied. */
     STOPPED,
@@ -30,11 +38,15 @@ public final class RaftException extends RuntimeException {
     this.reason = reason;
   }
 
+  /** Returns the reason for the failure. */
   public Reason reason() {
     return reason;
   }
 
-  /** Whether the command certainly was not, and will not be, applied. */
+  /**
+   * Returns true if the command was definitely not applied and never will be, so that it is safe to
+   * retry.
+   */
   public boolean definite() {
     return switch (reason) {
       case NO_LEADER, OVERLOADED, DISK_FULL, TRANSFER, TOO_LARGE -> true;

@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Several Raft groups on one node. They share one connection to each other node, and send their
- * idle heartbeats together. Each group has its own loops and its own directory on the disk: group 1
- * has the root, as a single group does, so that more groups can be added later. Any other has
- * {@code group-<id>}, with the id in 16 hex digits.
+ * Runs several Raft groups on one node. The groups share one connection to each peer, and their
+ * idle heartbeats are sent together. Each group has its own event loops and its own directory.
+ * Group 1 uses the root of the disk, like a standalone node, so that more groups can be added
+ * later. Every other group uses {@code group-<id>}, where the ID has 16 hex digits.
  *
  * <pre>{@code
  * try (var groups = RaftGroups.open(world)) {
@@ -58,16 +58,20 @@ public final class RaftGroups implements AutoCloseable {
     this.loop = loop;
   }
 
-  /** Takes the network of {@code world}; heartbeats wait for each other up to 100 ms. */
+  /**
+   * Opens the network of {@code world} for shared use. Idle heartbeats are delayed by up to 100 ms
+   * so that they can be sent together.
+   */
   public static RaftGroups open(World world) {
     return open(world, HEARTBEAT);
   }
 
   /**
-   * As the other.
+   * Opens the network of {@code world} for shared use, with a custom heartbeat delay.
    *
-   * @param interval how long an idle heartbeat may wait for those of other groups; not more than a
-   *     leader takes between two of them, or its followers come nearer to an election
+   * @param interval how long an idle heartbeat may wait for the heartbeats of other groups. It
+   *     should not exceed the heartbeat interval, or followers come closer to their election
+   *     timeout.
    */
   public static RaftGroups open(World world, Duration interval) {
     Checks.argument(interval.isPositive(), "interval must be positive");
@@ -93,25 +97,25 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Starts this node's member of a group, with the state in its directory.
+   * Starts this node's member of a group from the state in the group's directory.
    *
-   * @throws IOException as {@link RaftNode#start}
+   * @throws IOException in the same cases as {@link RaftNode#start}
    */
   public RaftNode start(RaftNodeConfig config, StateMachine machine) throws IOException {
     return start(config, machine, RaftCore::new);
   }
 
   /**
-   * Gives each group that starts from now on another consensus than it asks for: the same within a
-   * {@link dev.trimaran.raft.node.trace.Trace}, for example.
+   * Sets a decorator for the consensus of every group that is started later, for example to wrap it
+   * in a {@link dev.trimaran.raft.node.trace.Trace}.
    *
-   * @param next takes the group's id and the factory that it asks for
+   * @param next receives a group's ID and its requested factory, and returns the factory to use
    */
   public synchronized void decorate(BiFunction<Long, ConsensusFactory, ConsensusFactory> next) {
     decorator = next;
   }
 
-  /** As the other, with a consensus of your own. */
+  /** Starts this node's member of a group with a custom consensus implementation. */
   public synchronized RaftNode start(
       RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus) throws IOException {
     RaftNode before = nodes.get(config.group());
@@ -126,12 +130,12 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * Imports the log of another cluster for a group that has never run on this node. Call it before
-   * {@link #start}. Import the same log on every node of the group, or at least on a majority:
-   * otherwise the nodes without it could agree on another log.
+   * Imports another cluster's log for a group that has never run on this node. Call this before
+   * {@link #start}. Import the same log on every node of the group, or at least on a majority.
+   * Otherwise the nodes without it could elect a leader and commit a different log.
    *
-   * @return completes with the index of the last entry when all is durable
-   * @throws IOException when the directory has a log of this group, or cannot be used
+   * @return a future that completes with the index of the last entry once everything is durable
+   * @throws IOException if the directory already contains a log for this group or cannot be used
    */
   public static CompletableFuture<Long> importLog(
       World world, RaftNodeConfig config, StateMachine machine, EntrySource source)
@@ -147,36 +151,38 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
-   * The log of a group whose only node does not run, for {@link #importLog}.
+   * Opens the log of a stopped single-node group, for use with {@link #importLog}.
    *
-   * @param config with that node as the only voter, and a log that is kept
-   * @throws IOException when the directory is damaged, another node's, or of a node with peers
+   * @param config a configuration with that node as the only voter and {@code Retention.KEEP}
+   * @throws IOException if the directory is damaged, belongs to another node, or belongs to a node
+   *     with peers
    */
   public static EntrySource exportLog(Disk disk, RaftNodeConfig config) throws IOException {
     return new LogExport(diskOf(disk, config.group()), config);
   }
 
   /**
-   * Whether this node votes in a group, according to its files. If so, its directory is not lost,
-   * and a group without files in it is a new one. Blocks; for use before the group is started.
+   * Returns whether this node's files show that it is a voting member of a group. If so, the node
+   * has not lost its data directory, and any group without files in that directory is new. This
+   * method blocks and is meant to be called before the group is started.
    *
-   * @throws IOException when the files cannot be read or belong to another node
+   * @throws IOException if the files cannot be read or belong to another node
    */
   public static boolean takesPart(World world, RaftNodeConfig config) throws IOException {
     try {
       MemberRecord found = MemberFile.read(diskOf(world.disk(), config.group()), config.identity());
       return found != null && found.state().takesPart();
     } catch (DamagedFileException e) {
-      return true; // the directory is there, and the node repairs this file when it starts
+      return true; // the directory exists, and the node repairs this file at startup
     }
   }
 
-  /** The running node of a group, null when it was not started here. */
+  /** Returns this node's member of a group, or null if the group was not started here. */
   public synchronized @Nullable RaftNode node(long group) {
     return nodes.get(group);
   }
 
-  /** Closes all nodes, each as {@link RaftNode#close} does, then the network. */
+  /** Closes all groups with {@link RaftNode#close}, and then closes the network. */
   @Override
   public synchronized void close() {
     nodes.values().forEach(RaftNode::shutdown);
@@ -198,7 +204,7 @@ public final class RaftGroups implements AutoCloseable {
     return group == FIRST_GROUP ? disk : new Subdirectory(disk, directoryOf(group));
   }
 
-  /** The directory of any group but the first. */
+  /** Returns the directory name for any group other than group 1. */
   static String directoryOf(long group) {
     return String.format(Locale.ROOT, "group-%016x", group);
   }

@@ -12,28 +12,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * One running node of one Raft group. Every node serves every request: it forwards to the leader
- * what only a leader can do.
+ * A running node of a Raft group. Requests can be sent to any node, because followers forward them
+ * to the leader when necessary.
  *
- * <p>Futures complete on the node's own threads, so continuations must be short or use another
- * executor. They fail with {@link RaftException}, which says whether the command may have been
- * applied all the same.
+ * <pre>{@code
+ * try (RaftNode node = RaftNode.start(world, config, machine)) {
+ *   StateMachine.Result result = node.propose(command).join();   // a replicated write
+ *   node.readIndex().join();                                     // now read the local machine
+ * }
+ * }</pre>
+ *
+ * <p>Futures complete on the node's own threads, so continuations must be short or run on another
+ * executor. Futures fail with a {@link RaftException}, which indicates whether the command may
+ * still have been applied.
  */
 public interface RaftNode extends AutoCloseable {
 
   /**
-   * Starts a node with the state on its disk.
+   * Starts a node from the state on its disk.
    *
-   * @throws IOException when the disk fails, holds another node's files ({@link
-   *     dev.trimaran.raft.node.model.WrongDirectoryException}) or damaged ones ({@link
-   *     dev.trimaran.raft.node.model.DamagedFileException}); the message says what to do
+   * @throws IOException if the disk fails, contains another node's files ({@link
+   *     dev.trimaran.raft.node.model.WrongDirectoryException}) or contains damaged files ({@link
+   *     dev.trimaran.raft.node.model.DamagedFileException}). The message explains what to do.
    */
   static RaftNode start(World world, RaftNodeConfig config, StateMachine machine)
       throws IOException {
     return start(world, config, machine, RaftCore::new);
   }
 
-  /** As the other, with a consensus of your own. */
+  /** Starts a node with a custom consensus implementation. */
   static RaftNode start(
       World world, RaftNodeConfig config, StateMachine machine, ConsensusFactory consensus)
       throws IOException {
@@ -41,50 +48,55 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Replicates a command and applies it exactly once; completes with the result of applying it
-   * here. After a change of leader the node proposes the command again, under the same session.
+   * Replicates a command and applies it exactly once. The future completes with the result of
+   * applying the command on this node. After a leader change, the node retries the command
+   * automatically, and duplicates are detected.
    */
   CompletableFuture<StateMachine.Result> propose(byte[] command);
 
   /**
-   * Completes when this node has applied every entry that was committed at the time of the call. A
-   * read of the local machine is then linearizable. Calls are batched.
+   * Waits until this node has applied every entry that was committed at the time of the call. Once
+   * the future completes, a read of the local state machine is linearizable. Concurrent calls are
+   * batched.
    *
-   * @return an index up to which the machine has applied, at least
+   * @return a future for an index up to which the state machine has applied the log
    */
   CompletableFuture<Long> readIndex();
 
   /**
-   * Whether reads of the local machine are linearizable without a call of {@link #readIndex}. That
-   * is true for the only voter of a group, which needs no answer of a peer, from its first entry as
-   * a leader on.
+   * Returns whether reads of the local state machine are linearizable without calling {@link
+   * #readIndex}. This is true only for the sole member of a group, once it has applied its first
+   * entry as leader.
    */
   boolean isCurrent();
 
-  /** Transfers leadership; completes when the target leads. */
+  /**
+   * Transfers leadership to another voter. Must be called on the leader. The future completes when
+   * the target has become leader.
+   */
   CompletableFuture<Void> transferLeadership(NodeId target);
 
-  /** The visible consensus state, a moment old. */
+  /** Returns the consensus state as of the node's most recent poll. */
   View view();
 
-  /** Index up to which the local machine has applied. */
+  /** Returns the index of the last entry applied to the local state machine. */
   long applied();
 
   /**
-   * Takes a snapshot of the local machine as it is now or a little later, whether or not {@link
-   * dev.trimaran.raft.node.model.SnapshotPolicy} makes one due. It waits until a snapshot under way
-   * is written. The node then drops log as after any snapshot: only full segments, never the one
-   * being written.
+   * Takes a snapshot of the local state machine as soon as possible, regardless of the {@link
+   * dev.trimaran.raft.node.model.SnapshotPolicy}. If a snapshot is already being written, the new
+   * one starts after it. The log is then compacted as usual, which deletes only full segments and
+   * never the active one.
    *
-   * @return the last index that the snapshot includes, once it is durable
+   * @return a future that completes with the snapshot's last index once the snapshot is durable
    */
   CompletableFuture<Long> takeSnapshot();
 
   /**
-   * The committed log, readable by index.
+   * Returns a reader for the committed log.
    *
-   * @throws IllegalStateException when the group does not keep its log ({@link
-   *     dev.trimaran.raft.core.model.Retention#KEEP})
+   * @throws IllegalStateException if the group does not use {@link
+   *     dev.trimaran.raft.core.model.Retention#KEEP}
    */
   default LogReader log() {
     throw new IllegalStateException(
@@ -92,12 +104,12 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Applies the log to another machine as this node has applied it to its own: from the first entry
-   * on, each command once. It ends at the last entry committed here, or when {@code enough} is
-   * true. Blocks.
+   * Replays the log into another state machine, starting at the first entry and skipping duplicate
+   * commands, exactly as this node applied it. The replay stops at this node's commit index or when
+   * {@code enough} returns true. This method blocks.
    *
-   * @throws IOException when an entry is damaged, the disk fails or the thread is interrupted
-   * @throws IllegalStateException as for {@link #log}
+   * @throws IOException if an entry is corrupt, the disk fails or the thread is interrupted
+   * @throws IllegalStateException in the same case as {@link #log}
    */
   default void replay(StateMachine other, BooleanSupplier enough) throws IOException {
     throw new IllegalStateException(
@@ -105,9 +117,9 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Rewrites full segments of this node's log, to remove data from them.
+   * Returns a rewriter that removes data from full segments of this node's log.
    *
-   * @throws IllegalStateException as for {@link #log}
+   * @throws IllegalStateException in the same case as {@link #log}
    */
   default LogRewriter rewriter() {
     throw new IllegalStateException(
@@ -115,61 +127,69 @@ public interface RaftNode extends AutoCloseable {
   }
 
   /**
-   * Adds a listener for role, term and leader. It is called once with the current view, however
-   * late it is added, and then after every change. The calls are made in order on the node's
-   * thread, so they must be short; an exception stops the node. There is no call when the node
-   * stops: use {@link #stopped} for that.
+   * Adds a listener for changes of role, term and leader. The listener is first called with the
+   * current view, and then after every change. Calls are made in order on the node's thread, so
+   * they must be short. An exception from the listener stops the node. The listener is not called
+   * when the node stops; use {@link #stopped} for that.
    */
   void onRoleChange(RoleListener listener);
 
-  /** Sends a request outside the log to a peer, or to this node itself; see {@link #onAsk}. */
+  /**
+   * Sends a request to a peer, or to this node, without going through the log. The handler set with
+   * {@link #onAsk} on that node produces the response.
+   */
   CompletableFuture<byte[]> ask(NodeId peer, byte[] question, Duration timeout);
 
-  /** Sets the handler that answers the requests of {@link #ask}. */
+  /** Sets the handler for requests that are sent to this node with {@link #ask}. */
   void onAsk(AskHandler handler);
 
-  /** Counters since the start of the node. */
+  /** Returns the node's metrics. Counters start at zero when the node starts. */
   NodeMetrics metrics();
 
   /**
-   * Whether this node's disk is nearly full: it then refuses proposals, with {@link
-   * RaftException.Reason#DISK_FULL}, until there is room again.
+   * Returns whether this node's disk is nearly full. While it is, the node rejects proposals with
+   * {@link RaftException.Reason#DISK_FULL}.
    */
   default boolean isDiskFull() {
     return false;
   }
 
-  /** Completes when the node has stopped; exceptionally when a fault stopped it. */
+  /**
+   * Returns a future that completes when the node has stopped. It completes exceptionally if a
+   * failure stopped the node.
+   */
   CompletableFuture<Void> stopped();
 
   /**
-   * Starts a graceful stop: the node accepts no more proposals, transfers leadership if it leads,
-   * and lets the log drain. Does not wait; see {@link #stopped}.
+   * Starts a graceful shutdown and returns immediately. The node stops accepting proposals,
+   * transfers leadership if it is the leader, and finishes pending log writes. Use {@link #stopped}
+   * to wait for the shutdown to complete.
    */
   void shutdown();
 
   /**
-   * Stops the node because of a fault that it cannot detect itself, for example in files of its
-   * machine. It stops as after a failed sync of the log, and {@link #stopped} completes with the
-   * fault. For any thread.
+   * Stops the node because of a failure that it cannot detect itself, such as an error in the state
+   * machine's own files. The node stops as it does after a failed log sync, and {@link #stopped}
+   * completes exceptionally with {@code fault}. Any thread may call this.
    */
   void fail(Throwable fault);
 
   /**
-   * As {@link #shutdown}, and waits for the end. Do not call it on the node's own threads, such as
-   * in a continuation of {@link #propose}: there it waits in vain until 5 s after {@link
-   * dev.trimaran.raft.node.model.NodeLimits#closeTimeout}, then stops the node abruptly.
+   * Shuts the node down gracefully and waits until it has stopped. Do not call this on one of the
+   * node's own threads, such as in a continuation of {@link #propose}. The call would block for
+   * {@link dev.trimaran.raft.node.model.NodeLimits#closeTimeout} plus 5 seconds and then stop the
+   * node abruptly.
    */
   @Override
   void close();
 
-  /** See {@link #onRoleChange}. */
+  /** A listener for changes of role, term and leader. See {@link #onRoleChange}. */
   @FunctionalInterface
   interface RoleListener {
     void changed(View view);
   }
 
-  /** See {@link #onAsk}. */
+  /** A handler for requests from peers. See {@link #onAsk}. */
   @FunctionalInterface
   interface AskHandler {
     CompletableFuture<byte[]> answer(NodeId from, byte[] question);

@@ -13,21 +13,22 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * The configuration of a node.
+ * The configuration of a node. Start with {@link #of} and adjust it with the {@code with} methods.
  *
- * @param self this node
- * @param clusterId the cluster; the node refuses files and peers of another one
- * @param group the Raft group within the cluster
- * @param voters the voters of a new group; afterwards the log has the configuration
- * @param tick unit of time of the protocol
- * @param raft timeouts and limits of the protocol, in ticks and bytes
- * @param wal sizes of the log on disk
- * @param snapshots when snapshots are taken
- * @param limits limits on requests and memory
- * @param retention what happens to entries that a snapshot includes; the same on every node, and
- *     never changed
- * @param rejoin whether this voter lost its directory. With the new one it does not vote until it
- *     holds again what it may have promised; after that the setting has no effect
+ * @param self the ID of this node
+ * @param clusterId the ID of the cluster; the node rejects files and peers from other clusters
+ * @param group the ID of the Raft group within the cluster
+ * @param voters the initial voters of a new group; after that, the log determines the configuration
+ * @param tick the unit of time for the protocol's timeouts
+ * @param raft the protocol's timeouts in ticks and its size limits
+ * @param wal the size limits of the write-ahead log
+ * @param snapshots the policy for taking snapshots
+ * @param limits the limits on requests and memory
+ * @param retention whether entries covered by a snapshot are deleted or kept; it must be the same
+ *     on every node and cannot be changed
+ * @param rejoin whether this voter has lost its data directory and is starting with an empty one.
+ *     The node does not vote until it has caught up with the leader. After that, the setting has no
+ *     effect.
  */
 public record RaftNodeConfig(
     NodeId self,
@@ -51,7 +52,10 @@ public record RaftNodeConfig(
         "a command of maxCommandBytes must fit in one log segment: raise segmentBytes");
   }
 
-  /** Group 1 with defaults: ticks of 20 ms, so elections after 1 to 2 s. */
+  /**
+   * Returns a configuration for group 1 with default settings. A tick is 20 ms, which gives an
+   * election timeout of 1 to 2 seconds.
+   */
   public static RaftNodeConfig of(NodeId self, long clusterId, Set<NodeId> voters) {
     return new RaftNodeConfig(
         self,
@@ -67,60 +71,63 @@ public record RaftNodeConfig(
         false);
   }
 
-  /** The identity that every file of this node has. */
+  /** Returns the identity that is stored in each of this node's files. */
   StorageIdentity identity() {
     return new StorageIdentity(clusterId, group, self);
   }
 
-  /** The log of this node's member of the group. */
+  /** Returns a logger that prefixes messages with the node and group. */
   GroupLog logger() {
     return new GroupLog(identity());
   }
 
-  /** This configuration for another node. */
+  /** Returns a copy with the given node ID. */
   public RaftNodeConfig withSelf(NodeId other) {
     return new RaftNodeConfig(
         other, clusterId, group, voters, tick, raft, wal, snapshots, limits, retention, rejoin);
   }
 
-  /** This configuration for another group. */
+  /** Returns a copy with the given group ID. */
   public RaftNodeConfig withGroup(long newGroup) {
     return new RaftNodeConfig(
         self, clusterId, newGroup, voters, tick, raft, wal, snapshots, limits, retention, rejoin);
   }
 
-  /** This configuration with other times of the protocol. */
+  /** Returns a copy with the given tick length and protocol limits. */
   public RaftNodeConfig withRaft(Duration newTick, RaftLimits newRaft) {
     return new RaftNodeConfig(
         self, clusterId, group, voters, newTick, newRaft, wal, snapshots, limits, retention,
         rejoin);
   }
 
-  /** This configuration with another log. */
+  /** Returns a copy with the given write-ahead log settings. */
   public RaftNodeConfig withWal(WalConfig newWal) {
     return new RaftNodeConfig(
         self, clusterId, group, voters, tick, raft, newWal, snapshots, limits, retention, rejoin);
   }
 
-  /** This configuration with another policy of snapshots. */
+  /** Returns a copy with the given snapshot policy. */
   public RaftNodeConfig withSnapshots(SnapshotPolicy policy) {
     return new RaftNodeConfig(
         self, clusterId, group, voters, tick, raft, wal, policy, limits, retention, rejoin);
   }
 
-  /** This configuration with other limits. */
+  /** Returns a copy with the given request limits. */
   public RaftNodeConfig withLimits(NodeLimits newLimits) {
     return new RaftNodeConfig(
         self, clusterId, group, voters, tick, raft, wal, snapshots, newLimits, retention, rejoin);
   }
 
-  /** This configuration with another retention. */
+  /** Returns a copy with the given log retention. */
   public RaftNodeConfig withRetention(Retention newRetention) {
     return new RaftNodeConfig(
         self, clusterId, group, voters, tick, raft, wal, snapshots, limits, newRetention, rejoin);
   }
 
-  /** This configuration for a voter that lost its directory, see {@link #rejoin}. */
+  /**
+   * Returns a copy with the given {@link #rejoin} setting, for a voter that has lost its data
+   * directory.
+   */
   public RaftNodeConfig withRejoin(boolean newRejoin) {
     return new RaftNodeConfig(
         self, clusterId, group, voters, tick, raft, wal, snapshots, limits, retention, newRejoin);

@@ -15,12 +15,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads of this node's clients. All that arrive between two polls become one read of
- * the core.
+ * Tracks the linearizable reads of this node's clients. All reads that arrive between two polls are
+ * submitted to the core as one request.
  */
 final class Reads {
 
-  /** One call of a client. */
+  /** One read request from a client. */
   static final class Call {
     final CompletableFuture<Long> future = new CompletableFuture<>();
     long deadlineNanos;
@@ -56,7 +56,9 @@ final class Reads {
     gathered.add(call);
   }
 
-  /** The id of the next read for the core, 0 when no call waits. */
+  /**
+   * Batches the waiting calls and returns the batch's ID for the core, or 0 if no call is waiting.
+   */
   long takeNext() {
     if (gathered.isEmpty()) {
       return 0;
@@ -66,12 +68,15 @@ final class Reads {
     return lastId;
   }
 
-  /** The calls of a read whose index is known, null when they have failed meanwhile. */
+  /**
+   * Removes and returns a batch whose read index is known, or returns null if it has already
+   * failed.
+   */
   @Nullable List<Call> ready(long id) {
     return asked.remove(id);
   }
 
-  /** The core refused the read; it is asked again after a tick. */
+  /** Schedules a rejected batch for a retry at the next tick. */
   void refused(long id) {
     List<Call> calls = asked.remove(id);
     if (calls != null) {
@@ -101,7 +106,10 @@ final class Reads {
     }
   }
 
-  /** Fails calls that have waited too long for the machine; returns whether it did. */
+  /**
+   * Fails the calls if they have timed out waiting for the state machine, and returns whether they
+   * have.
+   */
   boolean isOverdue(List<Call> calls) {
     if (clock.nanoTime() - calls.getLast().deadlineNanos < 0) {
       return false;
@@ -111,7 +119,7 @@ final class Reads {
     return true;
   }
 
-  /** Completes calls whose entries the machine has applied; called by driver or applier. */
+  /** Completes calls whose read index has been applied. Called by the driver or the applier. */
   void complete(List<Call> calls, long applied) {
     inFlight.addAndGet(-calls.size());
     for (Call call : calls) {

@@ -3,9 +3,9 @@ package dev.trimaran.raft.node;
 import dev.trimaran.raft.node.RaftException.Reason;
 
 /**
- * Rejects the requests that wait in the inbox of a stopped node.
+ * Rejects the requests that remain in the inbox of a stopped node.
  *
- * @param why message for the clients
+ * @param why the error message for the clients
  */
 record RejectingHandler(NodeContext context, String why) implements Inbox.Handler<Event> {
 

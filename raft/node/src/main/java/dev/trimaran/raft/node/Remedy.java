@@ -4,22 +4,21 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.raft.node.model.DamagedFileException;
 
 /**
- * Adds to the error about a damaged file the steps by which an operator can start the node again.
- * They never delete anything: the data may be the only copy, and a copy with one damaged place is
- * still valuable.
+ * Adds recovery instructions for the operator to an error about a damaged file. The instructions
+ * never delete data, because it may be the only copy and most of it is probably intact.
  */
 final class Remedy {
 
   private Remedy() {}
 
-  /** The same damage, with the whole path of the file and the steps to take. */
+  /** Returns a copy of the exception with the file's full path and recovery instructions. */
   static DamagedFileException of(DamagedFileException damage, RaftNodeConfig config, Disk disk) {
     return damage.on(disk).withRemedy(steps(config, disk));
   }
 
   /**
-   * As {@link #of}, for the only voter of a group whose log ends earlier than {@code wal/end} says.
-   * This is the only damage that the node can be made to ignore.
+   * Works like {@link #of}, for a group's only voter whose log is shorter than {@code wal/end}
+   * records. This is the only kind of damage that an operator can make the node ignore.
    */
   static DamagedFileException ofLostEnd(
       DamagedFileException damage, RaftNodeConfig config, Disk disk) {
@@ -59,7 +58,9 @@ final class Remedy {
     };
   }
 
-  /** The directory of all groups of the node: it rejoins with all of them. */
+  /**
+   * Returns the directory that contains all of the node's groups, because they all rejoin together.
+   */
   private static String dataDirectory(RaftNodeConfig config, Disk disk) {
     String place = disk.place();
     String own = "/" + RaftGroups.directoryOf(config.group());

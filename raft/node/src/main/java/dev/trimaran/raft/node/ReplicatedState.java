@@ -17,12 +17,12 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state: the user's machine, the session table and the configuration. Each entry of
- * the log changes all three together.
+ * The replicated state: the application's state machine, the session table and the configuration.
+ * All three always reflect the same log index.
  */
 final class ReplicatedState {
 
-  /** The state as of an index. It is written while the machine applies later entries. */
+  /** The state at one index, which can be written to disk while later entries are being applied. */
   record Capture(SnapshotMeta meta, byte[] sessions, ChunkSource machine) {}
 
   private final StateMachine machine;
@@ -32,7 +32,7 @@ final class ReplicatedState {
   private long index;
   private long term;
 
-  /** Written by the snapshot's thread. */
+  /** Written by the snapshot thread. */
   private volatile long snapshotBytes;
 
   ReplicatedState(StateMachine machine, Configuration initial) {
@@ -53,7 +53,7 @@ final class ReplicatedState {
         };
   }
 
-  /** Index of the last entry applied. */
+  /** Returns the index of the last applied entry. */
   long index() {
     return index;
   }
@@ -61,8 +61,8 @@ final class ReplicatedState {
   /**
    * Applies an entry.
    *
-   * @return the result of its command, from now or from the first time it was applied; null when
-   *     nobody can wait for it
+   * @return the result of the entry's command, or the original result if it is a duplicate, or null
+   *     if no proposer is waiting for a result
    */
   StateMachine.@Nullable Result apply(Entry entry) {
     Checks.that(entry.index() == index + 1, "entries are applied in order", entry.index(), index);
@@ -81,7 +81,7 @@ final class ReplicatedState {
   private StateMachine.@Nullable Result command(Entry entry) {
     byte[] data = entry.data();
     if (!CommandCodec.isSound(data)) {
-      return null; // no release writes this; it has no effect on any node
+      return null; // no release writes such an entry, and all nodes skip it
     }
     long session = CommandCodec.session(data);
     long sequence = CommandCodec.sequence(data);
@@ -98,7 +98,7 @@ final class ReplicatedState {
     };
   }
 
-  /** Size of the last snapshot that was written since the start of the node; 0 before the first. */
+  /** Returns the size of the last snapshot written since startup, or 0 if there is none. */
   long snapshotBytes() {
     return snapshotBytes;
   }
@@ -132,7 +132,7 @@ final class ReplicatedState {
         new SnapshotMeta(index, term, configuration), sessions.encode(results), chunks);
   }
 
-  /** Replaces everything by a stored snapshot. Blocks. */
+  /** Replaces the entire state with a stored snapshot. This method blocks. */
   void restore(Disk disk, String path, StorageIdentity identity) throws IOException {
     try (SnapshotReader reader = SnapshotReader.open(disk, path, identity)) {
       sessions = SessionTable.decode(reader.sessions(), SessionLimits.DEFAULT, results);

@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** A running node: checks requests and passes them to the loops. */
+/**
+ * The implementation of {@link RaftNode}. It validates requests and passes them to the event loops.
+ */
 final class RunningNode implements RaftNode {
 
   private final NodeRuntime runtime;
@@ -190,21 +192,24 @@ final class RunningNode implements RaftNode {
     try {
       runtime.stopped().get(patience, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      runtime.stop(null); // the driver hangs in the user's code, so the rest is stopped abruptly
+      runtime.stop(null); // the driver is stuck in application code, so stop abruptly
     } catch (ExecutionException e) {
-      // stopped() reports the fault
+      // The failure is reported by stopped().
       Checks.that(runtime.isStopped(), "a node that failed has stopped");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Stops without a transfer or a drain: to its peers this looks like a crash. */
+  /**
+   * Stops without transferring leadership or finishing log writes. To peers, this looks like a
+   * crash.
+   */
   void abort() {
     context.inbox().execute(() -> runtime.stop(null));
   }
 
-  /** Fails the future if the node has stopped: nobody reads its inbox then. */
+  /** Fails the future if the node has stopped, because its inbox is no longer processed. */
   private <T> CompletableFuture<T> whenStillRunning(CompletableFuture<T> future) {
     if (runtime.isStopped()) {
       future.completeExceptionally(new RaftException(Reason.STOPPED, "the node has stopped"));

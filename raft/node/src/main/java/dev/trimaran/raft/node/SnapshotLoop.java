@@ -14,27 +14,27 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The loop that reads and writes the snapshot files for the driver. */
+/** The event loop that reads and writes snapshot files for the driver. */
 final class SnapshotLoop implements Poller, SnapshotStore.Listener {
 
   /** Called on the snapshot loop. */
   interface Listener {
 
-    /** An answer for the core. */
+    /** Passes a completion to the core. */
     void input(Input input);
 
-    /** A snapshot of this node was written, or a later one has replaced it. */
+    /** Called when a local snapshot has been written or superseded by a newer one. */
     void written(SnapshotMeta meta);
 
-    /** There was no room for a snapshot of this node. */
+    /** Called when a local snapshot has failed because the disk is full. */
     void refused(IOException cause);
 
-    /** A snapshot was received and is durable. */
+    /** Called when a snapshot from the leader is durable. */
     void received(SnapshotMeta meta, String path);
 
     void failed(IOException cause);
 
-    /** A stored snapshot has become unreadable: the node must take another. */
+    /** Requests a new snapshot because the stored one has become unreadable. */
     void renew(CompletableFuture<Long> call);
   }
 
@@ -43,7 +43,9 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   private final Listener listener;
   private final GroupLog logger;
 
-  /** Requests of followers for a snapshot that is unreadable; they wait until there is another. */
+  /**
+   * Followers' requests for an unreadable snapshot, which wait until a new snapshot is available.
+   */
   private final Map<NodeId, Effect.ReadSnapshotChunk> unanswered = new TreeMap<>();
 
   private CompletableFuture<Long> renewal = CompletableFuture.completedFuture(0L);
@@ -84,12 +86,12 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     inbox.execute(() -> store.install(meta));
   }
 
-  /** Retries what found no room on the disk; called regularly. */
+  /** Retries operations that failed because the disk was full. Called periodically. */
   void checkSpace() {
     inbox.execute(() -> {
       store.checkSpace();
       if (!unanswered.isEmpty()) {
-        renew(); // the last attempt may have found no room
+        renew(); // the disk may have been full at the last attempt
       }
     });
   }
@@ -143,7 +145,7 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     listener.failed(cause);
   }
 
-  /** The answer for the core, null while a new snapshot is under way. */
+  /** Reads a chunk for the core, or returns null if the request must wait for a new snapshot. */
   private @Nullable Input chunk(Effect.ReadSnapshotChunk wanted) {
     NodeId to = wanted.to();
     try {
@@ -160,6 +162,6 @@ final class SnapshotLoop implements Poller, SnapshotStore.Listener {
     }
     return unanswered.isEmpty()
         ? new Input.SnapshotChunkFailed(to, wanted.snapshotIndex())
-        : null; // the unreadable snapshot may be the one asked for
+        : null; // the request may be for the unreadable snapshot
   }
 }

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The member state with which a node starts.
  *
- * @param stored the content of its file of members, null without one
- * @param now the same, or the state of a new file
+ * @param stored the content of the member file, or null if there is none
+ * @param now the state to start with, which may differ if the file was missing or data was lost
  */
 record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
 
   /**
-   * Reads the file, and replaces a damaged one. The file has the number of this node's directory,
-   * by which the others know it, and the directories of the others. So without it one of several
-   * voters must rejoin, with the log that it has.
+   * Reads the member file, or creates a new record if the file is damaged. The file holds the
+   * storage ID by which peers recognize this node, and the storage IDs of the peers. A voter with
+   * peers that loses the file must therefore rejoin, although it keeps its log.
    */
   static StartingMember read(World world, RaftNodeConfig config, StoredState stored)
       throws IOException {
@@ -69,8 +69,8 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
   }
 
   /**
-   * A directory with data but without the file belongs to a member, and so does that of any node
-   * that is not one of several voters.
+   * Creates the record for a directory without a member file. The node starts as a full member
+   * unless its directory is empty and it is one of several voters.
    */
   private static MemberRecord begin(RaftNodeConfig config, boolean isNew, long drawn) {
     MemberState first = config.rejoin() ? MemberState.REJOINING : MemberState.NEWBORN;

@@ -11,15 +11,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the state durable that a node has found at its start. The last process may have ended
- * before a sync did, or because one failed: then its last batch and the names of its last files may
- * be only in the memory of the operating system. After a failed sync the next one may succeed
- * without storing anything, so this class writes the batch again. Until it is durable the node
- * sends nothing: it would vouch for entries and a vote that a power failure can still take.
+ * Makes the recovered state durable at startup. The previous process may have exited before a sync
+ * completed, or because a sync failed. Its last batch and its newest directory entries may then
+ * exist only in the operating system's cache. After a failed sync, a later sync can succeed without
+ * storing the data, so this class rewrites the batch first.
+ *
+ * <p>The node sends nothing until this has finished. Otherwise it could acknowledge entries or a
+ * vote that a power failure might still erase.
  */
 final class StartupSync {
 
-  /** The directories with the promises of this node to others. */
+  /** The directories whose content other nodes rely on. */
   private static final List<String> DIRECTORIES = List.of("wal", "snapshot", "member");
 
   private final Runnable settled;
@@ -28,9 +30,11 @@ final class StartupSync {
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
   /**
-   * @param end the end of the log; null when it is empty
-   * @param settled called on a thread of the disk when {@link #isSynced} may have changed
-   * @param stop stops the node; called on its loop
+   * Starts the sync.
+   *
+   * @param end the last batch of the log, or null if the log is empty
+   * @param settled called on a disk thread when {@link #isSynced} may have changed
+   * @param stop stops the node; called on the driver's loop
    */
   StartupSync(
       Disk disk, RecoveredLog.@Nullable End end, Runnable settled, Consumer<IOException> stop)
@@ -62,7 +66,10 @@ final class StartupSync {
     }
   }
 
-  /** Whether all is durable, so that the node may take part. Called on its loop. */
+  /**
+   * Returns whether everything is durable, and stops the node if a sync failed. Called on the
+   * driver's loop.
+   */
   boolean isSynced() {
     if (pending.get() > 0) {
       return false;

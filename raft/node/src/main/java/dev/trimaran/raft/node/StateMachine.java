@@ -4,55 +4,64 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The user's state machine. {@link #apply} must be deterministic: the same commands in the same
- * order produce the same state and results on every node. It must not do IO, block, read a clock or
- * draw random numbers. One thread at a time calls {@code apply}, {@link #snapshot} and {@link
- * #restore}.
+ * The application's replicated state machine. {@link #apply} must be deterministic: the same
+ * commands in the same order must produce the same state and results on every node. It must not
+ * perform I/O, block, read a clock or use random numbers. The methods {@code apply}, {@link
+ * #snapshot} and {@link #restore} are never called concurrently.
  */
 public interface StateMachine {
 
   /**
-   * The result of a command. The node keeps it for its session until the proposer has received it.
+   * The result of a command. The node keeps it until the proposer has received it, so that a
+   * retried command returns the same result.
    */
   interface Result {
 
-    /** Encodes it for a snapshot; called rarely. */
+    /** Serializes this result. Called only when a snapshot is taken. */
     byte[] encode();
   }
 
   /**
-   * Applies one committed command.
+   * Applies one committed command and returns its result.
    *
-   * @param index its index in the log
-   * @param term its term
-   * @param command as proposed; must not be changed
+   * @param index the log index of the command
+   * @param term the term of the command's log entry
+   * @param command the command as it was proposed; must not be modified
    */
   Result apply(long index, long term, byte[] command);
 
-  /** The reverse of {@link Result#encode}. */
+  /** Deserializes a result that was written by {@link Result#encode}. */
   Result decodeResult(byte[] encoded);
 
-  /** Called when all commands of a batch are applied: publish the new state to readers here. */
+  /**
+   * Called after a batch of commands has been applied. This is the place to publish the new state
+   * to readers.
+   */
   default void batchApplied(long index) {}
 
   /**
-   * Captures the present state, and returns quickly. The node writes the capture while it applies
-   * later commands.
+   * Captures the current state. This method should return quickly. The node writes the snapshot to
+   * disk while it applies later commands, so the snapshot must not be affected by them.
    */
   Snapshot snapshot();
 
   /**
-   * Replaces the state with the content that {@link Snapshot#next} produced.
+   * Replaces the state with a snapshot, given as the concatenated chunks from {@link
+   * Snapshot#next}.
    *
-   * @throws dev.trimaran.raft.node.model.ReplayNeededException if the machine needs the log from
-   *     its first entry instead, which requires a kept log. The machine must be empty then
+   * @throws dev.trimaran.raft.node.model.ReplayNeededException if the snapshot is unusable and the
+   *     log must be replayed from its first entry, which requires {@code Retention.KEEP}. The state
+   *     machine must be empty when it throws this.
    */
   void restore(InputStream snapshot) throws IOException;
 
-  /** A captured state, written in chunks by a single thread that may differ from the applier. */
+  /**
+   * A captured state. It is read in chunks by a single thread, which may differ from the thread
+   * that applies commands.
+   */
   interface Snapshot extends AutoCloseable {
 
-    /** The next chunk, of any size up to a few hundred KiB, or an empty array at the end. */
+    /** Returns the next chunk, of up to a few hundred KiB, or an empty array at the end. */
     byte[] next();
 
     @Override

@@ -20,15 +20,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state on the disk at start: a snapshot, and the log that continues it.
+ * The state found on disk at startup: a snapshot and the log that follows it.
  *
- * @param snapshot the latest one
- * @param sound whether the snapshot is readable; if not, the log is kept and has all its entries
- * @param log as it was read
- * @param restored the state for the core
- * @param resetTo the snapshot after which the log must start anew, else null. A crash can interrupt
- *     an install after the snapshot is durable: then the log is empty, ends before the snapshot or
- *     contradicts it
+ * @param snapshot the latest snapshot, or null
+ * @param sound whether the snapshot is readable; if it is not, the log is uncompacted and contains
+ *     all its entries
+ * @param log the log as read from disk
+ * @param restored the state to pass to the core
+ * @param resetTo the snapshot to which the log must be reset, or null. If a crash interrupts an
+ *     installation after the snapshot is durable, the log may be empty, end before the snapshot or
+ *     conflict with it.
  */
 record StoredState(
     SnapshotStore.@Nullable Stored snapshot,
@@ -68,8 +69,9 @@ record StoredState(
   }
 
   /**
-   * Reads the log from the last entry of the snapshot on; earlier entries stay on the disk. Of a
-   * damaged snapshot it uses only the name, since the log has all its entries.
+   * Reads an uncompacted log, starting at the snapshot's last entry. Earlier entries stay on disk.
+   * If the snapshot is damaged, only the index and term in its file name are used, because the log
+   * can rebuild its content.
    */
   private static StoredState kept(World world, RaftNodeConfig config, FoundSnapshot found)
       throws IOException {
@@ -115,19 +117,19 @@ record StoredState(
     return new StoredState(snapshot, true, log, restored, anew ? meta : null);
   }
 
-  /** The latest snapshot if it can be read. */
+  /** Returns the latest snapshot, or null if there is none or it is unreadable. */
   SnapshotStore.@Nullable Stored usable() {
     return sound ? snapshot : null;
   }
 
-  /** Whether this node has never run, according to its files. */
+  /** Returns whether the files show that this node has never run. */
   boolean isEmpty() {
     return snapshot == null
         && restored.entries().isEmpty()
         && restored.hardState().equals(HardState.INITIAL);
   }
 
-  /** Fails unless the log begins where the snapshot ends, or before. */
+  /** Checks that there is no gap between the snapshot and the log. */
   private static void refuseGap(
       @Nullable SnapshotMeta meta, RecoveredLog log, FoundSnapshot.@Nullable Damaged damaged)
       throws DamagedFileException {
@@ -151,7 +153,7 @@ record StoredState(
 
   private static boolean isOvertaken(SnapshotMeta meta, List<Entry> entries) {
     if (entries.isEmpty()) {
-      return true; // the log may have started anew after an earlier snapshot
+      return true; // the log may have been reset after an earlier snapshot
     }
     long first = entries.getFirst().index();
     if (entries.getLast().index() < meta.index()) {

@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the log lines of one member of a Raft group. A process may run several groups and several
- * nodes, so each line begins with both: {@code node 6d73, group 2: ...}. Formats and arguments are
- * those of SLF4J.
+ * The logger for one member of a Raft group. A process may run several groups and several nodes, so
+ * each message starts with both IDs: {@code node 6d73, group 2: ...}. Messages use SLF4J
+ * placeholders.
  */
 public record GroupLog(StorageIdentity member) {
 

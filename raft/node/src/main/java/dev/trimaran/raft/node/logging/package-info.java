@@ -1,4 +1,4 @@
-/** Log lines that name their node and Raft group. */
+/** Logging that identifies the node and the Raft group in each message. */
 @NullMarked
 package dev.trimaran.raft.node.logging;
 

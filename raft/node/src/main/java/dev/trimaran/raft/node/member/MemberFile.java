@@ -21,9 +21,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of members. It is small: each write makes a whole new file and renames it. Content that
- * is stored already is not written again. When the disk is full the write waits, so that a node can
- * still start. Runs on the node's loop.
+ * Reads and writes the member file. The file is small, so each update writes a new file and renames
+ * it into place. Unchanged content is not rewritten. If the disk is full, the update waits instead
+ * of failing, so that the node can still start. Runs on the driver's loop.
  */
 public final class MemberFile {
 
@@ -35,7 +35,7 @@ public final class MemberFile {
   private static final int FIXED_BYTES = 64;
   private static final int MAX_NODES = 1 << 16;
 
-  /** Less than this counts as no room: file systems allocate blocks, and names need some too. */
+  /** The free space required for an update. It allows for whole blocks and the directory entry. */
   private static final int ROOM_BYTES = 64 << 10;
 
   private record Save(MemberRecord content, Runnable then) {}
@@ -49,8 +49,10 @@ public final class MemberFile {
   private boolean writing;
 
   /**
-   * @param stored what {@link #read} has found
-   * @param onFailure called on the loop when a write has failed: the node stops
+   * Creates a writer for the member file.
+   *
+   * @param stored the content returned by {@link #read}
+   * @param onFailure called on the loop if a write fails; it must stop the node
    */
   public MemberFile(
       Disk disk,
@@ -66,9 +68,9 @@ public final class MemberFile {
   }
 
   /**
-   * The stored content, null when there is none. Blocks.
+   * Returns the stored content, or null if the file does not exist. This method blocks.
    *
-   * @throws DamagedFileException when the file is damaged
+   * @throws DamagedFileException if the file is damaged
    */
   public static @Nullable MemberRecord read(Disk disk, StorageIdentity identity)
       throws IOException {
@@ -95,7 +97,7 @@ public final class MemberFile {
     next();
   }
 
-  /** Retries a write that waits for room on the disk; called regularly. */
+  /** Retries an update that is waiting for disk space. Called periodically. */
   public void checkSpace() {
     next();
   }
@@ -111,7 +113,7 @@ public final class MemberFile {
       next();
       return;
     }
-    // The first write is tried in any case: the others recognize a member only by the number in it.
+    // Always attempt the first write, because peers recognize this node only by its storage ID.
     if (stored != null && !hasRoom()) {
       return;
     }
@@ -128,7 +130,9 @@ public final class MemberFile {
     }
   }
 
-  /** A write that found no room is tried again; any other failure is a fault. */
+  /**
+   * Continues after the write. A full disk causes a retry, and any other failure stops the node.
+   */
   private void written(DiskFile file, Save save, @Nullable IOException failure) {
     if (failure == null) {
       file.sync(unforced -> loop.execute(() -> forced(file, save, unforced)));

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The content of the file of members.
+ * The content of the member file.
  *
- * @param storage random number of this node's directory, drawn when it was new; never 0
+ * @param storage the storage ID: a nonzero random number generated when the directory was created
  * @param state the member state of this node
- * @param known directories of the others, as far as this node knows them
+ * @param known the storage IDs of the peers that this node has seen
  */
 public record MemberRecord(long storage, MemberState state, Map<NodeId, Long> known) {
 
@@ -17,12 +17,12 @@ public record MemberRecord(long storage, MemberState state, Map<NodeId, Long> kn
     known = java.util.Collections.unmodifiableMap(new TreeMap<>(known));
   }
 
-  /** This record with another member state. */
+  /** Returns a copy with the given member state. */
   public MemberRecord with(MemberState newState) {
     return new MemberRecord(storage, newState, known);
   }
 
-  /** This record with the directory of another node. */
+  /** Returns a copy that includes the given storage ID for a peer. */
   public MemberRecord with(NodeId node, long itsStorage) {
     Map<NodeId, Long> more = new TreeMap<>(known);
     more.put(node, itsStorage);

@@ -1,23 +1,23 @@
 package dev.trimaran.raft.node.member;
 
-/** How far a node takes part in its group. Its directory records this. */
+/** The extent to which a node participates in its group, as recorded in its member file. */
 public enum MemberState {
   /**
-   * The directory is new, and no majority has confirmed that the node is new too. It sends only
-   * greetings.
+   * The directory is new, and a majority has not yet confirmed that the node is new too. The node
+   * sends only handshakes.
    */
   NEWBORN,
   /**
-   * The node lost its directory, and the operator let it rejoin. It receives the log but does not
-   * vote.
+   * The node lost its directory, and the operator has allowed it to rejoin. It receives the log but
+   * does not vote.
    */
   REJOINING,
-  /** It takes part in everything. */
+  /** The node participates fully. */
   MEMBER,
-  /** It takes part in everything, but some voters do not know its new directory yet. */
+  /** The node participates fully, but some voters do not know its new storage ID yet. */
   REJOINED;
 
-  /** Whether the node votes and may lead. */
+  /** Returns whether the node votes and can become leader. */
   public boolean takesPart() {
     return this == MEMBER || this == REJOINED;
   }

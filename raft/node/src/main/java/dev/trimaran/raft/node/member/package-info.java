@@ -1,5 +1,6 @@
 /**
- * The directory of each voter. The others record its number, so that they notice when it is lost.
+ * The member file, which stores the random storage ID of this node's data directory and the IDs of
+ * its peers' directories. Nodes use these IDs to detect that a peer has lost its data.
  */
 @NullMarked
 package dev.trimaran.raft.node.member;

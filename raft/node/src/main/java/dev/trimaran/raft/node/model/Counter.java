@@ -2,7 +2,7 @@ package dev.trimaran.raft.node.model;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A count with one writing thread and any number of readers. */
+/** A counter that one thread updates and any thread may read. */
 public final class Counter {
 
   private final AtomicLong value = new AtomicLong();

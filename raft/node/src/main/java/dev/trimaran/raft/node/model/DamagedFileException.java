@@ -3,7 +3,9 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.port.Disk;
 import java.io.IOException;
 
-/** A stored file is damaged, and cutting it would lose acknowledged data. */
+/**
+ * Thrown when a stored file is corrupt and cannot be truncated without losing acknowledged data.
+ */
 public final class DamagedFileException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -13,16 +15,20 @@ public final class DamagedFileException extends IOException {
   private final String what;
   private final String remedy;
 
-  /** The file as the message names it. */
+  /** The path of the file as shown in the message. */
   private final String fullName;
 
-  /** Damage for which the caller knows a remedy, see {@link #withRemedy}. */
+  /**
+   * Creates an exception without recovery instructions. They can be added with {@link #withRemedy}.
+   */
   public DamagedFileException(String file, long offset, String what) {
     this(file, offset, what, "");
   }
 
   /**
-   * @param remedy the steps for the operator
+   * Creates an exception with recovery instructions.
+   *
+   * @param remedy the instructions for the operator
    */
   public DamagedFileException(String file, long offset, String what, String remedy) {
     this(file, file, offset, what, remedy);
@@ -38,14 +44,14 @@ public final class DamagedFileException extends IOException {
     this.what = what;
   }
 
-  /** The same, with the steps for the operator. */
+  /** Returns a copy with the given recovery instructions. */
   public DamagedFileException withRemedy(String newRemedy) {
     return causing(new DamagedFileException(file, fullName, offset, what, newRemedy));
   }
 
   /**
-   * The same, with the full path of the file in its message. Every Raft group of a node has files
-   * of the same names, so the relative path would point an operator to the wrong file.
+   * Returns a copy whose message contains the file's full path. All Raft groups of a node use the
+   * same file names, so a relative path could point the operator to the wrong file.
    */
   public DamagedFileException on(Disk disk) {
     return causing(new DamagedFileException(file, disk.describe(file), offset, what, remedy));
@@ -56,12 +62,12 @@ public final class DamagedFileException extends IOException {
     return improved;
   }
 
-  /** The damaged file, relative to the directory of its Raft group. */
+  /** Returns the path of the damaged file, relative to the directory of its Raft group. */
   public String file() {
     return file;
   }
 
-  /** Where in the file, in bytes. */
+  /** Returns the byte offset of the damage. */
   public long offset() {
     return offset;
   }

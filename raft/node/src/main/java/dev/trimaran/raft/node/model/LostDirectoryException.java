@@ -3,7 +3,7 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.NodeId;
 import java.io.IOException;
 
-/** Another voter knows this node by another directory than the one it was started with. */
+/** Thrown when a peer reports that this node has previously run with a different data directory. */
 public final class LostDirectoryException extends IOException {
 
   private static final long serialVersionUID = 1L;

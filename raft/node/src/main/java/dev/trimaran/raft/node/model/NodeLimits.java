@@ -4,16 +4,19 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 
 /**
- * Limits on the requests of a node.
+ * The limits on a node's requests.
  *
- * @param maxCommandBytes a larger command is refused as too large
- * @param maxInFlight proposals without outcome; more are refused as overloaded
- * @param maxReads reads without outcome; more are refused as overloaded
- * @param inboxCapacity frames from peers that wait; more are dropped
- * @param maxApplyLag committed entries not yet applied; beyond, proposals are refused as overloaded
- * @param maxAskBytes a larger question or answer is refused
- * @param proposalTimeout how long the node tries a proposal or read
- * @param closeTimeout how long a graceful stop may take to transfer leadership
+ * @param maxCommandBytes the maximum size of a command; larger commands fail with {@code TOO_LARGE}
+ * @param maxInFlight the maximum number of pending proposals; further proposals fail with {@code
+ *     OVERLOADED}
+ * @param maxReads the maximum number of pending reads; further reads fail with {@code OVERLOADED}
+ * @param inboxCapacity the maximum number of queued frames from peers; further frames are dropped
+ * @param maxApplyLag the maximum number of committed but unapplied entries; beyond it, proposals
+ *     fail with {@code OVERLOADED}
+ * @param maxAskBytes the maximum size of a peer request or its response
+ * @param proposalTimeout how long the node retries a proposal or a read before it fails
+ * @param closeTimeout how long a graceful shutdown waits for the leadership transfer and pending
+ *     writes
  */
 public record NodeLimits(
     int maxCommandBytes,
@@ -25,7 +28,11 @@ public record NodeLimits(
     Duration proposalTimeout,
     Duration closeTimeout) {
 
-  /** 2 MiB commands, 16,384 proposals, 65,536 reads and frames, 5 s; 1 MiB questions. */
+  /**
+   * The defaults: commands of 2 MiB, 16,384 pending proposals, 65,536 each of pending reads, queued
+   * frames and unapplied entries, peer requests of 1 MiB, a proposal timeout of 5 s and a close
+   * timeout of 2 s.
+   */
   public static final NodeLimits DEFAULT =
       new NodeLimits(
           2 << 20,
@@ -37,7 +44,10 @@ public record NodeLimits(
           Duration.ofSeconds(5),
           Duration.ofSeconds(2));
 
-  /** The most sequence numbers of a session at a time; the sessions of the core allow as many. */
+  /**
+   * The maximum range of outstanding sequence numbers in a session. It matches the window of the
+   * core's session table.
+   */
   public static final int MAX_WINDOW = 1 << 16;
 
   public NodeLimits {

@@ -1,26 +1,28 @@
 package dev.trimaran.raft.node.model;
 
 /**
- * Counters of a node since its start.
+ * The metrics of a node. Counters start at zero when the node starts.
  *
- * @param proposals accepted from clients of this node
- * @param refused proposals refused for overload
- * @param reproposed proposed again after a refusal, a change of leader or silence
- * @param pending proposals without outcome now
- * @param failed accepted proposals that failed; of some the outcome is unknown
- * @param reads linearizable reads accepted
- * @param committed index
- * @param applied index
- * @param walBatches batches written, each with one sync
- * @param syncMicrosBounds upper bounds of the buckets of {@code syncCounts}, the last is open
- * @param syncCounts writes with their sync, by duration
- * @param syncTotalNanos sum of their durations
- * @param leaderChanges changes of leader seen
- * @param inboxDepth events that waited at the last poll
- * @param framesDropped frames from peers that were malformed or found the inbox full
- * @param snapshotsTaken by this node
- * @param snapshotsInstalled received from a leader
- * @param entriesFed read from this node's disk for followers that were far behind
+ * @param proposals the number of proposals accepted from this node's clients
+ * @param refused the number of proposals rejected because of apply lag or a nearly full disk
+ * @param reproposed the number of retries after a rejection, a leader change or a missing response
+ * @param pending the current number of proposals without an outcome
+ * @param failed the number of proposals that failed after admission; some may have been applied
+ * @param reads the number of linearizable reads accepted
+ * @param committed the commit index
+ * @param applied the applied index
+ * @param walBatches the number of batches written to the log, each with one sync
+ * @param syncMicrosBounds the upper bounds of the buckets in {@code syncCounts}, in microseconds;
+ *     the last bucket has no bound
+ * @param syncCounts a histogram of the time taken to write and sync a batch
+ * @param syncTotalNanos the total time taken to write and sync batches
+ * @param leaderChanges the number of leader changes observed
+ * @param inboxDepth the number of queued events at the last poll
+ * @param framesDropped the number of frames dropped because they were malformed or the inbox was
+ *     full
+ * @param snapshotsTaken the number of snapshots taken by this node
+ * @param snapshotsInstalled the number of snapshots received from a leader
+ * @param entriesFed the number of entries read from disk for followers that were far behind
  */
 public record NodeMetrics(
     long proposals,

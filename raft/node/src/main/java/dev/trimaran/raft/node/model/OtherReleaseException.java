@@ -2,7 +2,7 @@ package dev.trimaran.raft.node.model;
 
 import java.io.IOException;
 
-/** A file is sound, but this release does not read its format. */
+/** Thrown when a file is intact but uses a format that this release cannot read. */
 public final class OtherReleaseException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -11,18 +11,18 @@ public final class OtherReleaseException extends IOException {
       "Nothing was changed: start the release that wrote it, or a later one";
 
   /**
-   * A sound file with something that this release does not know.
+   * Creates an exception for a file that contains an unknown element.
    *
-   * @param what the unknown part
+   * @param what a description of the unknown element
    */
   public OtherReleaseException(String file, String what) {
     super(file + " has " + what + ". " + REMEDY);
   }
 
   /**
-   * A file of another version.
+   * Creates an exception for a file with an unsupported format version.
    *
-   * @param readable the latest version that this release reads
+   * @param readable the highest version that this release can read
    */
   public OtherReleaseException(String file, int version, int readable) {
     super(

@@ -3,9 +3,10 @@ package dev.trimaran.raft.node.model;
 import java.io.IOException;
 
 /**
- * A machine cannot use its snapshot, for a harmless reason: a file that it derives from the log is
- * missing, or comes from another release. The machine is empty now. A node with a kept log applies
- * all entries again, from the first; any other node fails to start.
+ * Thrown by a state machine that cannot use its snapshot for a recoverable reason, for example
+ * because a file derived from the log is missing or was written by another release. The state
+ * machine must be empty when it throws this. A node with {@code Retention.KEEP} then replays the
+ * log from the first entry. Any other node fails to start.
  */
 public final class ReplayNeededException extends IOException {
 

@@ -3,17 +3,18 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.Checks;
 
 /**
- * When a node takes a snapshot of its machine and drops log. After a snapshot of more than 16 MiB
- * the next one also waits until the log has grown by that size.
+ * Determines when a node takes a snapshot and compacts its log. A snapshot is due when either
+ * threshold is reached. After a snapshot larger than 16 MiB, the next one also waits until the log
+ * has grown by that snapshot's size.
  *
- * @param everyEntries after so many entries since the last one
- * @param everyLogBytes or after so many bytes of commands
- * @param retainedEntries entries kept before a snapshot, for followers that lag a little; fewer
- *     when they have more bytes than {@code everyLogBytes}
+ * @param everyEntries the number of entries between snapshots
+ * @param everyLogBytes the number of command bytes between snapshots
+ * @param retainedEntries the number of entries to keep before the snapshot, for followers that are
+ *     slightly behind; fewer are kept if they exceed {@code everyLogBytes}
  */
 public record SnapshotPolicy(long everyEntries, long everyLogBytes, long retainedEntries) {
 
-  /** Every 100,000 entries or 256 MiB; 5,000 entries retained. */
+  /** The default: a snapshot every 100,000 entries or 256 MiB, with 5,000 entries retained. */
   public static final SnapshotPolicy DEFAULT = new SnapshotPolicy(100_000, 256L << 20, 5_000);
 
   public SnapshotPolicy {

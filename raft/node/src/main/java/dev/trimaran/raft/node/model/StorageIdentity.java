@@ -3,10 +3,10 @@ package dev.trimaran.raft.node.model;
 import dev.trimaran.base.NodeId;
 
 /**
- * The node to which files belong. Each file records it, and a start checks it.
+ * The owner of a set of files. It is stored in each file and checked at startup.
  *
- * @param clusterId the cluster
- * @param group the Raft group within it
- * @param node the node
+ * @param clusterId the ID of the cluster
+ * @param group the ID of the Raft group within the cluster
+ * @param node the ID of the node
  */
 public record StorageIdentity(long clusterId, long group, NodeId node) {}

@@ -2,7 +2,7 @@ package dev.trimaran.raft.node.model;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** A histogram of the times that syncs of the log take; one writer, any reader. */
+/** A histogram of log sync latencies. One thread records, and any thread may read. */
 public final class SyncTimes {
 
   /** Upper bounds of the buckets in microseconds; the last bucket is open. */
@@ -13,12 +13,12 @@ public final class SyncTimes {
   private final AtomicLongArray counts = new AtomicLongArray(BOUNDS.length + 1);
   private volatile long totalNanos;
 
-  /** Upper bounds of all buckets but the last, in microseconds. */
+  /** Returns the upper bounds of all buckets except the last, in microseconds. */
   public static long[] boundsMicros() {
     return BOUNDS.clone();
   }
 
-  /** Counts one sync; called by one thread. */
+  /** Records one sync. Must not be called concurrently. */
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   public void record(long nanos) {
     totalNanos += nanos;
@@ -29,7 +29,7 @@ public final class SyncTimes {
     counts.lazySet(bucket, counts.get(bucket) + 1);
   }
 
-  /** Counts of all buckets. */
+  /** Returns the count in each bucket. */
   public long[] counts() {
     long[] copy = new long[counts.length()];
     for (int i = 0; i < copy.length; i++) {
@@ -38,7 +38,7 @@ public final class SyncTimes {
     return copy;
   }
 
-  /** Number of syncs. */
+  /** Returns the number of syncs. */
   public long total() {
     long total = 0;
     for (long count : counts()) {
@@ -47,7 +47,7 @@ public final class SyncTimes {
     return total;
   }
 
-  /** Sum of all times in nanoseconds. */
+  /** Returns the total duration of all syncs, in nanoseconds. */
   public long totalNanos() {
     return totalNanos;
   }

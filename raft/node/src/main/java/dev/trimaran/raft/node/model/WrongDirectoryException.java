@@ -3,7 +3,10 @@ package dev.trimaran.raft.node.model;
 import java.io.IOException;
 import java.util.Locale;
 
-/** The data directory belongs to another cluster, group or node. */
+/**
+ * Thrown when the data directory belongs to another cluster, group or node, or was created with a
+ * different log retention.
+ */
 public final class WrongDirectoryException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -16,9 +19,9 @@ public final class WrongDirectoryException extends IOException {
   }
 
   /**
-   * A log that was written with another retention.
+   * Creates an exception for a log that was written with a different retention.
    *
-   * @param kept whether the log that was found is kept
+   * @param kept whether the log on disk uses {@code Retention.KEEP}
    */
   public WrongDirectoryException(String file, boolean kept) {
     super(

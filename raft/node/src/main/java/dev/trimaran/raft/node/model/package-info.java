@@ -1,4 +1,4 @@
-/** Types that the packages of the node share. */
+/** Limits, metrics and exceptions that are shared by the node's packages. */
 @NullMarked
 package dev.trimaran.raft.node.model;
 
