@@ -168,13 +168,18 @@ public final class RaftGroups implements AutoCloseable {
    *
    * @throws IOException if the files cannot be read or belong to another node
    */
-  public static boolean takesPart(World world, RaftNodeConfig config) throws IOException {
+  public static boolean participates(World world, RaftNodeConfig config) throws IOException {
     try {
       MemberRecord found = MemberFile.read(diskOf(world.disk(), config.group()), config.identity());
       return found != null && found.state().takesPart();
     } catch (DamagedFileException e) {
       return true; // the directory exists, and the node repairs this file at startup
     }
+  }
+
+  /** Same as {@link #participates}. */
+  public static boolean takesPart(World world, RaftNodeConfig config) throws IOException {
+    return participates(world, config);
   }
 
   /** Returns this node's member of a group, or null if the group was not started here. */
