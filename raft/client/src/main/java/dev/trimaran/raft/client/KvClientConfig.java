@@ -34,9 +34,9 @@ public record KvClientConfig(
   public KvClientConfig {
     endpoints = endpoints.stream().map(KvClientConfig::address).toList();
     Checks.argument(!endpoints.isEmpty(), "a client needs at least one endpoint");
-    Checks.argument(timeout.isPositive(), "the timeout is positive");
-    Checks.argument(attemptTimeout.isPositive(), "the attempt timeout is positive");
-    Checks.argument(maxMessageBytes > 0, "the largest message is positive");
+    Checks.argument(timeout.isPositive(), "the timeout must be positive");
+    Checks.argument(attemptTimeout.isPositive(), "the attempt timeout must be positive");
+    Checks.argument(maxMessageBytes > 0, "maxMessageBytes must be positive");
   }
 
   /** Sticky, five seconds for a call, two for an attempt, any size of answer. */
@@ -81,7 +81,7 @@ public record KvClientConfig(
     }
     Checks.argument(
         address.matches("(\\[[0-9a-fA-F:.]+]|[^:/\\s]+):\\d{1,5}"),
-        "an endpoint is host:port, not '" + endpoint + "'");
+        "an endpoint must be host:port, not '" + endpoint + "'");
     return address;
   }
 }

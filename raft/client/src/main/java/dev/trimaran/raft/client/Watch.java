@@ -99,7 +99,8 @@ public final class Watch implements AutoCloseable {
     Status status =
         response.getCompactRevision() > 0
             ? Status.OUT_OF_RANGE.withDescription(
-                "etcdserver: mvcc: required revision has been compacted; the oldest left is "
+                "etcdserver: mvcc: required revision has been compacted; the oldest available"
+                    + " revision is "
                     + response.getCompactRevision())
             : Status.FAILED_PRECONDITION.withDescription(
                 response.getCancelReason().isEmpty()

@@ -39,7 +39,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
    * @param intervalNanos how long a frame may wait: the time between heartbeats
    */
   public SharedNetwork(Network network, long intervalNanos) {
-    Checks.argument(intervalNanos > 0, "intervalNanos is positive");
+    Checks.argument(intervalNanos > 0, "intervalNanos must be positive");
     this.network = network;
     this.intervalNanos = intervalNanos;
   }
@@ -152,7 +152,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     @Override
     public void open(Receiver receiver) {
       Receiver before = receivers.putIfAbsent(group, receiver);
-      Checks.argument(before == null, "a group runs once on a node");
+      Checks.argument(before == null, "the group is already running on this node");
     }
 
     @Override

@@ -18,7 +18,7 @@ public final class Subdirectory implements Disk {
    * @param directory relative to {@code disk}, without a slash at the end
    */
   public Subdirectory(Disk disk, String directory) {
-    Checks.argument(!directory.isEmpty(), "a subdirectory has a name");
+    Checks.argument(!directory.isEmpty(), "the directory name must not be empty");
     this.disk = disk;
     this.prefix = directory + "/";
   }

@@ -90,7 +90,7 @@ public final class SnapshotReader implements Closeable {
   private SnapshotMeta header(String fullName, StorageIdentity identity) throws IOException {
     ByteBuffer head = ByteBuffer.wrap(take(Format.HEADER_BYTES));
     if (head.getLong() != Format.MAGIC) {
-      throw damage("it does not begin as a snapshot does");
+      throw damage("it does not have a snapshot header");
     }
     int version = head.getInt();
     var found = new StorageIdentity(head.getLong(), head.getLong(), identity.node());
@@ -103,7 +103,7 @@ public final class SnapshotReader implements Closeable {
     crc.update(head.array());
     crc.update(encoded);
     if (ByteBuffer.wrap(take(Integer.BYTES)).getInt() != (int) crc.getValue()) {
-      throw damage("the checksum of its header does not fit");
+      throw damage("the checksum of its header does not match");
     }
     if (version != Format.VERSION) {
       throw new OtherReleaseException(fullName, version, Format.VERSION);
@@ -131,7 +131,7 @@ public final class SnapshotReader implements Closeable {
     }
     byte[] data = take(length);
     if (head.getInt() != Format.crc(found, data)) {
-      throw damage("the checksum of a chunk does not fit");
+      throw damage("the checksum of a chunk does not match");
     }
     if (found == kind) {
       chunks++;
@@ -143,7 +143,7 @@ public final class SnapshotReader implements Closeable {
             && ByteBuffer.wrap(data).getLong() == chunks
             && position == size;
     if (!sound) {
-      throw damage("a chunk is not where it belongs");
+      throw damage("a chunk is out of place");
     }
     ended = true;
     return null;
@@ -174,7 +174,7 @@ public final class SnapshotReader implements Closeable {
     try {
       read = file.read(position, window);
     } catch (IOException e) {
-      throw damage("it cannot be read there: " + e.getMessage());
+      throw damage("it cannot be read: " + e.getMessage());
     }
     if (read < wanted) {
       throw damage("the file cannot be read to its end");

@@ -263,7 +263,7 @@ public final class SnapshotStore {
     waiting = null;
     try (SnapshotReader reader = SnapshotReader.open(disk, PENDING, identity)) {
       reader.verify();
-      Checks.that(reader.meta().equals(meta), "a snapshot is the one that was announced");
+      Checks.that(reader.meta().equals(meta), "a received snapshot matches its announced metadata");
     } catch (FileSystemException | DiskFullException e) {
       waiting = () -> verify(file, meta); // too many files are open
       return;

@@ -38,7 +38,7 @@ public final class FlightRecorder implements Consumer<String> {
    */
   public FlightRecorder(long mostBytes) {
     mostBlocks = mostBytes / BLOCK_BYTES;
-    Checks.argument(mostBlocks >= 2, "a recorder has at least 128 KiB");
+    Checks.argument(mostBlocks >= 2, "a recorder must have at least 128 KiB");
   }
 
   /** Adds a line without its end; one of more than 64 KiB is dropped. */

@@ -18,8 +18,8 @@ final class FrameCursor {
 
   private static final EntryKind[] KINDS = EntryKind.values();
   static final String REMEDY =
-      "A node that has peers asks them for the entry and mends the file: try again in a moment. One"
-          + " that has none needs a backup";
+      "A node with peers fetches the entry from them and repairs the file, so try again in a"
+          + " moment. A node without peers must be restored from a backup";
 
   private final DiskFile file;
   private final long salt;
@@ -68,12 +68,12 @@ final class FrameCursor {
       long end = position + Layout.FRAME_HEADER_BYTES + payload;
       byte kind = window.get(at);
       if (payload < 0 || end > batchEnd || kind > Layout.INDEX || kind < 0) {
-        throw damaged("where entry " + index + " or one before it belongs is no frame");
+        throw damaged("the frame of entry " + index + " or of an earlier entry is invalid");
       }
       if (kind == Layout.ENTRY) {
         long found = window.getLong(at + Layout.FRAME_INDEX);
         if (found != index) {
-          throw damaged("entry " + found + " is where entry " + index + " belongs");
+          throw damaged("found entry " + found + " instead of entry " + index);
         }
         length = (int) (end - position);
         return;
@@ -105,10 +105,10 @@ final class FrameCursor {
     byte[] data = data(at);
     crc.update(data);
     if ((int) crc.getValue() != stored) {
-      throw damaged("the checksum of entry " + index + " does not fit");
+      throw damaged("the checksum of entry " + index + " does not match");
     }
     if (kind < 0 || kind >= KINDS.length) {
-      throw damaged("entry " + index + " is of the unknown kind " + kind);
+      throw damaged("entry " + index + " has the unknown kind " + kind);
     }
     return new Entry(index, term, KINDS[kind], data);
   }
@@ -136,7 +136,7 @@ final class FrameCursor {
     int at = view(Layout.BATCH_HEADER_BYTES);
     int bytes = window.getInt(at + Layout.BATCH_LENGTH);
     if (window.getLong(at) != salt || bytes <= 0 || bytes % Layout.ALIGNMENT != 0) {
-      throw damaged("no batch begins where one should");
+      throw damaged("a batch header is missing or invalid");
     }
     position += Layout.BATCH_HEADER_BYTES;
     batchEnd = position + bytes;

@@ -60,8 +60,8 @@ public final class KeptLogReader {
    * @throws IOException when the disk fails, or the reader is closed
    */
   public List<Entry> read(long from, long last, int maxEntries, int maxBytes) throws IOException {
-    Checks.argument(from > 0 && last >= from, "a range of the log is not empty");
-    Checks.argument(maxEntries > 0, "maxEntries is positive");
+    Checks.argument(from > 0 && last >= from, "the range must not be empty");
+    Checks.argument(maxEntries > 0, "maxEntries must be positive");
     Page page = new Page(last, maxEntries, maxBytes);
     try (Reading reading = new Reading(maxEntries == 1 ? ONE_BYTES : WINDOW_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {

@@ -128,11 +128,14 @@ public final class Recovery {
     }
     boolean missing = used.isEmpty() || used.getLast().header().number() < end.segment();
     return missing
-        ? damage(Layout.path(end.segment()), 0, "it is missing or empty, but has held entries")
+        ? damage(
+            Layout.path(end.segment()),
+            0,
+            "it is missing or empty, but previously contained entries")
         : damage(
             used.getLast().path(),
             endPosition,
-            "its content from there on was stored, and is unreadable now");
+            "data that was synced from this offset on is no longer readable");
   }
 
   /** Adds the segments that end before {@code from} by their seals only; returns their number. */
@@ -364,14 +367,16 @@ public final class Recovery {
       throw damage(
           segment.path(),
           position,
-          "a batch is unreadable, and one at offset " + later + " was written after it was safe");
+          "a batch is unreadable, but the batch at offset "
+              + later
+              + " shows that it had been synced");
     }
     if (reader.begins(position, segment.header().salt())) {
       new GroupLog(identity)
           .warn(
-              "{} ends at offset {} with an incomplete batch, and is cut there. The node ended while it"
-                  + " wrote this batch, so no client got an answer that depends on it; unless the disk has"
-                  + " damaged the batch since",
+              "{} ends with an incomplete batch at offset {}, which is discarded. The node stopped"
+                  + " while writing this batch, so no client received an acknowledgment that"
+                  + " depends on it, unless the disk corrupted the batch afterwards",
               disk.describe(segment.path()),
               position);
     }

@@ -82,13 +82,13 @@ final class Replay {
       int length = frames.getInt(start + Layout.FRAME_LENGTH);
       int next = start + Layout.FRAME_HEADER_BYTES + length;
       if (length < 0 || next > frames.limit()) {
-        return "a frame longer than its batch";
+        return "a frame is longer than its batch";
       }
       crc.reset();
       crc.update(frames.duplicate().limit(start + Layout.FRAME_CRC));
       crc.update(frames.duplicate().position(start + Layout.FRAME_INDEX).limit(next));
       if ((int) crc.getValue() != frames.getInt(start + Layout.FRAME_CRC)) {
-        return "the checksum of a frame does not fit";
+        return "the checksum of a frame does not match";
       }
       if (frames.get(start) == Layout.ENTRY) {
         indexSampler.note(frames.getLong(start + Layout.FRAME_INDEX), origin + start);

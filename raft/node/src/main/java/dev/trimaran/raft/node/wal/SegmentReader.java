@@ -118,7 +118,7 @@ final class SegmentReader {
     try {
       return file.read(position, window);
     } catch (IOException e) {
-      String what = "it cannot be read there: " + e.getMessage();
+      String what = "it cannot be read: " + e.getMessage();
       throw new DamagedFileException(file.path(), position, what);
     }
   }

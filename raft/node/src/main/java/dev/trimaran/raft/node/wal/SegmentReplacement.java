@@ -135,7 +135,7 @@ final class SegmentReplacement {
   void abandon() {
     discard();
     files.giveBack(old);
-    done.completeExceptionally(new IOException("the rewrite of " + path + " was given up"));
+    done.completeExceptionally(new IOException("the rewrite of " + path + " was abandoned"));
   }
 
   private void write(ByteBuffer bytes) throws IOException {
@@ -250,7 +250,7 @@ final class SegmentReplacement {
   private IOException refusal(IOException cause) {
     return new IOException(
         path
-            + " was not rewritten and is as before: its replacement could not be written: "
+            + " was not rewritten and is unchanged, because its replacement could not be written: "
             + cause.getMessage()
             + ". Free space on the disk of this node, then try again",
         cause);

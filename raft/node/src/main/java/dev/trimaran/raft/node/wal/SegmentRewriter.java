@@ -145,9 +145,10 @@ public final class SegmentRewriter {
       throws IOException {
     KeptLog.Span span = log.span(number);
     Checks.argument(
-        span != null && span.last() <= applied, "segment " + number + " is full and applied");
+        span != null && span.last() <= applied, "segment " + number + " must be full and applied");
     if (!busy.compareAndSet(false, true)) {
-      throw new IllegalStateException("another segment is being rewritten; try again after it");
+      throw new IllegalStateException(
+          "another segment is being rewritten; try again when it has finished");
     }
     SegmentReplacement replacement;
     try {
@@ -212,9 +213,10 @@ public final class SegmentRewriter {
     Entry now = rewriter.apply(entry);
     Checks.argument(
         now.index() == entry.index() && now.term() == entry.term() && now.kind() == entry.kind(),
-        "a rewritten entry keeps its index, term and kind");
+        "a rewritten entry must keep its index, term and kind");
     Checks.argument(
-        now.data().length <= context.config().maxEntryBytes(), "a rewritten entry fits a segment");
+        now.data().length <= context.config().maxEntryBytes(),
+        "a rewritten entry must fit in a segment");
     return now;
   }
 

@@ -197,7 +197,7 @@ final class Segments {
 
   /** Drops full segments, oldest first, that hold only entries before {@code firstIndex}. */
   void dropBefore(long firstIndex) {
-    Checks.that(kept == null, "a kept log drops nothing");
+    Checks.that(kept == null, "no segment is dropped from a log that is never compacted");
     needed = Math.max(needed, firstIndex);
     drop(needed);
   }
@@ -210,7 +210,7 @@ final class Segments {
 
   /** Drops all full segments, whose entries are void. */
   void dropSealed() {
-    Checks.that(kept == null, "a log that is kept is never started anew");
+    Checks.that(kept == null, "a log that is never compacted is never reset");
     drop(Long.MAX_VALUE);
   }
 

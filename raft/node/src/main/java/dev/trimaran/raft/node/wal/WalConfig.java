@@ -25,10 +25,10 @@ public record WalConfig(
   public WalConfig {
     Checks.argument(
         segmentBytes >= 64 << 10 && segmentBytes % 4096 == 0,
-        "segmentBytes is a multiple of 4096 and at least 65536");
-    Checks.argument(maxBatchBytes >= 4096, "maxBatchBytes is at least 4096");
-    Checks.argument(spareSegments >= 0, "spareSegments is not negative");
-    Checks.argument(lowWaterBytes >= 0, "lowWaterBytes is not negative");
+        "segmentBytes must be a multiple of 4096 and at least 65536");
+    Checks.argument(maxBatchBytes >= 4096, "maxBatchBytes must be at least 4096");
+    Checks.argument(spareSegments >= 0, "spareSegments must not be negative");
+    Checks.argument(lowWaterBytes >= 0, "lowWaterBytes must not be negative");
   }
 
   /** The size of a segment; its first entry may exceed it. */

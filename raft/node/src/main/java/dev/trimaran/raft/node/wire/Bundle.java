@@ -53,7 +53,7 @@ public final class Bundle {
   public static List<ByteBuffer> split(ByteBuffer bundle) throws MalformedFrameException {
     int start = bundle.position();
     if (Byte.toUnsignedInt(bundle.get(start)) != FrameCodec.VERSION) {
-      throw new MalformedFrameException("a bundle of another version");
+      throw new MalformedFrameException("unsupported bundle version");
     }
     int count = Short.toUnsignedInt(bundle.getShort(start + COUNT_AT));
     WireDecoder in = new WireDecoder(bundle.duplicate().position(start + HEADER_BYTES));
@@ -62,7 +62,7 @@ public final class Bundle {
       frames.add(in.slice());
     }
     if (in.hasRemaining()) {
-      throw new MalformedFrameException("a bundle longer than its frames");
+      throw new MalformedFrameException("the bundle has trailing bytes");
     }
     return frames;
   }
@@ -74,7 +74,7 @@ public final class Bundle {
    */
   public static long group(ByteBuffer frame) throws MalformedFrameException {
     if (frame.remaining() < HEADER_BYTES) {
-      throw new MalformedFrameException("a frame without a group");
+      throw new MalformedFrameException("the frame is too short to contain a group ID");
     }
     return frame.getLong(frame.position() + GROUP_AT);
   }

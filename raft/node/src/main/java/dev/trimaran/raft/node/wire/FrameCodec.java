@@ -155,13 +155,13 @@ public final class FrameCodec {
     WireDecoder in = new WireDecoder(bytes);
     int version = in.u8();
     if (version != VERSION) {
-      throw new MalformedFrameException("frame version " + version + " is not spoken here");
+      throw new MalformedFrameException("frame version " + version + " is not supported");
     }
     int kind = in.u8();
     int count = in.u16();
     long of = in.i64();
     if (of != group) {
-      throw new MalformedFrameException("a frame of group " + of);
+      throw new MalformedFrameException("the frame belongs to group " + of);
     }
     in.i64();
     Frame frame =
@@ -176,10 +176,10 @@ public final class FrameCodec {
           case WELCOME -> new Frame.Welcome(in.i64(), in.flag(), in.flag());
           case START_CHECK -> new Frame.StartCheck(in.i64(), in.i64(), in.i64());
           case START_CHECK_REPLY -> new Frame.StartCheckReply(in.i64(), in.flag());
-          default -> throw new MalformedFrameException("a frame of the unknown kind " + kind);
+          default -> throw new MalformedFrameException("unknown frame kind " + kind);
         };
     if (in.hasRemaining()) {
-      throw new MalformedFrameException("a frame longer than its content");
+      throw new MalformedFrameException("the frame has trailing bytes");
     }
     return frame;
   }

@@ -54,7 +54,7 @@ final class MessageDecoder {
       case MessageEncoder.READ_INDEX_RESPONSE -> new ReadIndexResponse(term, in.i64(), in.i64());
       case MessageEncoder.REJOIN_REQUEST -> new Message.RejoinRequest(term);
       case MessageEncoder.REJOIN_RESPONSE -> new Message.RejoinResponse(term, in.i64());
-      default -> throw new MalformedFrameException("a message of the unknown type " + type);
+      default -> throw new MalformedFrameException("unknown message type " + type);
     };
   }
 
@@ -73,7 +73,7 @@ final class MessageDecoder {
     for (int i = 0; i < count; i++) {
       int kind = in.u8();
       if (kind >= KINDS.length) {
-        throw new MalformedFrameException("an entry of the unknown kind " + kind);
+        throw new MalformedFrameException("unknown entry kind " + kind);
       }
       entries.add(new Entry(first + i, in.i64(), KINDS[kind], in.bytes()));
     }
@@ -87,7 +87,7 @@ final class MessageDecoder {
     Set<NodeId> outgoing = nodes(in);
     Set<NodeId> learners = nodes(in);
     if (voters.isEmpty()) {
-      throw new MalformedFrameException("a configuration without voters");
+      throw new MalformedFrameException("the configuration has no voters");
     }
     return new SnapshotMeta(index, term, new Configuration(voters, outgoing, learners));
   }
@@ -121,7 +121,7 @@ final class MessageDecoder {
   private static Refusal refusal(WireDecoder in) throws MalformedFrameException {
     int ordinal = in.u8();
     if (ordinal >= REFUSALS.length) {
-      throw new MalformedFrameException("the unknown refusal " + ordinal);
+      throw new MalformedFrameException("unknown rejection reason " + ordinal);
     }
     return REFUSALS[ordinal];
   }

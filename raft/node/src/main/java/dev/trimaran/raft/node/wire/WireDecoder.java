@@ -21,7 +21,7 @@ final class WireDecoder {
   boolean flag() throws MalformedFrameException {
     int value = u8();
     if (value > 1) {
-      throw new MalformedFrameException("a flag of value " + value);
+      throw new MalformedFrameException("invalid flag value " + value);
     }
     return value == 1;
   }
@@ -41,7 +41,7 @@ final class WireDecoder {
     need(Integer.BYTES);
     int count = buffer.getInt();
     if (count < 0 || (long) count * bytesEach > buffer.remaining()) {
-      throw new MalformedFrameException("a count of " + count + " in too short a frame");
+      throw new MalformedFrameException("the frame is too short for " + count + " elements");
     }
     return count;
   }
@@ -63,7 +63,7 @@ final class WireDecoder {
   NodeId node() throws MalformedFrameException {
     NodeId node = nodeOrNull();
     if (node == null) {
-      throw new MalformedFrameException("a node id of zero");
+      throw new MalformedFrameException("a node ID is zero");
     }
     return node;
   }
