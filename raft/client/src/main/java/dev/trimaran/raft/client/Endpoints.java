@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** One channel for each endpoint, and the choice of the next one. Any thread may use it. */
+/**
+ * Holds one channel per endpoint and selects the endpoint for each attempt. This class is
+ * thread-safe.
+ */
 final class Endpoints implements AutoCloseable {
 
   private final KvClientConfig config;
@@ -32,7 +35,7 @@ final class Endpoints implements AutoCloseable {
     return channels.size();
   }
 
-  /** The index of the endpoint that a new call tries first. */
+  /** Returns the index of the endpoint that a new call should try first. */
   int first() {
     return switch (config.choice()) {
       case STICKY -> Math.floorMod(turn.get(), channels.size());
@@ -41,7 +44,7 @@ final class Endpoints implements AutoCloseable {
   }
 
   /**
-   * The endpoint to try after {@code failed}. With the choice {@code STICKY} new calls go there
+   * Returns the endpoint to try after {@code failed}. With {@code STICKY}, new calls switch to it
    * too.
    */
   int after(int failed) {
@@ -52,7 +55,7 @@ final class Endpoints implements AutoCloseable {
     return next;
   }
 
-  /** The channel of an endpoint. If it waits before it connects again, it connects now. */
+  /** Returns the channel of an endpoint, and cancels any reconnect backoff. */
   ManagedChannel channel(int index) {
     ManagedChannel channel = channels.get(index);
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

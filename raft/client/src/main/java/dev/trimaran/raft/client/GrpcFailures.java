@@ -7,19 +7,21 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out from a gRPC status whether a request may have been executed. */
+/** Classifies a gRPC status by whether the request may have been executed. */
 final class GrpcFailures {
 
-  /** The texts of {@code UNAVAILABLE} with which a server has certainly done nothing. */
+  /**
+   * The {@code UNAVAILABLE} messages that guarantee that the server did not execute the request.
+   */
   private static final Set<String> NOTHING_DONE =
       Set.of("etcdserver: no leader", "etcdserver: not capable");
 
   private GrpcFailures() {}
 
   /**
-   * The failure of one attempt.
+   * Converts the status of a failed attempt to an exception.
    *
-   * @param safe whether the call changes nothing, or nothing more when it is repeated
+   * @param safe whether the call is read-only or idempotent
    */
   static KvException of(Status status, boolean safe) {
     return switch (status.getCode()) {

@@ -36,12 +36,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * A client of a cluster that speaks the etcd v3 protocol.
+ * A client for a cluster that uses the etcd v3 protocol. It is thread-safe.
  *
- * <p>Futures fail with {@link KvException}. They complete on the network's threads, so their
- * continuations must not block; {@link #join} waits on the caller's own thread. A read is repeated
- * at the next endpoint when one does not answer; a write only when it is certain that nothing was
- * done. Any thread may use a client.
+ * <pre>{@code
+ * try (KvClient client = KvClient.connect(List.of("localhost:2379"))) {
+ *   KvClient.join(client.put("greeting", "hello"));
+ *   RangeResponse response = KvClient.join(client.get("greeting"));
+ * }
+ * }</pre>
+ *
+ * <p>Futures fail with {@link KvException}. They complete on network threads, so their
+ * continuations must not block. Use {@link #join} to wait on your own thread.
+ *
+ * <p>If an endpoint does not respond, a read is retried at the next endpoint. A write is retried
+ * only if it definitely had no effect.
  */
 public final class KvClient implements AutoCloseable {
 
@@ -78,16 +86,20 @@ public final class KvClient implements AutoCloseable {
     this.endpoints = new Endpoints(config);
   }
 
-  /** A client of these endpoints ({@code host:port}); connects when it is first used. */
+  /**
+   * Creates a client with default settings for the given {@code host:port} endpoints. It connects
+   * on first use.
+   */
   public static KvClient connect(List<String> endpoints) {
     return connect(KvClientConfig.of(endpoints));
   }
 
+  /** Creates a client with the given settings. It connects on first use. */
   public static KvClient connect(KvClientConfig config) {
     return new KvClient(config);
   }
 
-  /** Waits for the outcome of a call; fails with its {@link KvException}. */
+  /** Waits for a call and returns its result, or throws its {@link KvException}. */
   public static <T> T join(CompletableFuture<T> call) {
     try {
       return call.join();
@@ -99,44 +111,54 @@ public final class KvClient implements AutoCloseable {
     }
   }
 
-  /** The bytes of {@code text} in UTF-8. */
+  /** Returns the UTF-8 encoding of {@code text}. */
   public static ByteString bytes(String text) {
     return ByteString.copyFromUtf8(text);
   }
 
+  /** Sets a key to a value, both encoded as UTF-8. */
   public CompletableFuture<PutResponse> put(String key, String value) {
     return put(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).build());
   }
 
+  /** Sets a key with the options in the request. */
   public CompletableFuture<PutResponse> put(PutRequest request) {
     return call(PUT, request);
   }
 
-  /** Reads one key, linearizably; no {@code kvs} when it is absent. */
+  /**
+   * Performs a linearizable read of one key. The response has no {@code kvs} if the key does not
+   * exist.
+   */
   public CompletableFuture<RangeResponse> get(String key) {
     return range(RangeRequest.newBuilder().setKey(bytes(key)).build());
   }
 
+  /** Reads a key or a range of keys. */
   public CompletableFuture<RangeResponse> range(RangeRequest request) {
     return call(RANGE, request);
   }
 
+  /** Deletes a key or a range of keys. */
   public CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
     return call(DELETE, request);
   }
 
+  /** Executes a transaction atomically. */
   public CompletableFuture<TxnResponse> txn(TxnRequest request) {
     return call(TXN, request);
   }
 
+  /** Discards the key history before a revision. */
   public CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
     return call(COMPACT, request);
   }
 
   /**
-   * Watches from another endpoint when one is lost, without losing or repeating an event.
+   * Starts a watch. If its endpoint fails, the watch resumes at another endpoint without losing or
+   * repeating events; see {@link Watch} for an exception with fragmented responses.
    *
-   * @return closes the watch
+   * @return a handle that stops the watch when it is closed
    */
   public Watch watch(WatchCreateRequest request, WatchListener listener) {
     Watch watch = new Watch(endpoints, request, listener);
@@ -144,34 +166,39 @@ public final class KvClient implements AutoCloseable {
     return watch;
   }
 
+  /** Creates a lease. */
   public CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
     return call(GRANT, request);
   }
 
+  /** Revokes a lease and deletes the keys attached to it. */
   public CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request) {
     return call(REVOKE, request);
   }
 
+  /** Returns the remaining TTL of a lease and, if requested, its keys. */
   public CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
       LeaseTimeToLiveRequest request) {
     return call(TIME_TO_LIVE, request);
   }
 
+  /** Lists all leases. */
   public CompletableFuture<LeaseLeasesResponse> leases() {
     return call(LEASES, LeaseLeasesRequest.getDefaultInstance());
   }
 
-  /** Renews a lease once; the answer's TTL is 0 when there is no such lease. */
+  /** Renews a lease once. The TTL in the response is 0 if the lease does not exist. */
   public CompletableFuture<LeaseKeepAliveResponse> keepAlive(long lease) {
     return call(KEEP_ALIVE, LeaseKeepAliveRequest.newBuilder().setID(lease).build());
   }
 
+  /** Lists the members of the cluster. */
   public CompletableFuture<MemberListResponse> members() {
     return call(MEMBERS, MemberListRequest.getDefaultInstance());
   }
 
   /**
-   * The status of the node at the endpoint, or of any node when the client has several endpoints.
+   * Returns the status of one node. If the client has several endpoints, any of them may respond.
    */
   public CompletableFuture<StatusResponse> status() {
     return call(STATUS, StatusRequest.getDefaultInstance());
@@ -181,7 +208,7 @@ public final class KvClient implements AutoCloseable {
     return new UnaryCall<>(endpoints, config, method, request).start();
   }
 
-  /** Cancels the calls under way and closes the connections. */
+  /** Cancels pending calls and closes the connections. */
   @Override
   public void close() {
     endpoints.close();

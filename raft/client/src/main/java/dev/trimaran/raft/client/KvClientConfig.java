@@ -5,15 +5,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a {@link KvClient} behaves.
+ * The settings of a {@link KvClient}.
  *
- * @param endpoints {@code host:port} each, with or without {@code http://}; at least one
- * @param choice which endpoint the next call goes to
- * @param timeout how long a call may take, all attempts together
- * @param attemptTimeout how long one attempt of a call that is safe to repeat may take before the
- *     next endpoint is asked
- * @param maxMessageBytes largest answer that is accepted
- * @param waitForEndpoint whether a call waits, up to its timeout, while no endpoint can be reached
+ * @param endpoints one or more {@code host:port} addresses, optionally prefixed with {@code
+ *     http://}
+ * @param choice how the first endpoint of each call is selected
+ * @param timeout the total timeout of a call, including all retries
+ * @param attemptTimeout the timeout of one attempt of an idempotent call, after which the next
+ *     endpoint is tried
+ * @param maxMessageBytes the maximum size of a response
+ * @param waitForEndpoint whether a call keeps retrying until its timeout while no endpoint is
+ *     reachable
  */
 public record KvClientConfig(
     List<String> endpoints,
@@ -23,11 +25,11 @@ public record KvClientConfig(
     int maxMessageBytes,
     boolean waitForEndpoint) {
 
-  /** Which endpoint a call goes to first. */
+  /** The policy for selecting the first endpoint of a call. */
   public enum Choice {
-    /** The one that answered last; after a failure the next in the list. */
+    /** Uses the same endpoint until it fails, then switches to the next in the list. */
     STICKY,
-    /** Each in turn. */
+    /** Uses each endpoint in turn. */
     ROUND_ROBIN
   }
 
@@ -39,7 +41,10 @@ public record KvClientConfig(
     Checks.argument(maxMessageBytes > 0, "maxMessageBytes must be positive");
   }
 
-  /** Sticky, five seconds for a call, two for an attempt, any size of answer. */
+  /**
+   * Returns the default settings: {@link Choice#STICKY}, a timeout of 5 seconds per call and 2
+   * seconds per attempt, and no limit on the response size.
+   */
   public static KvClientConfig of(List<String> endpoints) {
     return new KvClientConfig(
         endpoints,
@@ -50,22 +55,27 @@ public record KvClientConfig(
         true);
   }
 
+  /** Returns a copy with the given endpoint selection policy. */
   public KvClientConfig withChoice(Choice newChoice) {
     return new KvClientConfig(
         endpoints, newChoice, timeout, attemptTimeout, maxMessageBytes, waitForEndpoint);
   }
 
+  /** Returns a copy with the given total timeout per call. */
   public KvClientConfig withTimeout(Duration newTimeout) {
     return new KvClientConfig(
         endpoints, choice, newTimeout, attemptTimeout, maxMessageBytes, waitForEndpoint);
   }
 
+  /** Returns a copy with the given timeout per attempt. */
   public KvClientConfig withAttemptTimeout(Duration newTimeout) {
     return new KvClientConfig(
         endpoints, choice, timeout, newTimeout, maxMessageBytes, waitForEndpoint);
   }
 
-  /** Fails a call as soon as every endpoint has refused the connection. */
+  /**
+   * Returns a copy with which a call fails as soon as every endpoint has refused the connection.
+   */
   public KvClientConfig withoutWaiting() {
     return new KvClientConfig(endpoints, choice, timeout, attemptTimeout, maxMessageBytes, false);
   }

@@ -2,22 +2,28 @@ package dev.trimaran.raft.client;
 
 import io.grpc.Status;
 
-/** A call failed. After a write, check {@link #definite}. */
+/**
+ * The failure of a call. After a failed write, use {@link #definite} to find out whether the write
+ * may still have taken effect.
+ */
 public final class KvException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /** The kind of failure. */
   public enum Kind {
-    /** No endpoint could be reached; nothing was sent. */
+    /** No endpoint could be reached, so the request was not sent. */
     UNREACHABLE,
-    /** The cluster cannot decide now (no leader, overload); nothing was done. */
+    /**
+     * The cluster is temporarily unable to process the request, for example because it has no
+     * leader. The request had no effect.
+     */
     UNAVAILABLE,
-    /** The server refused the request as invalid; nothing was done. */
+    /** The server rejected the request, which had no effect. */
     REFUSED,
-    /** The caller is not known or not allowed; nothing was done. */
+    /** Authentication or authorization failed. The request had no effect. */
     DENIED,
-    /** No outcome is known: a write may or may not have been done. */
+    /** The outcome is unknown. A write may or may not have taken effect. */
     NO_ANSWER
   }
 
@@ -33,29 +39,31 @@ public final class KvException extends RuntimeException {
   }
 
   /**
-   * The failure that a status means, for clients that reach a cluster without {@link KvClient}.
+   * Converts a gRPC status to an exception, for callers that use the stubs without {@link
+   * KvClient}.
    *
-   * @param safe whether the call changes nothing, or nothing more when it is repeated
+   * @param safe whether the call is read-only or idempotent
    */
   public static KvException of(Status status, boolean safe) {
     return GrpcFailures.of(status, safe);
   }
 
+  /** Returns the kind of failure. */
   public Kind kind() {
     return kind;
   }
 
-  /** The gRPC status code. */
+  /** Returns the gRPC status code. */
   public Status.Code code() {
     return code;
   }
 
-  /** Whether it is certain that nothing was done; always true for reads. */
+  /** Returns true if the request definitely had no effect. This is always true for reads. */
   public boolean definite() {
     return definite;
   }
 
-  /** Whether another attempt, perhaps at another endpoint, may help and cannot harm. */
+  /** Returns whether a retry, possibly at another endpoint, is safe and may succeed. */
   public boolean mayRetry() {
     return switch (kind) {
       case UNREACHABLE, UNAVAILABLE -> true;
@@ -65,7 +73,7 @@ public final class KvException extends RuntimeException {
     };
   }
 
-  /** The server's text, or the cause on this side. */
+  /** Returns the server's error message, or a description of the client-side cause. */
   public String text() {
     String message = getMessage();
     return message == null ? code.name() : message;

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One call: attempts at one endpoint after the other, until an outcome or the time limit. */
+/** A single call, which tries the endpoints in turn until it completes or times out. */
 final class UnaryCall<Q, R> {
 
   private static final Status NO_RESPONSE =
@@ -23,9 +23,9 @@ final class UnaryCall<Q, R> {
   private static final long LONGEST_PAUSE_MILLIS = 250;
 
   /**
-   * A method of the API.
+   * An RPC method.
    *
-   * @param safe whether it may be repeated when its outcome is not known
+   * @param safe whether the method may be retried when its outcome is unknown
    */
   record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean safe) {}
 
@@ -60,7 +60,10 @@ final class UnaryCall<Q, R> {
   private int endpoint;
   private int attempts;
 
-  /** The failure to report in the end: the last of those that say most. */
+  /**
+   * The failure to report if all attempts fail: the most informative one, and the latest among
+   * equals.
+   */
   private @Nullable KvException lastFailure;
 
   UnaryCall(Endpoints endpoints, KvClientConfig config, Method<Q, R> method, Q request) {
@@ -77,7 +80,7 @@ final class UnaryCall<Q, R> {
     return outcome;
   }
 
-  /** Attempts follow each other, so that the fields above need no lock. */
+  /** Makes one attempt. Attempts never overlap, so the fields need no lock. */
   private void attempt() {
     long left = deadlineNanos - System.nanoTime();
     if (left <= 0) {
@@ -141,7 +144,10 @@ final class UnaryCall<Q, R> {
     }
   }
 
-  /** How much a failure says: an answer more than silence, and that more than a closed port. */
+  /**
+   * Ranks a failure by how informative it is: a server error ranks above a timeout, and a timeout
+   * above an unreachable endpoint.
+   */
   private static int says(KvException failure) {
     if (failure.kind() == KvException.Kind.UNREACHABLE) {
       return 0;

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch on one stream at a time. It remembers the revision after the last one that the listener
- * received. When the stream breaks, it continues from there at the next endpoint.
+ * A running watch. It uses one stream at a time and tracks the next revision that the listener
+ * needs. If the stream breaks, the watch resumes from that revision at the next endpoint.
  *
- * <p>A response in fragments shares one revision between its parts, so the remembered revision
- * moves on at the last part only; a break between parts repeats the parts before it. That is the
- * one case in which the listener receives an event twice, and it can happen only to watches that
- * ask for fragments.
+ * <p>The fragments of a response share one revision, so the tracked revision advances only with the
+ * last fragment. If the stream breaks between fragments, the earlier fragments are delivered again.
+ * This is the only case in which the listener receives an event twice, and it affects only watches
+ * that request fragmentation.
  */
 public final class Watch implements AutoCloseable {
 
@@ -53,7 +53,7 @@ public final class Watch implements AutoCloseable {
     stream.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
   }
 
-  /** Stops watching; the listener receives nothing more. */
+  /** Stops the watch. The listener receives no further calls. */
   @Override
   public synchronized void close() {
     closed = true;
@@ -90,7 +90,8 @@ public final class Watch implements AutoCloseable {
     if (events > 0) {
       nextRevision = response.getEvents(events - 1).getKv().getModRevision() + 1;
     } else if (nextRevision == 0 || !response.getCreated()) {
-      // Created with no start, or progress: all up to the header's revision has been seen.
+      // A progress notification, or the creation of a watch without a start revision: all events up
+      // to the header's revision have been delivered.
       nextRevision = Math.max(nextRevision, response.getHeader().getRevision() + 1);
     }
   }

@@ -2,15 +2,22 @@ package dev.trimaran.raft.client;
 
 import dev.trimaran.raft.client.etcd.WatchResponse;
 
-/** Receives the responses of a {@link Watch}, in order, on a network thread; must not block. */
+/**
+ * Receives the responses of a {@link Watch} in order. The methods run on a network thread and must
+ * not block.
+ */
 public interface WatchListener {
 
   /**
-   * The server created the watch ({@code created}), reports events, or progress (no events). It
-   * receives the creation once, however often the watch moves to another endpoint.
+   * Receives a response: the creation of the watch ({@code created} is set), events, or a progress
+   * notification (no events). The creation is reported only once, even if the watch later moves to
+   * another endpoint.
    */
   void response(WatchResponse response);
 
-  /** The watch is over: refused, or cancelled by the server (its history was compacted). */
+  /**
+   * Called when the watch has failed or the server has canceled it, for example because the
+   * requested revision was compacted.
+   */
   void ended(KvException reason);
 }

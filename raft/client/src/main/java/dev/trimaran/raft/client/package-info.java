@@ -1,5 +1,5 @@
 /**
- * A thin client of the etcd v3 protocol, for Trimaran and etcd alike.
+ * A lightweight client for the etcd v3 protocol. It works with both Trimaran and etcd.
  *
  * <pre>
  *   KvClient ── UnaryCall ──┐
@@ -7,10 +7,9 @@
  *                    GrpcFailures (may the request have been executed?)
  * </pre>
  *
- * <p>Messages and stubs are generated into {@code dev.trimaran.raft.client.etcd} and {@code
- * dev.trimaran.raft.client.mvcc}; the client adds what they lack: failover between endpoints,
- * retries where repeating is safe, deadlines, and errors that say whether a write may have
- * happened.
+ * <p>The protobuf messages and gRPC stubs are generated into {@code dev.trimaran.raft.client.etcd}
+ * and {@code dev.trimaran.raft.client.mvcc}. The client adds failover between endpoints, retries
+ * where they are safe, timeouts, and errors that indicate whether a write may have taken effect.
  */
 @NullMarked
 package dev.trimaran.raft.client;

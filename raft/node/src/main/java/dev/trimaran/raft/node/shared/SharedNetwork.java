@@ -17,13 +17,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One network for all groups of a node. Each frame goes to the group that it names. Frames that may
- * wait ({@link Network#sendLater}) are collected, and leave as one frame for each peer, at
- * multiples of an interval. So in each interval idle heartbeats and their answers cost two frames
- * for each pair of nodes, however many groups there are and whichever nodes lead them.
+ * Multiplexes one network between all Raft groups of a node. Each incoming frame is routed by its
+ * group ID. Low-priority frames ({@link Network#sendLater}) are collected and sent as one bundle
+ * per peer at fixed intervals. Idle heartbeats and their responses therefore cost two frames per
+ * pair of nodes and interval, regardless of the number of groups and of which nodes lead them.
  *
- * <p>For each group and peer only the latest waiting frame is kept, since it repeats everything in
- * the one before. All other frames leave without waiting, and overtake those that wait.
+ * <p>Only the latest low-priority frame is kept for each group and peer, because it supersedes the
+ * previous one. All other frames are sent immediately and may overtake the waiting frames.
  */
 public final class SharedNetwork implements Poller, Network.Receiver {
 
@@ -36,7 +36,9 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   private long due;
 
   /**
-   * @param intervalNanos how long a frame may wait: the time between heartbeats
+   * Creates a multiplexer for {@code network}.
+   *
+   * @param intervalNanos the maximum delay of a low-priority frame, normally the heartbeat interval
    */
   public SharedNetwork(Network network, long intervalNanos) {
     Checks.argument(intervalNanos > 0, "intervalNanos must be positive");
@@ -44,18 +46,21 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     this.intervalNanos = intervalNanos;
   }
 
-  /** Starts to receive; {@code drivenBy} polls this. */
+  /** Starts receiving. {@code drivenBy} is the event loop that polls this object. */
   public void open(Loops.Loop drivenBy) {
     loop = drivenBy;
     network.open(this);
   }
 
-  /** The network of one group; closing it closes no other group's. */
+  /** Returns the network for one group. Closing it does not affect other groups. */
   public Network of(long group) {
     return new GroupNetwork(group);
   }
 
-  /** Number of frames that named no group of this node, or were malformed. */
+  /**
+   * Returns the number of frames dropped because they were malformed or their group is not running
+   * on this node.
+   */
   public long dropped() {
     return dropped.get();
   }

@@ -8,14 +8,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A directory of a disk as a disk of its own. */
+/** Presents a directory of a disk as a separate disk. */
 public final class Subdirectory implements Disk {
 
   private final Disk disk;
   private final String prefix;
 
   /**
-   * @param directory relative to {@code disk}, without a slash at the end
+   * Creates a view of one directory.
+   *
+   * @param directory a path relative to {@code disk}, without a trailing slash
    */
   public Subdirectory(Disk disk, String directory) {
     Checks.argument(!directory.isEmpty(), "the directory name must not be empty");

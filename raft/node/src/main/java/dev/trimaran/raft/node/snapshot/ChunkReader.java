@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads stored snapshots in parts, for followers. It verifies a whole snapshot before it returns
- * the first part: a follower would notice a damaged bit only after it has received all parts.
+ * Reads stored snapshots in chunks for followers. It verifies the whole file before returning the
+ * first chunk, because a follower would detect corruption only after receiving every chunk.
  */
 final class ChunkReader {
 
@@ -26,9 +26,9 @@ final class ChunkReader {
   }
 
   /**
-   * A part, null past the end. Blocks.
+   * Reads a chunk, or returns null if the offset is past the end. This method blocks.
    *
-   * @throws IOException when a part of the snapshot has become unreadable
+   * @throws IOException if any part of the snapshot is unreadable
    */
   SnapshotStore.@Nullable Chunk read(SnapshotStore.Stored wanted, long offset, int maxBytes)
       throws IOException {
@@ -59,7 +59,7 @@ final class ChunkReader {
     return opened;
   }
 
-  /** Forgets a path, which may lead to another file from now on. */
+  /** Discards the cached state for a path, which may now refer to a different file. */
   void forget(String path) {
     close();
     sound.remove(path);

@@ -1,9 +1,9 @@
 package dev.trimaran.raft.node.snapshot;
 
-/** A captured state machine, in chunks. */
+/** The captured content of a state machine, as a sequence of chunks. */
 public interface ChunkSource {
 
-  /** The next chunk, empty at the end. */
+  /** Returns the next chunk, or an empty array at the end. */
   byte[] next();
 
   void close();

@@ -8,10 +8,16 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot file, big-endian: magic u64, version u32, cluster u64, group u64, length u32 and bytes
- * of the {@link SnapshotMeta}, crc u32 of all that; then chunks: kind u8, length u32, crc u32 (of
- * kind, length and data), data. One chunk holds the session table, any number the machine, and the
- * last one, whose data is the number of chunks before it, ends the file.
+ * The format of a snapshot file. All numbers are big-endian.
+ *
+ * <pre>
+ *   header:  magic u64, version u32, cluster u64, group u64,
+ *            length u32, encoded SnapshotMeta, CRC u32 of the preceding bytes
+ *   chunk:   kind u8, length u32, CRC u32 of kind, length and data, data
+ * </pre>
+ *
+ * <p>The first chunk holds the session table. Any number of state machine chunks follow. The final
+ * chunk marks the end of the file and holds the number of preceding chunks.
  */
 final class Format {
 
@@ -28,7 +34,9 @@ final class Format {
 
   private Format() {}
 
-  /** The path of the snapshot at {@code index} of {@code term}; names sort by index. */
+  /**
+   * Returns the path of the snapshot with the given last index and term. File names sort by index.
+   */
   static String path(long index, long term) {
     return DIRECTORY + String.format(Locale.ROOT, "/%016x-%016x.snap", index, term);
   }
@@ -37,12 +45,12 @@ final class Format {
     return name.matches("[0-9a-f]{16}-[0-9a-f]{16}\\.snap");
   }
 
-  /** The index in the name of a snapshot. */
+  /** Extracts the index from a snapshot's file name. */
   static long index(String path) {
     return Long.parseUnsignedLong(path, path.length() - 38, path.length() - 22, 16);
   }
 
-  /** The term in the name of a snapshot. */
+  /** Extracts the term from a snapshot's file name. */
   static long term(String path) {
     return Long.parseUnsignedLong(path, path.length() - 21, path.length() - 5, 16);
   }

@@ -9,26 +9,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots that a node finds when it starts. Every byte of the one that it uses was verified,
- * and only then is the one before it deleted. A damaged snapshot stays until another replaces it.
+ * The snapshots that a node finds at startup. Older snapshots are deleted only after a newer one
+ * has been fully verified. A damaged snapshot is kept until another replaces it.
  *
- * @param sound the latest readable one, null when there is none
- * @param damaged the latest of all, if it is damaged
+ * @param sound the latest readable snapshot, or null if there is none
+ * @param damaged the latest snapshot if it is damaged, otherwise null
  */
 public record FoundSnapshot(SnapshotStore.@Nullable Stored sound, @Nullable Damaged damaged) {
 
   /**
-   * A damaged snapshot, with the index and term in its name.
+   * A damaged snapshot, identified by the index and term in its file name.
    *
-   * @param index its last entry
-   * @param term of that entry
+   * @param index the index of its last entry
+   * @param term the term of that entry
    */
   public record Damaged(long index, long term, String path, DamagedFileException cause) {}
 
   /**
-   * Finds the snapshots; deletes unfinished files and snapshots that are not needed. Blocks.
+   * Finds the latest snapshot, and deletes temporary files and older snapshots. This method blocks.
    *
-   * @throws IOException when the disk fails, or a file belongs to another node or a later release
+   * @throws IOException if the disk fails, or if a file belongs to another node or was written by a
+   *     newer release
    */
   public static FoundSnapshot read(Disk disk, StorageIdentity identity) throws IOException {
     List<String> paths = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one snapshot file, checking every byte. Blocks. */
+/** Reads a snapshot file and verifies its checksums. All methods block. */
 public final class SnapshotReader implements Closeable {
 
   private static final int WINDOW_BYTES = 1 << 20;
@@ -45,7 +45,7 @@ public final class SnapshotReader implements Closeable {
   /**
    * Opens the file at {@code path}.
    *
-   * @throws DamagedFileException when its beginning is not sound
+   * @throws DamagedFileException if the header or the session table is corrupt
    */
   public static SnapshotReader open(Disk disk, String path, StorageIdentity identity)
       throws IOException {
@@ -62,20 +62,20 @@ public final class SnapshotReader implements Closeable {
     return meta;
   }
 
-  /** The encoded session table. */
+  /** Returns the encoded session table. */
   public byte[] sessions() {
     return sessions;
   }
 
   /**
-   * The content that the machine wrote; reading fails with {@link DamagedFileException} at a
-   * damaged place.
+   * Returns the state machine's data. The stream throws {@link DamagedFileException} when it
+   * reaches a corrupt chunk.
    */
   public InputStream machine() {
     return new MachineStream();
   }
 
-  /** Reads and verifies the rest. */
+  /** Reads and verifies the rest of the file. */
   public void verify() throws IOException {
     while (chunk(Format.MACHINE) != null) {
       // skip the data; each chunk is verified
@@ -118,7 +118,7 @@ public final class SnapshotReader implements Closeable {
     }
   }
 
-  /** The next chunk, which must be of {@code kind}; null at the end of the file. */
+  /** Reads the next chunk, which must have the given kind. Returns null at the end of the file. */
   private byte @Nullable [] chunk(byte kind) throws IOException {
     if (ended) {
       return null;

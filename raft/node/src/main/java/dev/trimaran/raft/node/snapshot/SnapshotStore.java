@@ -16,34 +16,37 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshot files of a node. Runs on its own loop, which may wait for the disk, and writes one
- * snapshot at a time. A file gets its final name only after its content is durable, and the store
- * reports it only after the name is.
+ * Manages the snapshot files of a node. It runs on its own event loop, which is allowed to block on
+ * the disk, and writes one snapshot at a time. A file is renamed to its final name only after its
+ * content is durable, and the listener is notified only after the rename is durable.
  */
 public final class SnapshotStore {
 
   /** Called on the store's loop. */
   public interface Listener {
 
-    /** A snapshot of this node is durable. */
+    /** Called when a local snapshot is durable. */
     void taken(SnapshotMeta meta);
 
     /**
-     * A snapshot of this node could not be written, for example on a full disk, and was abandoned.
+     * Called when a local snapshot was abandoned because it could not be written, for example on a
+     * full disk.
      */
     void refused(IOException cause);
 
-    /** The received snapshot was verified and is durable. */
+    /** Called when a received snapshot has been verified and is durable. */
     void received(SnapshotMeta meta, String path);
 
-    /** A received chunk is written. */
+    /** Called when a received chunk has been written. */
     void chunkWritten(long snapshotIndex, long nextOffset);
 
-    /** A write or sync failed, or a received snapshot is damaged: the node stops. */
+    /**
+     * Called when a write or sync has failed or a received snapshot is corrupt. The node must stop.
+     */
     void failed(IOException cause);
   }
 
-  /** A part of a stored snapshot. */
+  /** A chunk of a stored snapshot. */
   public record Chunk(SnapshotMeta meta, byte[] data, boolean last) {}
 
   /** A stored snapshot. */
@@ -52,10 +55,13 @@ public final class SnapshotStore {
   private static final String WRITING = Format.DIRECTORY + "/writing.tmp";
   private static final String PENDING = Format.DIRECTORY + "/pending.tmp";
 
-  /** The most bytes that may wait in the cache of the operating system. */
+  /** The maximum amount of unsynced snapshot data in the operating system's cache. */
   private static final long FORCED_BYTES = 8L << 20;
 
-  /** The one before the latest stays, since a follower may have received only half of it. */
+  /**
+   * The number of snapshots to keep. The previous one is kept because a follower may still be
+   * receiving it.
+   */
   private static final int KEPT = 2;
 
   private final Disk disk;
@@ -66,12 +72,14 @@ public final class SnapshotStore {
   private @Nullable DiskFile pending;
   private final ChunkReader reading;
 
-  /** Writes the received chunk for which there is no room yet. */
+  /** A retry of the step that is waiting for disk space or a file descriptor, or null. */
   private @Nullable Runnable waiting;
 
   /**
-   * @param latest the one that the machine was restored from
-   * @param loop runs tasks on the store's loop
+   * Creates a store.
+   *
+   * @param latest the snapshot from which the state machine was restored, or null
+   * @param loop runs tasks on the store's event loop
    */
   public SnapshotStore(
       Disk disk,
@@ -89,11 +97,11 @@ public final class SnapshotStore {
     }
   }
 
-  /** Writes a snapshot of this node. */
+  /** Writes a local snapshot. */
   public void write(SnapshotMeta meta, byte[] sessions, ChunkSource machine) {
     Stored latest = stored.peekLast();
     if (latest != null && latest.meta().index() >= meta.index()) {
-      machine.close(); // a later one was installed meanwhile
+      machine.close(); // a newer snapshot was installed in the meantime
       listener.taken(latest.meta());
       return;
     }
@@ -117,8 +125,8 @@ public final class SnapshotStore {
   private record Writing(SnapshotMeta meta, DiskFile file, ChunkSource machine) {}
 
   /**
-   * Appends to a snapshot. Without room it abandons the snapshot, which loses nothing; any other
-   * failure is a fault.
+   * Appends to a snapshot. If the disk is full, the snapshot is abandoned, which loses no data. Any
+   * other failure stops the node.
    */
   private void append(Writing writing, long position, ByteBuffer bytes, Runnable then) {
     writing
@@ -149,7 +157,7 @@ public final class SnapshotStore {
     boolean last = data.length == 0;
     ByteBuffer chunk = last ? Format.end(chunks) : Format.chunk(Format.MACHINE, data);
     long next = position + chunk.remaining();
-    // Sync piece by piece: one sync of the whole file would delay the syncs of the log for as long.
+    // Sync in small steps, because one large sync would stall the log's syncs until it finished.
     boolean forced = !last && position / FORCED_BYTES != next / FORCED_BYTES;
     append(
         writing,
@@ -168,10 +176,10 @@ public final class SnapshotStore {
   }
 
   /**
-   * Reads a part of a stored snapshot, null when it is gone. Blocks; the first part takes as long
-   * as reading the whole snapshot.
+   * Reads a chunk of a stored snapshot, or returns null if the snapshot no longer exists. This
+   * method blocks, and the first chunk takes as long as reading the whole file.
    *
-   * @throws IOException when a part of it has become unreadable; the store then forgets it
+   * @throws IOException if any part of the snapshot is unreadable; the store then stops offering it
    */
   public @Nullable Chunk read(long snapshotIndex, long offset, int maxBytes) throws IOException {
     for (Stored one : stored) {
@@ -188,7 +196,7 @@ public final class SnapshotStore {
     return null;
   }
 
-  /** Retries a write that waits for room on the disk; called regularly. */
+  /** Retries a write that is waiting for disk space. Called periodically. */
   public void checkSpace() {
     Runnable chunk = waiting;
     if (chunk != null) {
@@ -196,7 +204,7 @@ public final class SnapshotStore {
     }
   }
 
-  /** Writes a received chunk, once there is room for it; offset 0 starts a new file. */
+  /** Writes a received chunk as soon as there is enough disk space. Offset 0 starts a new file. */
   public void writeChunk(SnapshotMeta meta, long offset, byte[] data) {
     waiting = hasRoom(data.length) ? null : () -> writeChunk(meta, offset, data);
     if (waiting != null) {
@@ -223,7 +231,7 @@ public final class SnapshotStore {
                 listener.chunkWritten(meta.index(), offset + data.length);
               } else if (!(failed instanceof DiskFullException)) {
                 listener.failed(failed);
-              } else if (file == pending) { // other files took the room meanwhile
+              } else if (file == pending) { // other files have used up the space
                 file.close(); // a failed file accepts no writes
                 pending = null;
                 waiting = () -> writeChunk(meta, offset, data);
@@ -235,11 +243,11 @@ public final class SnapshotStore {
     try {
       return disk.usableBytes() >= bytes;
     } catch (IOException e) {
-      return false; // no answer counts as no room
+      return false; // treat an error as a full disk
     }
   }
 
-  /** All chunks are written: verifies them and gives the file its name. */
+  /** Verifies a completely received snapshot and renames it to its final name. */
   public void install(SnapshotMeta meta) {
     DiskFile file = pending;
     Checks.that(file != null, "a snapshot is installed after its chunks were written");
@@ -258,7 +266,7 @@ public final class SnapshotStore {
     reading.close();
   }
 
-  /** Gives a received snapshot its name after verifying every byte of it. */
+  /** Verifies all checksums of a received snapshot, then publishes it. */
   private void verify(DiskFile file, SnapshotMeta meta) {
     waiting = null;
     try (SnapshotReader reader = SnapshotReader.open(disk, PENDING, identity)) {
@@ -267,7 +275,7 @@ public final class SnapshotStore {
     } catch (FileSystemException | DiskFullException e) {
       waiting = () -> verify(file, meta); // too many files are open
       return;
-    } catch (IOException e) { // damaged, or of a later release
+    } catch (IOException e) { // corrupt, or written by a newer release
       listener.failed(e);
       return;
     }
@@ -275,7 +283,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Makes the content durable, then the name; then reports the snapshot, and deletes the oldest.
+   * Syncs the file, renames it and syncs the directory. Then deletes the oldest snapshot and
+   * reports the new one.
    */
   private void publish(DiskFile file, String temporary, SnapshotMeta meta, Consumer<Stored> then) {
     Stored done = new Stored(meta, Format.path(meta.index(), meta.term()));
@@ -301,7 +310,7 @@ public final class SnapshotStore {
   private void keep(Stored done) {
     Stored latest = stored.peekLast();
     if (latest != null && latest.meta().index() > done.meta().index()) {
-      disk.delete(done.path(), Disk.IoQueue.BULK, failure -> {}); // an installed snapshot is later
+      disk.delete(done.path(), Disk.IoQueue.BULK, failure -> {}); // a newer one was installed
       return;
     }
     stored.removeIf(old -> old.path().equals(done.path()));
@@ -314,7 +323,7 @@ public final class SnapshotStore {
     }
   }
 
-  /** As {@link #opened}, and empties the file. */
+  /** Opens a file like {@link #opened} and truncates it. */
   private @Nullable DiskFile fresh(String path, Consumer<IOException> refused) {
     DiskFile file = opened(path, refused);
     if (file != null) {
@@ -324,8 +333,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Opens a file. Returns null, which loses nothing, when there is no room for it or too many files
-   * are open.
+   * Opens a file. If that fails, for example because the disk is full or too many files are open,
+   * reports the error to {@code refused} and returns null.
    */
   private @Nullable DiskFile opened(String path, Consumer<IOException> refused) {
     try {

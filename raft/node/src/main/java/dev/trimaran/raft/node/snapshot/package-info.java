@@ -1,6 +1,8 @@
 /**
- * Snapshot files: written beside the log, sent to followers and received from leaders in chunks. A
- * file with its final name is whole and durable; a start deletes all others.
+ * Snapshot files. They are written in the background while the log continues to grow, and are
+ * transferred from leader to follower in chunks. A snapshot is written under a temporary name and
+ * renamed once it is durable, so a file with its final name is always complete. Temporary files are
+ * deleted at startup. See {@code docs/internals/storage.md}.
  */
 @NullMarked
 package dev.trimaran.raft.node.snapshot;

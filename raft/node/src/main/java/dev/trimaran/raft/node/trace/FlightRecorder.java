@@ -10,21 +10,22 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * Keeps the latest lines of traces in a fixed number of bytes, which it takes as they are needed.
- * Each byte ever written has an offset, so a reader asks for what has come since. For any thread.
+ * A bounded in-memory buffer of the most recent trace lines. Memory is allocated on demand, up to a
+ * fixed maximum. Every byte written has a unique offset, so a reader can fetch what has been added
+ * since its last read. This class is thread-safe.
  */
 public final class FlightRecorder implements Consumer<String> {
 
   private static final int BLOCK_BYTES = 64 << 10;
 
   /**
-   * Whole lines, each with its end.
+   * A sequence of complete lines, each ending with a newline.
    *
-   * @param next the offset to read from next time
+   * @param next the offset for the next read
    */
   public record Part(byte[] lines, long next) {}
 
-  /** Lines are forgotten a block at a time. */
+  /** A block of lines. Old lines are discarded one block at a time. */
   private record Block(long offset, ByteBuffer bytes) {}
 
   private final long mostBlocks;
@@ -32,16 +33,16 @@ public final class FlightRecorder implements Consumer<String> {
   private long end;
 
   /**
-   * Makes an empty one.
+   * Creates an empty recorder.
    *
-   * @param mostBytes at least 128 KiB
+   * @param mostBytes the maximum size in bytes, at least 128 KiB
    */
   public FlightRecorder(long mostBytes) {
     mostBlocks = mostBytes / BLOCK_BYTES;
     Checks.argument(mostBlocks >= 2, "a recorder must have at least 128 KiB");
   }
 
-  /** Adds a line without its end; one of more than 64 KiB is dropped. */
+  /** Adds a line, given without its newline. Lines of 64 KiB or more are dropped. */
   @Override
   public synchronized void accept(String line) {
     byte[] bytes = line.getBytes(UTF_8);
@@ -60,10 +61,11 @@ public final class FlightRecorder implements Consumer<String> {
   }
 
   /**
-   * The lines from an offset on, or from the oldest if that is later: 64 KiB at most, so that no
-   * writer waits. Empty when there are no more.
+   * Returns the lines starting at an offset, or starting at the oldest line if the offset has been
+   * discarded. At most 64 KiB are returned, so that writers are not blocked for long. The result is
+   * empty if there are no more lines.
    *
-   * @param offset 0, or the {@code next} of a part
+   * @param offset 0, or the {@code next} offset of a previous result
    */
   public synchronized Part from(long offset) {
     for (Block block : blocks) {
@@ -77,7 +79,7 @@ public final class FlightRecorder implements Consumer<String> {
     return new Part(new byte[0], end);
   }
 
-  /** Writes all lines from an offset on, and returns the next offset. */
+  /** Writes all lines starting at an offset, and returns the offset for the next read. */
   public long writeTo(OutputStream out, long offset) throws IOException {
     Part part = from(offset);
     for (; part.lines().length > 0; part = from(part.next())) {

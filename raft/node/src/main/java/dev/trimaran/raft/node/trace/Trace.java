@@ -17,40 +17,44 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps any consensus, and tells what it does in lines of JSON: each change of its state, each
- * message that it sends or receives. A line of state is whole, so a reader can begin anywhere.
+ * Wraps a {@link Consensus} and writes a line of JSON for each state change and for each message
+ * sent or received. Every state line contains the complete state, so a reader can start anywhere in
+ * the trace.
  *
- * <p>A busy leader sends a hundred thousand messages a second. So routine lines, those of
- * replication and reads that go well, are limited for each tick; all others are always written.
+ * <p>A busy leader sends about 100,000 messages per second. Routine lines, which describe normal
+ * replication and reads, are therefore rate-limited per tick. All other lines are always written.
  */
 public final class Trace implements Consensus {
 
-  /** Of the lines. */
+  /** The version of the trace format. */
   public static final int VERSION = 1;
 
   /** No limit on routine lines. */
   public static final int EVERYTHING = Integer.MAX_VALUE;
 
-  /** Routine lines may be saved up for so many ticks. After an election there are that many. */
+  /**
+   * The burst limit for routine lines, in ticks' worth of lines. An election refills the allowance.
+   */
   private static final int SAVED_TICKS = 20;
 
-  /** A state that has not changed is told again after so many ticks. */
+  /** The number of ticks after which an unchanged state is written again. */
   private static final int REPEAT_TICKS = 100;
 
   private static final int KEPT_TERMS = 16;
 
   /**
-   * Where the lines come from.
+   * The origin and rate limit of a trace.
    *
    * @param group the name of the Raft group
-   * @param names of nodes, as people know them
-   * @param micros the time, by a clock that all nodes share as well as they can
-   * @param routineLines for each tick, or {@link #EVERYTHING}
+   * @param names maps node IDs to display names
+   * @param micros the current time in microseconds, from a clock that is as closely synchronized
+   *     between nodes as possible
+   * @param routineLines the maximum number of routine lines per tick, or {@link #EVERYTHING}
    */
   public record Source(
       String group, Function<NodeId, String> names, LongSupplier micros, int routineLines) {}
 
-  /** The entry with which a term begins in the log. */
+  /** The first log entry of a term. */
   private record TermStart(long index, long term) {}
 
   private final Consensus consensus;
@@ -62,10 +66,10 @@ public final class Trace implements Consensus {
   private int ticksSinceState;
 
   /**
-   * Tells the first state at once.
+   * Wraps {@code consensus} and immediately writes its initial state.
    *
-   * @param restored what the consensus was made of
-   * @param lines takes each line, without its end, on the thread of the consensus
+   * @param restored the recovered state from which the consensus was created
+   * @param lines receives each line, without a newline, on the thread that calls {@link #step}
    */
   public Trace(Consensus consensus, Restored restored, Source source, Consumer<String> lines) {
     this.consensus = consensus;
@@ -121,7 +125,7 @@ public final class Trace implements Consensus {
     return allowance > 0 || source.routineLines() == EVERYTHING;
   }
 
-  /** Follows the log; returns whether role, term or vote have changed. */
+  /** Tracks the terms in the log, and returns whether the role, term or vote has changed. */
   private boolean takeIn(List<Effect> effects) {
     boolean isNews = false;
     for (int i = 0; i < effects.size(); i++) {
@@ -139,7 +143,7 @@ public final class Trace implements Consensus {
     return isNews;
   }
 
-  /** The log ends with this entry now. */
+  /** Records that this entry is the last in the log. */
   private void holds(long index, long term) {
     while (!terms.isEmpty() && terms.getLast().index() >= index) {
       terms.removeLast();

@@ -5,14 +5,17 @@ import java.util.HexFormat;
 import java.util.StringJoiner;
 import java.util.function.Function;
 
-/** Writes an object of JSON on one line. The library of Raft brings no library for JSON. */
+/**
+ * Builds a single-line JSON object. It is handwritten so that the Raft library does not depend on a
+ * JSON library.
+ */
 public final class TraceLine {
 
   private final StringBuilder text = new StringBuilder(160).append('{');
 
   TraceLine() {}
 
-  /** A line with the fields that each has. */
+  /** Starts a line with the fields that are common to all lines. */
   public static TraceLine of(long micros, String node, String kind) {
     return new TraceLine()
         .with("v", Trace.VERSION)

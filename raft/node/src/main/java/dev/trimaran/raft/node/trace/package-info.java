@@ -1,7 +1,8 @@
 /**
- * The one window into a node: a trace of what its consensus does, and a recorder that keeps the
- * latest lines. Live nodes, simulations and the course write the same lines, and the dashboard
- * draws them. docs/reference/formats.md has the fields.
+ * Tracing for Raft nodes. {@link dev.trimaran.raft.node.trace.Trace} describes what a node's
+ * consensus does as lines of JSON, and {@link dev.trimaran.raft.node.trace.FlightRecorder} keeps
+ * the most recent lines in memory. Live nodes, simulations and the course all write the same
+ * format, which the dashboard displays. The fields are listed in {@code docs/reference/formats.md}.
  */
 @NullMarked
 package dev.trimaran.raft.node.trace;

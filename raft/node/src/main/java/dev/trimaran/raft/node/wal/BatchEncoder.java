@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Encodes one write of the log, an optional segment header and one batch, in a reused buffer. */
+/**
+ * Encodes one log write, which is an optional segment header and one batch, into a reusable buffer.
+ */
 final class BatchEncoder {
 
   private static final byte[] NOTHING = new byte[0];
@@ -20,7 +22,7 @@ final class BatchEncoder {
   private int batchStart;
   private int count;
 
-  /** Forgets what was encoded. */
+  /** Discards the encoded bytes. */
   void clear() {
     if (bytes.length > KEPT_BYTES) {
       bytes = new byte[FIRST_BYTES];
@@ -67,22 +69,22 @@ final class BatchEncoder {
     frame(Layout.INDEX, 0, lastIndex, 0, pairs);
   }
 
-  /** Bytes of the batch so far. */
+  /** Returns the size of the current batch so far. */
   int batchBytes() {
     return buffer.position() - batchStart;
   }
 
-  /** Bytes since {@link #clear}. */
+  /** Returns the number of bytes encoded since {@link #clear}. */
   int encodedBytes() {
     return buffer.position();
   }
 
-  /** All that was encoded, in a buffer of its own. */
+  /** Returns a copy of the encoded bytes. */
   ByteBuffer copied() {
     return ByteBuffer.wrap(Arrays.copyOf(bytes, buffer.position()));
   }
 
-  /** Ends the batch; returns its crc. */
+  /** Finishes the batch and returns its CRC. */
   int finish() {
     int end = batchStart + Layout.aligned(batchBytes());
     room(end - buffer.position());
@@ -102,7 +104,7 @@ final class BatchEncoder {
     return value;
   }
 
-  /** All that was encoded since {@link #clear}. */
+  /** Returns a view of the bytes encoded since {@link #clear}. */
   ByteBuffer encoded() {
     return buffer.duplicate().flip();
   }

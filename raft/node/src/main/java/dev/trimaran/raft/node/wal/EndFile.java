@@ -9,18 +9,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code wal/end}, which records how far the log was certainly stored. Without it a
- * damaged last batch would look like a torn write, and a truncated file like one that was never
- * longer. It is written when the node stops, and once a second while the log grows.
+ * The file {@code wal/end}, which records a lower bound on the durable length of the log. Without
+ * it, recovery would mistake a corrupt last batch for a torn write and could not detect a truncated
+ * file. It is written at shutdown, and once per second while the log grows.
  *
- * <p>Big-endian: magic u64, version u32, crc u32 (of the file with zeros in its place), cluster
- * u64, group u64, node u64, number of the segment u64, sequence of its last durable batch u64. That
- * is less than a sector, so a write is whole or absent. Its content never becomes false, so an old,
- * missing or unreadable file does no harm: it only vouches for less.
+ * <p>The format is big-endian: magic u64, version u32, CRC u32 (computed with this field zeroed),
+ * cluster u64, group u64, node u64, segment number u64, and the sequence u64 of that segment's last
+ * durable batch. This is smaller than a sector, so writes are atomic. The bound never becomes
+ * wrong, so an outdated, missing or unreadable file is harmless and only detects less damage.
  */
 final class EndFile {
 
-  /** The log reaches at least to this batch. */
+  /** A batch that is known to be durable. */
   record End(long segment, long sequence) {}
 
   static final String PATH = Layout.DIRECTORY + "/end";
@@ -35,7 +35,7 @@ final class EndFile {
   private @Nullable DiskFile file;
   private @Nullable End stored;
 
-  /** Set after a failed write: the disk accepts no more for such a file. */
+  /** Set after a failed write, because the file must then be reopened. */
   private volatile boolean broken;
 
   EndFile(Disk disk, StorageIdentity identity) {
@@ -43,7 +43,7 @@ final class EndFile {
     this.identity = identity;
   }
 
-  /** The content of the file, null when there is none that can be used. Blocks. */
+  /** Returns the recorded bound, or null if the file is missing or unusable. This method blocks. */
   static @Nullable End read(Disk disk, StorageIdentity identity) throws IOException {
     if (!disk.exists(PATH)) {
       return null;
@@ -65,7 +65,8 @@ final class EndFile {
   }
 
   /**
-   * Writes the file unless it has this content already. After a failure it only vouches for less.
+   * Writes the bound if it has changed. A failure is harmless, because the old bound is still
+   * valid.
    */
   void write(End end) {
     if (broken) {

@@ -1,8 +1,8 @@
 package dev.trimaran.raft.node.wal;
 
 /**
- * Consecutive entries of a segment, from one position of the sparse index to before the next.
+ * The consecutive entries of a segment between two positions of the sparse index.
  *
- * @param last index of the last entry
+ * @param last the index of the last entry in the block
  */
 record EntryBlock(EntryPosition start, long last) {}

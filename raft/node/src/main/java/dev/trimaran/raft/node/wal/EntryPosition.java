@@ -1,9 +1,9 @@
 package dev.trimaran.raft.node.wal;
 
 /**
- * The place of an entry in its segment.
+ * The position of an entry in its segment.
  *
- * @param offset of its frame
- * @param batchEnd where the batch of the frame ends
+ * @param offset the file offset of the entry's frame
+ * @param batchEnd the file offset at which the frame's batch ends
  */
 record EntryPosition(long index, int offset, int batchEnd) {}

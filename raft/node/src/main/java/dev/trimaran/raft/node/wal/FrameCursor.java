@@ -11,8 +11,8 @@ import java.nio.channels.ClosedChannelException;
 import java.util.zip.CRC32C;
 
 /**
- * Walks from entry to entry of one segment. It verifies the checksum of each entry that it returns.
- * An entry that it skips only has to lead to the next frame.
+ * Iterates over the entries of one segment. It verifies the checksum of each entry that it returns.
+ * For skipped entries, it only checks that the frame header is plausible.
  */
 final class FrameCursor {
 
@@ -33,8 +33,10 @@ final class FrameCursor {
   private int length;
 
   /**
-   * @param window a buffer for the bytes of the file; the cursor owns it while in use
-   * @param ahead how many bytes to read at once when fewer are needed
+   * Creates a cursor.
+   *
+   * @param window a read buffer, which the cursor owns while it is in use
+   * @param ahead the read-ahead size in bytes
    */
   FrameCursor(DiskFile file, long salt, byte[] window, int ahead) {
     this.file = file;
@@ -43,7 +45,7 @@ final class FrameCursor {
     this.ahead = ahead;
   }
 
-  /** Goes to the position before the entry {@code start}. */
+  /** Positions the cursor just before the entry at {@code start}. */
   void seek(EntryPosition start) {
     position = start.offset();
     batchEnd = start.batchEnd();
@@ -51,9 +53,9 @@ final class FrameCursor {
   }
 
   /**
-   * Moves to the next entry, which must be {@code index}.
+   * Moves to the next entry, which must have the given index.
    *
-   * @throws DamagedFileException when something else is there
+   * @throws DamagedFileException if the next entry is unreadable or has a different index
    */
   void next(long index) throws IOException {
     position += length;
@@ -82,15 +84,15 @@ final class FrameCursor {
     }
   }
 
-  /** Bytes of data of the entry. */
+  /** Returns the size of the current entry's data. */
   int dataBytes() {
     return length - Layout.FRAME_HEADER_BYTES;
   }
 
   /**
-   * The entry.
+   * Reads the current entry.
    *
-   * @throws DamagedFileException when its checksum does not fit
+   * @throws DamagedFileException if its checksum does not match
    */
   Entry entry() throws IOException {
     int at = view(Layout.FRAME_HEADER_BYTES);
@@ -142,7 +144,7 @@ final class FrameCursor {
     batchEnd = position + bytes;
   }
 
-  /** The offset in the window of the bytes at the position. */
+  /** Loads {@code needed} bytes at the current position and returns their offset in the window. */
   private int view(int needed) throws IOException {
     if (position < windowStart || position + needed > windowStart + windowLength) {
       int wanted = Math.min(window.capacity(), Math.max(needed, ahead));
@@ -157,7 +159,8 @@ final class FrameCursor {
   }
 
   /**
-   * Fills the window; when a bad sector is among the bytes read ahead, reads only the needed ones.
+   * Fills the window. If the read-ahead hits a bad sector, retries with only the bytes that are
+   * needed.
    */
   private int fill(int wanted, int needed) throws IOException {
     try {
@@ -172,9 +175,7 @@ final class FrameCursor {
     }
   }
 
-  /**
-   * Reads bytes. A place that the disk cannot read counts as damaged, like one with wrong bytes.
-   */
+  /** Reads from the file, and reports a read error as damage. */
   private int read(long at, ByteBuffer into) throws IOException {
     try {
       return file.read(at, into);

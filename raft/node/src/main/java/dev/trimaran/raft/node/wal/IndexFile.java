@@ -11,9 +11,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file beside a full segment of a kept log: its seal and its sparse index. It is written once,
- * in the background. All its content is also in the segment, so a missing or unreadable file is
- * made again.
+ * The index file of a full segment in an uncompacted log. It holds the segment's seal and sparse
+ * index, and is written once in the background. Its content is derived from the segment, so a
+ * missing or unreadable file can be rebuilt.
  */
 final class IndexFile {
 
@@ -30,7 +30,8 @@ final class IndexFile {
   }
 
   /**
-   * Writes the file of a segment. After a failure the next start reads the whole segment instead.
+   * Writes the index file of a segment. If this fails, the next startup reads the whole segment
+   * instead.
    */
   void write(SegmentSeal seal, OffsetIndex index) {
     String path = Layout.indexPath(seal.number());
@@ -58,13 +59,19 @@ final class IndexFile {
     return bytes.put(header(seal, positions)).put(positions).flip();
   }
 
-  /** The seal of a segment, null when its file is missing, unreadable or another's. Blocks. */
+  /**
+   * Reads the seal of a segment. Returns null if the index file is missing, is unreadable or
+   * belongs to another segment. This method blocks.
+   */
   @Nullable SegmentSeal seal(long number, long salt) throws IOException {
     ByteBuffer header = read(number, 0, HEADER_BYTES);
     return header == null ? null : decode(header, number, salt);
   }
 
-  /** The sparse index of a segment, null as for {@link #seal}. Blocks. */
+  /**
+   * Reads the sparse index of a segment. Returns null in the same cases as {@link #seal}. This
+   * method blocks.
+   */
   @Nullable OffsetIndex positions(long number, long salt) throws IOException {
     ByteBuffer header = read(number, 0, HEADER_BYTES);
     if (header == null || decode(header, number, salt) == null) {

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Chooses the entries for the sparse index of a segment: the first, then one in each {@link
- * Layout#POSITION_STEP_BYTES}, and each that cuts the log. So a reader that begins at the last
- * position at or before an index finds the entry in force, and not one that was cut.
+ * Selects the entries for a segment's sparse index: the first entry, one entry per {@link
+ * Layout#POSITION_STEP_BYTES}, and every entry that overwrites an earlier one. A reader that starts
+ * at the nearest position at or before an index therefore finds the live entry, never an
+ * overwritten one.
  */
 final class IndexSampler {
 
@@ -17,12 +18,12 @@ final class IndexSampler {
   private long lastOffset;
   private boolean fresh = true;
 
-  /** Notes that another segment begins. */
+  /** Starts a new segment. */
   void beginSegment() {
     fresh = true;
   }
 
-  /** Notes an entry whose frame is at {@code offset} of the segment. */
+  /** Records an entry whose frame is at {@code offset} in the segment. */
   void note(long index, long offset) {
     if (fresh || index <= lastIndex || offset - lastOffset >= Layout.POSITION_STEP_BYTES) {
       noted.add(new Noted(index, (int) offset));
@@ -32,12 +33,12 @@ final class IndexSampler {
     lastIndex = index;
   }
 
-  /** Index of the last entry of the log, 0 when there is none. */
+  /** Returns the index of the last entry in the log, or 0 if there is none. */
   long lastIndex() {
     return lastIndex;
   }
 
-  /** Takes the positions of the batch that ends at {@code batchEnd}, in order. */
+  /** Removes and returns the positions sampled in the batch that ends at {@code batchEnd}. */
   List<EntryPosition> take(long batchEnd) {
     if (noted.isEmpty()) {
       return List.of();

@@ -7,27 +7,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the segment of each entry of a kept log. The node's loop reports what has become durable;
- * any thread may ask. Memory: 24 bytes for each full segment, and the sparse index of the current
- * one.
+ * Maps entry indexes to segments in a log that is never compacted. The driver's loop records what
+ * has become durable, and any thread may perform lookups. It uses 24 bytes per full segment, plus
+ * the sparse index of the active segment.
  */
 public final class KeptLog {
 
-  /** The entries in force of a full segment. */
+  /** The range of live entries in a full segment. */
   record Span(long number, long first, long last) {}
 
   /**
-   * The place to look for an entry.
+   * The location of an entry.
    *
-   * @param last last entry in force in the same segment
-   * @param salt salt of the file to which {@code block} belongs
-   * @param block where to begin; null in a full segment, which has its own index
+   * @param last the last live entry in the same segment
+   * @param salt the salt of the file to which {@code block} refers
+   * @param block the block that contains the entry, or null for a full segment, which has its own
+   *     index
    */
   record Place(long number, long last, long salt, @Nullable EntryBlock block) {}
 
   private record Recent(long salt, OffsetIndex index) {}
 
-  /** Full segments whose index files may not be written yet. */
+  /**
+   * The number of recently sealed segments whose indexes stay in memory, because their index files
+   * may not be written yet.
+   */
   private static final int RECENT = 4;
 
   private final List<Span> full = new ArrayList<>();
@@ -45,7 +49,7 @@ public final class KeptLog {
   private long salt;
   private long last;
 
-  /** First index of the log, 0 while it is empty. */
+  /** Returns the first index of the log, or 0 if it is empty. */
   public synchronized long firstIndex() {
     if (!full.isEmpty()) {
       return full.getFirst().first();
@@ -53,12 +57,12 @@ public final class KeptLog {
     return positions.isEmpty() ? 0 : positions.getFirst().index();
   }
 
-  /** Last index that is durable, 0 while the log is empty. */
+  /** Returns the last durable index, or 0 if the log is empty. */
   public synchronized long lastIndex() {
     return positions.isEmpty() && !full.isEmpty() ? full.getLast().last() : last;
   }
 
-  /** Adds a full segment of which only the seal was read. */
+  /** Adds a full segment, given only its seal. */
   synchronized void add(SegmentSeal seal) {
     if (seal.firstIndex() > 0) {
       cut(seal.firstIndex());
@@ -66,7 +70,7 @@ public final class KeptLog {
     }
   }
 
-  /** Begins segment {@code newNumber}, after the one before it was sealed. */
+  /** Starts a new segment after the previous one has been sealed. */
   synchronized void begin(long newNumber, long newSalt) {
     number = newNumber;
     salt = newSalt;
@@ -74,8 +78,8 @@ public final class KeptLog {
   }
 
   /**
-   * A batch of the current segment is durable. {@code more} has its positions, and the log now ends
-   * at {@code lastIndex}.
+   * Records a durable batch in the active segment, given its sampled positions and the new last
+   * index of the log.
    */
   synchronized void durable(List<EntryPosition> more, long lastIndex) {
     for (EntryPosition sample : more) {
@@ -85,12 +89,12 @@ public final class KeptLog {
     last = lastIndex;
   }
 
-  /** First entry in force in the current segment, 0 when there is none. */
+  /** Returns the first live index in the active segment, or 0 if there is none. */
   synchronized long currentFirst() {
     return positions.isEmpty() ? 0 : positions.getFirst().index();
   }
 
-  /** The current segment is full; returns its index. */
+  /** Marks the active segment as full and returns its sparse index. */
   synchronized OffsetIndex seal() {
     OffsetIndex index = new OffsetIndex(positions);
     if (!positions.isEmpty()) {
@@ -101,18 +105,21 @@ public final class KeptLog {
     return index;
   }
 
-  /** The sparse index of a segment that became full recently, else null. */
+  /** Returns the sparse index of a recently sealed segment, or null if it is no longer cached. */
   synchronized @Nullable OffsetIndex recent(long segment, long itsSalt) {
     Recent found = recent.get(segment);
     return found != null && found.salt() == itsSalt ? found.index() : null;
   }
 
-  /** The full segments that end at or before {@code index}, oldest first. */
+  /** Returns the full segments that end at or before {@code index}, oldest first. */
   synchronized List<Span> spans(long index) {
     return full.stream().filter(span -> span.last() <= index).toList();
   }
 
-  /** The last entry of those segments, 0 when there are none. */
+  /**
+   * Returns the last index of the last full segment that ends at or before {@code index}, or 0 if
+   * there is none.
+   */
   synchronized long lastFull(long index) {
     for (Span span : full.reversed()) {
       if (span.last() <= index) {
@@ -122,7 +129,7 @@ public final class KeptLog {
     return 0;
   }
 
-  /** The entries in force of a full segment; null when there are none. */
+  /** Returns the range of live entries in a full segment, or null if it has none. */
   synchronized @Nullable Span span(long segment) {
     for (Span span : full) {
       if (span.number() == segment) {
@@ -132,7 +139,7 @@ public final class KeptLog {
     return null;
   }
 
-  /** The place of an entry; null when the log does not have it. */
+  /** Returns the location of an entry, or null if it is not in the log. */
   synchronized @Nullable Place locate(long index) {
     if (!positions.isEmpty() && index >= positions.getFirst().index()) {
       return index > last ? null : new Place(number, last, salt, block(index));
@@ -168,7 +175,10 @@ public final class KeptLog {
     return new EntryBlock(positions.get(low), end);
   }
 
-  /** Cuts the log from {@code index} on (section 5.3). */
+  /**
+   * Removes {@code index} and all later indexes, which have been overwritten (Raft paper, section
+   * 5.3).
+   */
   private void cut(long index) {
     while (!positions.isEmpty() && positions.getLast().index() >= index) {
       positions.removeLast();

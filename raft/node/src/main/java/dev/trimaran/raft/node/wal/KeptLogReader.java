@@ -15,16 +15,22 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads durable entries of a kept log, by index; for any thread. Blocks. */
+/**
+ * Reads durable entries by index from a log that is never compacted. Reads block, and this class is
+ * thread-safe.
+ */
 public final class KeptLogReader {
 
-  /** Bytes to read for one small entry: the step of the sparse index, and some more. */
+  /** The read size for a single small entry: slightly more than one step of the sparse index. */
   private static final int ONE_BYTES = 20 << 10;
 
   private static final int WINDOW_BYTES = 64 << 10;
   private static final int KEPT_WINDOWS = 16;
 
-  /** An interrupted thread closes the channel for all its readers, which then try again. */
+  /**
+   * The maximum number of attempts per read. Interrupting one reader closes the channel for all
+   * readers, which then retry.
+   */
   private static final int ATTEMPTS = 5;
 
   private final Disk disk;
@@ -41,23 +47,23 @@ public final class KeptLogReader {
     this.files = new SegmentFiles(disk, identity, log);
   }
 
-  /** Where the users of this reader log what they cannot read. */
+  /** Returns the logger for reporting read failures. */
   public GroupLog logger() {
     return logger;
   }
 
-  /** Sets the listener that gets the number of a segment with damaged entries. */
+  /** Sets a listener that receives the number of any segment in which a damaged entry is found. */
   public void onDamage(LongConsumer listener) {
     onDamage = listener;
   }
 
   /**
-   * Reads entries from {@code from} on: at least one, else within both limits, and none beyond
-   * {@code last}.
+   * Reads entries from {@code from} up to at most {@code last}, within both limits. The first entry
+   * is returned even if it alone exceeds {@code maxBytes}.
    *
-   * @param last at least {@code from}, and in the log
-   * @throws DamagedFileException when an entry is damaged
-   * @throws IOException when the disk fails, or the reader is closed
+   * @param last an index in the log that is at least {@code from}
+   * @throws DamagedFileException if an entry is corrupt
+   * @throws IOException if the disk fails or the reader is closed
    */
   public List<Entry> read(long from, long last, int maxEntries, int maxBytes) throws IOException {
     Checks.argument(from > 0 && last >= from, "the range must not be empty");
@@ -78,8 +84,8 @@ public final class KeptLogReader {
   }
 
   /**
-   * As {@link #read}, but from one full segment as it was when it was sealed, so also entries that
-   * a later segment has cut.
+   * Reads like {@link #read}, but from one full segment as it was sealed, including entries that a
+   * later segment has overwritten.
    */
   List<Entry> readSealed(long number, long from, long last, int maxEntries, int maxBytes)
       throws IOException {
@@ -97,7 +103,7 @@ public final class KeptLogReader {
     return files;
   }
 
-  /** Closes the files once nobody reads them. */
+  /** Closes the files as soon as no read is using them. */
   public void close() {
     files.close();
   }
@@ -128,7 +134,7 @@ public final class KeptLogReader {
     }
   }
 
-  /** The entries that were read so far, and how many more may follow. */
+  /** The entries read so far, and the limits on reading more. */
   private static final class Page {
     private final List<Entry> entries = new ArrayList<>();
     private final long last;
@@ -151,7 +157,7 @@ public final class KeptLogReader {
       return full || entries.size() == maxEntries;
     }
 
-    /** Whether an entry of this size still belongs to the page; the first always does. */
+    /** Returns whether an entry of this size fits into the page. The first entry always fits. */
     boolean hasRoom(int size) {
       full = !entries.isEmpty() && bytes + size > maxBytes;
       return !full;
@@ -163,7 +169,7 @@ public final class KeptLogReader {
     }
   }
 
-  /** One read under way: its window and its open segment. */
+  /** The state of one read: its buffer and its open segment. */
   private final class Reading implements AutoCloseable {
     private final byte[] window;
     private final int ahead;
@@ -209,7 +215,9 @@ public final class KeptLogReader {
       return opened;
     }
 
-    /** Opens the segment again, after another file took its name or its channel was closed. */
+    /**
+     * Releases the segment so that it is reopened, after it was replaced or its channel was closed.
+     */
     void renew() {
       SegmentFiles.Opened current = segment;
       if (current != null) {

@@ -2,18 +2,20 @@ package dev.trimaran.raft.node.wal;
 
 import java.util.Locale;
 
-/** Sizes and offsets; all numbers are big-endian. See docs/internals/storage.md. */
+/**
+ * Sizes and offsets in the log's files. All numbers are big-endian. See docs/internals/storage.md.
+ */
 final class Layout {
 
   static final String DIRECTORY = "wal";
 
-  /** One sector, so that a header is written whole or not at all. */
+  /** One sector, so that the header is written atomically. */
   static final int SEGMENT_HEADER_BYTES = 512;
 
   static final long SEGMENT_MAGIC = 0x5452494d57414c31L; // "TRIMWAL1"
   static final int VERSION = 1;
 
-  /** Of the header of a segment that was rewritten, which older releases must not read. */
+  /** The header version of a rewritten segment, which older releases must reject. */
   static final int REWRITTEN_VERSION = 2;
 
   // A batch: salt u64, sequence u64, durable u64, length u32, count u32, previous crc, crc.
@@ -38,13 +40,13 @@ final class Layout {
   static final byte RESET = 3;
   static final byte INDEX = 4;
 
-  /** Batches start at multiples of it. */
+  /** Batches start at multiples of this many bytes. */
   static final int ALIGNMENT = 8;
 
-  /** An index frame holds one pair for each so many bytes of the segment. */
+  /** The spacing, in segment bytes, of the (index, offset) pairs in an index frame. */
   static final int INDEX_STEP_BYTES = 64 << 10;
 
-  /** The index file of a kept segment has a position for each so many bytes. */
+  /** The spacing, in segment bytes, of the positions in an index file. */
   static final int POSITION_STEP_BYTES = 16 << 10;
 
   private static final String TEMPORARY = ".tmp";
@@ -55,18 +57,21 @@ final class Layout {
     return (length + ALIGNMENT - 1) & -ALIGNMENT;
   }
 
-  /** Room kept at the end of a segment for its index. */
+  /** Returns the space reserved at the end of a segment for its index batch. */
   static int indexReserve(int segmentBytes) {
     int pairs = segmentBytes / INDEX_STEP_BYTES + 1;
     return aligned(BATCH_HEADER_BYTES + FRAME_HEADER_BYTES + pairs * 16);
   }
 
-  /** The temporary name of a file that will replace {@code path}; each attempt has its own. */
+  /**
+   * Returns a temporary name for a file that will replace {@code path}. Each attempt uses a
+   * different salt.
+   */
   static String temporary(String path, long salt) {
     return path + String.format(Locale.ROOT, ".%016x", salt) + TEMPORARY;
   }
 
-  /** Whether a file of the log has a temporary name, and so never replaced another. */
+  /** Returns whether a file is a temporary file left over from an unfinished rewrite. */
   static boolean isLeftover(String name) {
     return name.matches("[0-9a-f]{16}\\.(wal|index)\\.[0-9a-f]{16}\\.tmp");
   }

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The sparse index of a full segment, 16 bytes for each 16 KiB: where to begin to look for an
- * entry.
+ * The sparse index of a full segment, which maps entry indexes to nearby file offsets. It uses 16
+ * bytes per 16 KiB of log.
  */
 final class OffsetIndex {
 
@@ -28,7 +28,7 @@ final class OffsetIndex {
     }
   }
 
-  /** The block that has {@code index}, which must not be before the first position. */
+  /** Returns the block that contains {@code index}, which must not precede the first position. */
   EntryBlock block(long index) {
     int found = java.util.Arrays.binarySearch(indexes, index);
     int slot = found >= 0 ? found : -found - 2;

@@ -12,10 +12,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the next segment ready: a file of full length whose blocks are allocated, so that a sync in
- * it writes no metadata. It reuses a dropped segment, or fills a new file with zeros. The first
- * segment is small, so that a new log can begin quickly, and the second is made only when the first
- * fills. Runs on the node's loop; the disk does the work in the queue {@code BULK}.
+ * Prepares the next segment in advance. The file is fully allocated, so syncing it later writes no
+ * metadata. A segment freed by compaction is reused if possible; otherwise a new file is filled
+ * with zeros. The first segment is small so that a new log starts quickly, and the second is not
+ * prepared until the first starts to fill. Runs on the driver's loop and uses the {@code BULK} I/O
+ * queue.
  */
 final class PreallocatedSegments {
 
@@ -34,8 +35,10 @@ final class PreallocatedSegments {
   private @Nullable DiskFile ready;
 
   /**
-   * @param onFailure called on the loop when the disk has failed and is not only full: the node
-   *     stops
+   * Creates the preallocator.
+   *
+   * @param onFailure called on the loop for any disk failure other than a full disk; it must stop
+   *     the node
    */
   PreallocatedSegments(
       Disk disk,
@@ -51,8 +54,8 @@ final class PreallocatedSegments {
   }
 
   /**
-   * Starts to prepare segment {@code nextNumber}, and finds the files that an earlier process left.
-   * Blocks.
+   * Collects the files left by a previous process and starts preparing segment {@code nextNumber}.
+   * This method blocks.
    */
   void open(long nextNumber) throws IOException {
     number = nextNumber;
@@ -73,14 +76,14 @@ final class PreallocatedSegments {
     }
   }
 
-  /** The next segment will be needed soon. */
+  /** Starts preparing the next segment, because it will be needed soon. */
   void want() {
     if (!starved) {
       prepare();
     }
   }
 
-  /** The file for segment {@code wanted}, null while it is not ready. */
+  /** Returns the file for segment {@code wanted}, or null if it is not ready yet. */
   @Nullable DiskFile take(long wanted) {
     DiskFile file = ready;
     if (file == null || wanted != number) {
@@ -93,7 +96,9 @@ final class PreallocatedSegments {
     return file;
   }
 
-  /** Whether the disk had no room for another segment. */
+  /**
+   * Returns whether preparing the next segment failed for lack of disk space or file descriptors.
+   */
   boolean starved() {
     return starved;
   }
@@ -105,7 +110,7 @@ final class PreallocatedSegments {
     }
   }
 
-  /** Takes a segment whose entries are no longer needed. */
+  /** Recycles or deletes a segment whose entries are no longer needed. */
   void drop(long segment) {
     String path = Layout.path(segment);
     boolean whole = config.bytesOf(segment) == config.segmentBytes();
@@ -120,8 +125,8 @@ final class PreallocatedSegments {
   }
 
   /**
-   * A failed rename stops the node: if this segment stayed and the next one went, the log would
-   * have a gap.
+   * Stops the node if a segment could not be removed. If it remained while the next one was
+   * removed, the log would have a gap.
    */
   private void dropped(@Nullable IOException failure) {
     if (failure != null) {
@@ -158,7 +163,10 @@ final class PreallocatedSegments {
     }
   }
 
-  /** Bytes of the file that an earlier process has allocated; overwriting them needs no room. */
+  /**
+   * Returns the size of a file left by a previous process. Overwriting those bytes needs no
+   * additional space.
+   */
   private long there(String path) throws IOException {
     if (!disk.exists(path)) {
       return 0;
@@ -173,7 +181,7 @@ final class PreallocatedSegments {
 
   private void renamed(@Nullable IOException failure) {
     if (failure != null) {
-      // The dropped segment is gone or is another file: a new one does as well.
+      // The spare segment could not be reused, so try another or create a new file.
       preparing = false;
       prepare();
       return;
@@ -236,7 +244,10 @@ final class PreallocatedSegments {
     }
   }
 
-  /** There is no room, or too many files are open: {@link #retry} makes the segment later. */
+  /**
+   * Postpones preparation until {@link #retry}, because the disk is full or too many files are
+   * open.
+   */
   private void later() {
     preparing = false;
     starved = true;

@@ -7,15 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as it was found at start.
+ * The log as recovered at startup.
  *
- * @param hardState the last one
- * @param entries consecutive
- * @param base the log starts after this entry; only a snapshot has the entries up to it
- * @param shorter where the log ends, if it was certainly longer before
- * @param tail where writing continues
- * @param indexSampler chooses the next positions of the sparse index
- * @param kept finds entries by index; null when the log is not kept
+ * @param hardState the latest term and vote
+ * @param entries the consecutive live entries
+ * @param base the index after which the log starts; earlier entries exist only in a snapshot
+ * @param shorter an error describing where the log ends if it is known to have been longer,
+ *     otherwise null
+ * @param tail the position at which writing continues
+ * @param indexSampler the sampler that continues the sparse index
+ * @param kept the map from indexes to segments, or null if the log is compacted
  */
 public record RecoveredLog(
     HardState hardState,
@@ -27,14 +28,14 @@ public record RecoveredLog(
     @Nullable KeptLog kept) {
 
   /**
-   * Where writing continues.
+   * The position at which writing continues.
    *
-   * @param sealed the segments before the current one, oldest first
-   * @param current the segment to continue, null when a new one is due
-   * @param nextNumber number of the next new segment
-   * @param nextSequence sequence of the next batch
-   * @param chain crc of the last batch
-   * @param end the last batch; null in an empty log
+   * @param sealed the full segments, oldest first
+   * @param current the segment to append to, or null if a new segment is needed
+   * @param nextNumber the number of the next new segment
+   * @param nextSequence the sequence number of the next batch
+   * @param chain the CRC of the last batch
+   * @param end the location of the last batch, or null if the log is empty
    */
   public record Tail(
       List<Segment> sealed,
@@ -45,15 +46,15 @@ public record RecoveredLog(
       @Nullable End end) {}
 
   /**
-   * The part of a segment that may never have been stored: the batch that was written last, after
-   * the header if it is the first.
+   * The part of a segment that may not be durable: the last batch, together with the segment header
+   * if that batch is the segment's first.
    */
   public record End(String path, long position, long length) {}
 
   /**
-   * A segment that is full.
+   * A full segment.
    *
-   * @param maxIndex largest index written in it, 0 for none
+   * @param maxIndex the highest index written to it, or 0 if it has no entries
    */
   public record Segment(long number, long maxIndex) {}
 

@@ -17,15 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the log at start: cuts a torn tail, refuses damage. Blocks. */
+/**
+ * Reads the log at startup. A torn write at the end is discarded, and any other damage is an error.
+ * All methods block.
+ */
 public final class Recovery {
 
   private record Used(SegmentHeader header, String path) {}
 
-  /** A full segment, read again from front to back. */
+  /** The seal and sparse index rebuilt by reading a full segment. */
   record Reindexed(SegmentSeal seal, OffsetIndex index) {}
 
-  /** Enough for a header or a seal. */
+  /** A read size that is large enough for a header or a seal. */
   private static final int SMALL_BYTES = 32 << 10;
 
   private final Disk disk;
@@ -38,7 +41,7 @@ public final class Recovery {
   private long endPosition;
   private int chain;
 
-  /** The file after the last segment, if its header is neither sound nor blank. */
+  /** The file after the last segment if its header is neither valid nor blank, otherwise null. */
   private @Nullable String unreadable;
 
   private Recovery(Disk disk, StorageIdentity identity, @Nullable KeptLog kept) {
@@ -48,29 +51,31 @@ public final class Recovery {
   }
 
   /**
-   * Reads the stored log.
+   * Reads a compacted log.
    *
-   * @throws DamagedFileException when acknowledged bytes are unreadable
-   * @throws WrongDirectoryException when the files are another node's
-   * @throws IOException when the disk fails
+   * @throws DamagedFileException if acknowledged data is unreadable
+   * @throws WrongDirectoryException if the files belong to another node
+   * @throws IOException if the disk fails
    */
   public static RecoveredLog read(Disk disk, StorageIdentity identity) throws IOException {
     return new Recovery(disk, identity, null).run(0);
   }
 
   /**
-   * Reads a kept log: the whole segments from {@code from} on, and of earlier ones only header and
-   * seal. It also reads an earlier segment without a sound index file, and writes that file.
+   * Reads a log that is never compacted. Segments with entries at or after {@code from} are read in
+   * full. For earlier segments, only the header and the seal are read, unless the index file is
+   * missing or corrupt and must be rebuilt.
    *
-   * @param from first entry wanted
-   * @throws IOException as for {@link #read}; also when the directory has a compacted log
+   * @param from the first index that is needed
+   * @throws IOException in the same cases as {@link #read}, or if the directory contains a
+   *     compacted log
    */
   public static RecoveredLog readKept(Disk disk, StorageIdentity identity, long from)
       throws IOException {
     return new Recovery(disk, identity, new KeptLog()).run(from);
   }
 
-  /** Reads one full segment, and returns its seal and its sparse index. Blocks. */
+  /** Reads a full segment and returns its seal and sparse index. This method blocks. */
   static Reindexed reindex(Disk disk, StorageIdentity identity, SegmentHeader header, DiskFile file)
       throws IOException {
     KeptLog alone = new KeptLog();
@@ -107,7 +112,7 @@ public final class Recovery {
     }
     if (unreadable != null && (used.isEmpty() || replay.sealed())) {
       throw damage(unreadable, 0, "the header of the segment is unreadable");
-    } // else it was only prepared: a segment begins after the seal of the one before it
+    } // Otherwise the file was only preallocated, because the previous segment is not sealed.
     DamagedFileException shorter = shorter(used);
     long last = sealPosition == Layout.SEGMENT_HEADER_BYTES ? 0 : sealPosition;
     End end = used.isEmpty() ? null : new End(used.getLast().path(), last, endPosition - last);
@@ -118,9 +123,7 @@ public final class Recovery {
         replay.hardState(), replay.entries(), base, shorter, tail, replay.indexSampler(), kept);
   }
 
-  /**
-   * The error when the log ends before the place up to which it was certainly stored, else null.
-   */
+  /** Returns an error if the log is shorter than {@code wal/end} records, otherwise null. */
   private @Nullable DamagedFileException shorter(List<Used> used) throws IOException {
     EndFile.End end = EndFile.read(disk, identity);
     if (end == null || end.sequence() < sequence) {
@@ -138,7 +141,10 @@ public final class Recovery {
             "data that was synced from this offset on is no longer readable");
   }
 
-  /** Adds the segments that end before {@code from} by their seals only; returns their number. */
+  /**
+   * Adds the segments that end before {@code from} by reading only their seals, and returns how
+   * many there are.
+   */
   private int skip(KeptLog log, List<Used> used, long from) throws IOException {
     List<SegmentSeal> seals = new ArrayList<>();
     IndexFile files = new IndexFile(disk, identity);
@@ -160,9 +166,9 @@ public final class Recovery {
     return count;
   }
 
-  /** The number of segments, from the first on, without an entry in force from {@code from} on. */
+  /** Returns the number of leading segments that contain no live entry at or after {@code from}. */
   private static int wholeBefore(List<SegmentSeal> seals, long from) {
-    long end = Long.MAX_VALUE; // entries that a later segment cuts are not in force
+    long end = Long.MAX_VALUE; // entries overwritten by a later segment are not live
     int count = seals.size();
     for (int i = seals.size() - 1; i >= 0; i--) {
       SegmentSeal seal = seals.get(i);
@@ -306,7 +312,10 @@ public final class Recovery {
     return new OpenSegment(header.number(), header.salt(), position, replay.segmentMaxIndex());
   }
 
-  /** After a rewritten segment, the next one continues the original. */
+  /**
+   * Restores the original batch chain after a rewritten segment, because the next segment still
+   * continues that chain.
+   */
   private void endOf(SegmentHeader header) {
     SegmentHeader.Continuation continuation = header.continuation();
     if (continuation != null) {
@@ -358,7 +367,7 @@ public final class Recovery {
     if (segment.header().continuation() != null) {
       throw damage(segment.path(), position, "a batch of a rewritten segment is unreadable");
     }
-    // A segment is sealed and durable before the next one is begun.
+    // A segment is sealed and durable before the next one starts, so this is not a torn write.
     if (!last) {
       throw damage(segment.path(), position, "a batch is unreadable, and a segment follows");
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the state of the log from its frames in their order. */
+/** Rebuilds the state of the log by replaying its frames in order. */
 final class Replay {
 
   private static final EntryKind[] KINDS = EntryKind.values();
@@ -19,7 +19,7 @@ final class Replay {
   private final ArrayList<Entry> entries = new ArrayList<>();
   private HardState hardState = HardState.INITIAL;
 
-  /** The log started anew after this index; entries up to it are void. */
+  /** The index at which the log was last reset. Entries up to it are obsolete. */
   private long base;
 
   private final IndexSampler indexSampler = new IndexSampler();
@@ -27,7 +27,7 @@ final class Replay {
   private boolean sealed;
   private boolean later;
 
-  /** Continues after segments that were not read, with the term and vote that they left. */
+  /** Resumes after skipped segments, with the term and vote from the last seal. */
   void resume(HardState state) {
     hardState = state;
   }
@@ -54,26 +54,26 @@ final class Replay {
     return entries;
   }
 
-  /** Largest index written in the segment, 0 when it holds no entry. */
+  /** Returns the highest index written to the segment, or 0 if it has no entries. */
   long segmentMaxIndex() {
     return segmentMaxIndex;
   }
 
-  /** Whether the last error means a sound frame that only a later release knows. */
+  /** Returns whether the last error was caused by an intact frame from a newer release. */
   boolean isLater() {
     return later;
   }
 
-  /** Whether the segment ends with its index. */
+  /** Returns whether the segment's final index batch has been read. */
   boolean sealed() {
     return sealed;
   }
 
   /**
-   * Applies the frames of a sound batch.
+   * Applies the frames of a batch whose checksum is valid.
    *
-   * @param end the offset in the segment where they end
-   * @return what is wrong with them, null when nothing is
+   * @param end the segment offset at which the frames end
+   * @return a description of the error, or null if the frames are valid
    */
   @Nullable String batch(ByteBuffer frames, long end) {
     long origin = end - frames.limit();

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes a full segment from its entries in force: the header, batches, and the seal. The first
- * batch begins with the last term and vote of the segment, since a reader always reads the whole
- * segment.
+ * Encodes a replacement for a full segment: the header, the batches of entries, and the seal. The
+ * segment's final term and vote are written at the start of the first batch, which is safe because
+ * recovery always replays a whole segment.
  */
 final class SegmentBuilder {
 
@@ -38,12 +38,15 @@ final class SegmentBuilder {
     encoder.hardState(state);
   }
 
-  /** The number of bytes taken so far. */
+  /** Returns the number of bytes produced so far. */
   long position() {
     return position;
   }
 
-  /** Whether the entry belongs to the next batch. Then call {@link #take} first. */
+  /**
+   * Returns whether the entry does not fit into the current batch, in which case the caller must
+   * call {@link #take} first.
+   */
   boolean isFull(Entry entry) {
     return !empty && encoder.batchBytes() + BatchEncoder.frameBytes(entry) > batchBytes;
   }
@@ -56,14 +59,14 @@ final class SegmentBuilder {
     empty = false;
   }
 
-  /** The next bytes of the file. */
+  /** Finishes the current batch and returns its bytes. */
   ByteBuffer take() {
     ByteBuffer bytes = end();
     begin();
     return bytes;
   }
 
-  /** The last bytes of the file. */
+  /** Returns the seal batch, which ends the file. */
   ByteBuffer seal() {
     ByteBuffer pairs = ByteBuffer.allocate(positions.size() * 16);
     long due = 0;
@@ -79,7 +82,7 @@ final class SegmentBuilder {
     return end();
   }
 
-  /** The seal for the index file, after {@code seal} was written as the last bytes. */
+  /** Returns the seal for the index file, given the bytes returned by {@link #seal}. */
   SegmentSeal sealed(ByteBuffer seal) {
     long at = position - seal.remaining();
     return new SegmentSeal(

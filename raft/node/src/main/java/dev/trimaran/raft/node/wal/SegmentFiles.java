@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The recently read segments, open, with their sparse indexes; for any thread. */
+/**
+ * A thread-safe cache of recently read segments, which holds their open files and sparse indexes.
+ */
 final class SegmentFiles {
 
-  /** An open segment, and how many use it. */
+  /** An open segment and its reference count. */
   static final class Opened {
     private final long number;
     private final DiskFile file;
@@ -24,7 +26,9 @@ final class SegmentFiles {
     private @Nullable OffsetIndex index;
     private int users;
 
-    /** Another file has the name now, or reading this one has failed: no other reader gets it. */
+    /**
+     * Whether the file was replaced or its channel was closed, so that new readers must reopen it.
+     */
     private boolean detached;
 
     Opened(DiskFile file, SegmentHeader header) {
@@ -50,7 +54,10 @@ final class SegmentFiles {
     }
   }
 
-  /** The most open segments; each costs two descriptors and up to 64 KiB for its sparse index. */
+  /**
+   * The maximum number of open segments. Each uses two file descriptors and up to 64 KiB for its
+   * sparse index.
+   */
   private static final int MAX_OPEN = 64;
 
   private final Disk disk;
@@ -67,7 +74,10 @@ final class SegmentFiles {
     this.indexes = new IndexFile(disk, identity);
   }
 
-  /** Opens a segment, or finds it open. The caller must give it back. */
+  /**
+   * Returns an open segment, opening it if necessary. The caller must release it with {@link
+   * #giveBack}.
+   */
   synchronized Opened take(long number) throws IOException {
     if (closed) {
       throw new IOException("the node has stopped: its log is closed");
@@ -90,8 +100,8 @@ final class SegmentFiles {
   }
 
   /**
-   * Later calls of {@link #take} open the file anew by its name. The caller must still give this
-   * one back.
+   * Removes a segment from the cache, so that the next {@link #take} reopens its file. The caller
+   * must still release it.
    */
   synchronized void detach(Opened segment) {
     if (open.remove(segment.number, segment)) {
@@ -99,7 +109,7 @@ final class SegmentFiles {
     }
   }
 
-  /** The block of a full segment that has an entry. */
+  /** Returns the block of a full segment that contains the given index. */
   EntryBlock block(Opened segment, long index) throws IOException {
     synchronized (segment) {
       OffsetIndex positions = segment.index;
@@ -125,7 +135,7 @@ final class SegmentFiles {
     open.clear();
   }
 
-  /** The seal of a full segment. */
+  /** Returns the seal of a full segment. */
   SegmentSeal seal(Opened segment) throws IOException {
     SegmentSeal stored = indexes.seal(segment.number(), segment.salt());
     return stored != null ? stored : reindex(segment).seal();
@@ -140,7 +150,7 @@ final class SegmentFiles {
     return stored != null ? stored : reindex(segment).index();
   }
 
-  /** Reads the open file itself, since another file may have its name by now. */
+  /** Rebuilds the index from the open file, because its path may already refer to a replacement. */
   private Recovery.Reindexed reindex(Opened segment) throws IOException {
     return Recovery.reindex(disk, identity, segment.header, segment.file);
   }

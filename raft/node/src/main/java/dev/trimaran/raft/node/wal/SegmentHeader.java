@@ -7,19 +7,20 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first sector of a segment. Big-endian: magic u64, version u32, crc u32 (of the sector with
- * zeros in its place), cluster u64, group u64, node u64, number u64, salt u64, first sequence u64,
- * previous crc u32, flags u32 (1: the log is kept), zeros. A rewritten segment has version 2, and
- * after the flags the sequence u64 and the crc u32 with which the next segment continues.
+ * The first sector of a segment. The format is big-endian: magic u64, version u32, CRC u32
+ * (computed with this field zeroed), cluster u64, group u64, node u64, number u64, salt u64, first
+ * sequence u64, previous CRC u32, flags u32 (1 if the log is never compacted), and zero padding. A
+ * rewritten segment has version 2, and its flags are followed by the sequence u64 and the CRC u32
+ * with which the next segment continues.
  *
- * @param number position of the segment in the log, from 1
- * @param salt a random number at the start of every batch of the segment, so that no other bytes
- *     look like a batch
- * @param firstSequence sequence of its first batch
- * @param previousCrc crc of the batch before that
- * @param kept whether the log is kept
- * @param continuation what the segment after a rewritten one continues, null for any other: there
- *     the last batch shows it
+ * @param number the position of the segment in the log, starting at 1
+ * @param salt a random number that starts every batch in the segment, so that stale or user data
+ *     cannot be mistaken for a batch
+ * @param firstSequence the sequence number of the first batch
+ * @param previousCrc the CRC of the last batch in the previous segment
+ * @param kept whether the log is never compacted
+ * @param continuation the end of the original batch chain if the segment was rewritten, otherwise
+ *     null
  */
 record SegmentHeader(
     StorageIdentity identity,
@@ -31,16 +32,16 @@ record SegmentHeader(
     @Nullable Continuation continuation) {
 
   /**
-   * The end of the original segment, which the segment after a rewritten one continues.
+   * The end of the original batch chain, from which the segment after a rewritten one continues.
    *
-   * @param sequence of the first batch of the next segment
-   * @param the previous crc in the next segment
+   * @param sequence the sequence number of the next segment's first batch
+   * @param crc the previous CRC recorded in the next segment
    */
   record Continuation(long sequence, int crc) {}
 
-  /** The kinds of first sectors. */
+  /** The classification of a segment's first sector. */
   enum Kind {
-    /** Never used: zeros. */
+    /** All zeros: the segment was never used. */
     BLANK,
     SOUND,
     DAMAGED
@@ -84,7 +85,7 @@ record SegmentHeader(
     return sector.getInt(8);
   }
 
-  /** The header of this segment when its batches are written anew, with another salt. */
+  /** Returns the header for a rewritten copy of this segment, with a new salt. */
   SegmentHeader rewritten(long newSalt, SegmentSeal seal) {
     Continuation end =
         continuation == null ? new Continuation(seal.sequence() + 1, seal.crc()) : continuation;

@@ -7,12 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the batches of one segment front to back, with large reads. */
+/** Reads the batches of one segment sequentially, using large reads. */
 final class SegmentReader {
 
   private static final int WINDOW_BYTES = 4 << 20;
 
-  /** A sound batch: its header's fields, and its frames in memory. */
+  /** A batch with a valid checksum: its header fields and its frames. */
   record Batch(long sequence, long durable, int crc, ByteBuffer frames, long end) {}
 
   private final DiskFile file;
@@ -26,7 +26,7 @@ final class SegmentReader {
     this(file, WINDOW_BYTES);
   }
 
-  /** As the other, but reads at most {@code ahead} bytes ahead. */
+  /** Creates a reader with a read-ahead of {@code ahead} bytes. */
   SegmentReader(DiskFile file, int ahead) throws IOException {
     this.file = file;
     this.ahead = ahead;
@@ -37,7 +37,7 @@ final class SegmentReader {
     return size;
   }
 
-  /** The first sector, shorter when the file is. */
+  /** Returns the first sector, or the whole file if it is shorter than a sector. */
   ByteBuffer sector() throws IOException {
     int length = (int) Math.min(size, Layout.SEGMENT_HEADER_BYTES);
     ByteBuffer view = view(0, length);
@@ -46,9 +46,9 @@ final class SegmentReader {
   }
 
   /**
-   * The batch at {@code position} when it is sound, whatever its sequence.
+   * Reads the batch at {@code position} without checking its sequence number.
    *
-   * @return null when there is none
+   * @return the batch, or null if there is no valid batch at that position
    */
   @Nullable Batch batch(long position, long salt) throws IOException {
     if (position + Layout.BATCH_HEADER_BYTES > size) {
@@ -78,23 +78,23 @@ final class SegmentReader {
         end);
   }
 
-  /** Whether a batch of the segment begins at {@code position}, sound or not. */
+  /** Returns whether a batch starts at {@code position}, whether or not its checksum is valid. */
   boolean begins(long position, long salt) throws IOException {
     return position + Layout.BATCH_HEADER_BYTES <= size
         && view(position, Layout.BATCH_HEADER_BYTES).getLong() == salt;
   }
 
-  /** The crc of the previous batch, as the batch at {@code position} has it. */
+  /** Returns the previous batch's CRC as recorded in the batch at {@code position}. */
   int previousCrc(long position) throws IOException {
     ByteBuffer header = view(position, Layout.BATCH_HEADER_BYTES);
     return header.getInt(header.position() + Layout.BATCH_PREVIOUS_CRC);
   }
 
   /**
-   * Searches from {@code position} on for a sound batch that proves that {@code sequence} was
+   * Searches from {@code position} for a valid batch that proves that batch {@code sequence} was
    * durable.
    *
-   * @return its position, or -1
+   * @return the position of that batch, or -1 if there is none
    */
   long vouching(long position, long salt, long sequence) throws IOException {
     for (long at = position; at + Layout.BATCH_HEADER_BYTES <= size; ) {
@@ -123,7 +123,7 @@ final class SegmentReader {
     }
   }
 
-  /** The bytes at {@code position}: the window, its position and limit set. */
+  /** Returns a view of {@code length} bytes at {@code position}, reading them if necessary. */
   private ByteBuffer view(long position, int length) throws IOException {
     if (position < windowStart || position + length > windowStart + window.limit()) {
       long wanted = Math.min(Math.max(ahead, length), size - position);

@@ -12,23 +12,23 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces one full segment. The steps, each begun when the one before it has succeeded:
+ * Replaces one full segment. Each step starts after the previous one has succeeded:
  *
  * <pre>
- *   write the segment and its index file under other names
+ *   write the segment and its index file under temporary names
  *   sync both
  *   rename the segment, then its index file
  *   sync the directory
  *   let readers open the new file
  * </pre>
  *
- * <p>Before the renames the replacement can be abandoned. Between them the index file has another
- * salt than the segment, and counts as missing. The old file stays open meanwhile, so that no
- * reader opens the new one before its name is durable.
+ * <p>The replacement can be abandoned until the first rename. Between the renames, the index file's
+ * salt does not match the segment's, so the index file is treated as missing. The old file stays
+ * open throughout, so that no reader opens the new file before its name is durable.
  */
 final class SegmentReplacement {
 
-  /** The most batches that may wait for the disk, when the caller waits for it. */
+  /** The maximum number of pending batch writes in a blocking rewrite. */
   private static final int WRITES_AHEAD = 2;
 
   private final SegmentRewriter.Context context;
@@ -81,12 +81,12 @@ final class SegmentReplacement {
     }
   }
 
-  /** Completes with the length of the new file at the end. */
+  /** Returns a future that completes with the size of the new file. */
   CompletableFuture<Long> done() {
     return done;
   }
 
-  /** The last entry when the segment was sealed. */
+  /** Returns the last index of the log at the time when the segment was sealed. */
   long lastSealed() {
     return seal.lastIndex();
   }
@@ -104,7 +104,7 @@ final class SegmentReplacement {
     builder.add(entry);
   }
 
-  /** Ends the new segment after the last entry. */
+  /** Finishes the new segment after its last entry, or discards it if nothing has changed. */
   void finish() throws IOException {
     if (!changed) {
       discard();
@@ -159,7 +159,7 @@ final class SegmentReplacement {
     }
   }
 
-  // The following steps run on a thread of the disk, in this order.
+  // The following steps run in order on a disk thread.
 
   private void written(DiskFile index, @Nullable IOException failure) {
     IOException why = refused == null ? failure : refused;
@@ -180,7 +180,7 @@ final class SegmentReplacement {
       if (first != null) {
         fault(first);
       } else if (files.isClosed()) {
-        abandon(); // the next process may already read these files
+        abandon(); // the next process may already be reading these files
       } else {
         rename();
       }
@@ -195,7 +195,7 @@ final class SegmentReplacement {
         failure -> {
           refused = reported(failure);
         });
-    disk.rename(indexTemporary, indexPath, Disk.IoQueue.BULK, failure -> {}); // else made again
+    disk.rename(indexTemporary, indexPath, Disk.IoQueue.BULK, failure -> {}); // can be rebuilt
     disk.syncDirectory(
         Layout.DIRECTORY,
         Disk.IoQueue.BULK,
@@ -221,8 +221,8 @@ final class SegmentReplacement {
   }
 
   /**
-   * A failed rewrite loses nothing. A full disk is reported to the caller; any other failure is a
-   * fault.
+   * Stops the node for any failure other than a full disk, which is only reported to the caller. No
+   * data is lost in either case.
    */
   private @Nullable IOException reported(@Nullable IOException failure) {
     if (failure != null && !(failure instanceof DiskFullException)) {

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Replaces full segments of a kept log with ones that have other data. For any thread; one at a
- * time.
+ * Replaces full segments of an uncompacted log with copies that contain different data. Any thread
+ * may call it, but only one rewrite can run at a time.
  *
- * <p>Invariant: the name of a segment always leads to a whole segment with durable content, which
- * continues the one before it and is continued by the next.
+ * <p>Invariant: a segment's path always refers to a complete, durable segment whose batch chain
+ * connects to the previous and the next segment.
  */
 public final class SegmentRewriter {
 
@@ -36,16 +36,16 @@ public final class SegmentRewriter {
   /**
    * A full segment.
    *
-   * @param first first entry in force
-   * @param last last entry in force
-   * @param bytes length of the file
+   * @param first the first live index
+   * @param last the last live index
+   * @param bytes the size of the file
    */
   public record Full(long number, long first, long last, long bytes) {}
 
   /**
-   * The parts of the node that a rewrite uses.
+   * The node services that a rewrite uses.
    *
-   * @param onFault called after a failed sync, on a thread of the disk: the node must stop
+   * @param onFault called on a disk thread after a failed sync; it must stop the node
    */
   public record Context(
       World world, WalConfig config, StorageIdentity identity, Consumer<IOException> onFault) {}
@@ -61,13 +61,13 @@ public final class SegmentRewriter {
     this.reader = reader;
   }
 
-  /** The full segments whose entries all are at or before {@code applied}. Blocks. */
+  /** Returns the full segments that end at or before {@code applied}. This method blocks. */
   public List<Full> segments(long applied) throws IOException {
     Disk disk = context.world().disk();
     List<Full> segments = new ArrayList<>();
     for (KeptLog.Span span : log.spans(applied)) {
       String path = Layout.path(span.number());
-      if (disk.exists(path)) { // whoever reads a missing segment reports it
+      if (disk.exists(path)) { // a missing segment is reported when it is read
         DiskFile file = disk.open(path, Disk.IoQueue.BULK);
         try {
           segments.add(new Full(span.number(), span.first(), span.last(), file.size()));
@@ -79,29 +79,31 @@ public final class SegmentRewriter {
     return segments;
   }
 
-  /** The last entry of the segments that {@link #segments} returns, 0 when there are none. */
+  /**
+   * Returns the last index in the segments that {@link #segments} returns, or 0 if there are none.
+   */
   public long lastFull(long applied) {
     return log.lastFull(applied);
   }
 
   /**
-   * Rewrites a segment; blocks until the new one is durable.
+   * Rewrites a segment and blocks until the new file is durable.
    *
-   * @return bytes of the new file
+   * @return the size of the new file
    */
   public long rewrite(long number, long applied, UnaryOperator<Entry> rewriter) throws IOException {
     return outcome(begin(number, applied, new Changes(rewriter, NOTHING_LOST), true));
   }
 
-  /** As {@link #rewrite}, but does not wait for the disk. */
+  /** Works like {@link #rewrite}, but does not wait for the disk. */
   public CompletableFuture<Long> start(long number, long applied, UnaryOperator<Entry> rewriter)
       throws IOException {
     return begin(number, applied, new Changes(rewriter, NOTHING_LOST), false);
   }
 
   /**
-   * The entries of a segment that have become unreadable; none when it is not full, or not all
-   * applied. Blocks.
+   * Returns the indexes of the unreadable entries in a segment. The result is empty unless the
+   * segment is full and completely applied. This method blocks.
    */
   public List<Long> lost(long number, long applied) throws IOException {
     KeptLog.Span span = log.span(number);
@@ -117,17 +119,17 @@ public final class SegmentRewriter {
         if (most == 1) {
           lost.add(next++);
         }
-        most = Math.max(1, most / 8); // read fewer, until the lost entry is found
+        most = Math.max(1, most / 8); // narrow the read to find the bad entry
       }
     }
     return lost;
   }
 
   /**
-   * Writes a segment anew, with the entries that it has {@linkplain #lost lost}. Does not wait for
-   * the disk.
+   * Rewrites a segment with replacements for its {@linkplain #lost unreadable} entries. Does not
+   * wait for the disk.
    *
-   * @param found the lost entries by index, from another node
+   * @param found the replacement entries from other nodes, by index
    */
   public CompletableFuture<Long> mend(long number, long applied, NavigableMap<Long, Entry> found)
       throws IOException {
@@ -137,7 +139,7 @@ public final class SegmentRewriter {
   /**
    * The changes to a segment.
    *
-   * @param found entries that are unreadable in the old file
+   * @param found replacements for the entries that are unreadable in the old file
    */
   private record Changes(UnaryOperator<Entry> rewriter, NavigableMap<Long, Entry> found) {}
 
@@ -197,8 +199,8 @@ public final class SegmentRewriter {
   }
 
   /**
-   * An empty entry in place of one that a later segment cuts. It stays because the entries after it
-   * need their place.
+   * Returns an empty placeholder for an entry that a later segment has overwritten. The placeholder
+   * keeps the indexes consecutive during recovery.
    */
   private static Entry emptied(Entry entry) {
     return entry.data().length == 0

@@ -3,15 +3,15 @@ package dev.trimaran.raft.node.wal;
 import dev.trimaran.raft.core.model.HardState;
 
 /**
- * What a restart needs to know of a full segment without reading it.
+ * A summary of a full segment, which lets recovery skip its content.
  *
- * @param salt of the segment
- * @param firstIndex first entry in force when it was sealed, 0 when it holds none
- * @param lastIndex last entry of the log when it was sealed, 0 as well
- * @param hardState when it was sealed
- * @param position of the batch that seals it
- * @param sequence of that batch
- * @param crc of that batch
+ * @param salt the segment's salt
+ * @param firstIndex the segment's first live index when it was sealed, or 0 if it had no entries
+ * @param lastIndex the last index of the log when the segment was sealed, or 0 if it had no entries
+ * @param hardState the term and vote when the segment was sealed
+ * @param position the file offset of the seal batch
+ * @param sequence the sequence number of the seal batch
+ * @param crc the CRC of the seal batch
  */
 record SegmentSeal(
     long number,

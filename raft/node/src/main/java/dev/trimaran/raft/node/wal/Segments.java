@@ -17,7 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The segment being written, and those before it. */
+/** The active segment and the sealed segments before it. */
 final class Segments {
 
   private record Hint(long index, long position) {}
@@ -30,8 +30,8 @@ final class Segments {
   private final Deque<Segment> sealed;
 
   /**
-   * The segment before the current one, while the current one has nothing durable. Until then only
-   * this one has term and vote.
+   * The previous segment, until the active segment has a durable batch. It must not be deleted
+   * before then, because it holds the only durable copy of the term and vote.
    */
   private @Nullable Segment last;
 
@@ -98,29 +98,31 @@ final class Segments {
     return number + 1;
   }
 
-  /** Draws a salt for the next segment. */
+  /** Generates a salt for the next segment. */
   long drawSalt() {
     return randomness.nextLong() | 1;
   }
 
-  /** Whether nothing was written to the current segment yet. */
+  /** Returns whether nothing has been written to the active segment yet. */
   boolean fresh() {
     return position == 0;
   }
 
-  /** Whether a batch of {@code bytes}, without its header, fits the current segment. */
+  /**
+   * Returns whether a batch of {@code bytes}, excluding its header, fits into the active segment.
+   */
   boolean hasRoom(int bytes) {
     if (current == null) {
       return false;
     }
     long start = Math.max(position, Layout.SEGMENT_HEADER_BYTES);
     long end = start + Layout.aligned(Layout.BATCH_HEADER_BYTES + bytes);
-    // A log may begin with an entry that is larger than its first segment: then the file grows.
+    // The log's first entry may be larger than the small first segment, which then grows.
     int size = fresh() ? config.segmentBytes() : config.bytesOf(number);
     return end <= size - Layout.indexReserve(config.segmentBytes());
   }
 
-  /** Continues in {@code file}; the segment that was current is full. */
+  /** Makes {@code file} the active segment, because the previous one is full. */
   void begin(DiskFile file, long newSalt) {
     if (current != null) {
       last = new Segment(number, maxIndex);
@@ -143,7 +145,7 @@ final class Segments {
         identity, number, salt, firstSequence, previousCrc, kept != null, null);
   }
 
-  /** Notes an entry that will be written {@code offset} bytes after the position. */
+  /** Records an entry that will be written {@code offset} bytes after the current position. */
   void note(long index, int offset) {
     maxIndex = Math.max(maxIndex, index);
     long at = position + offset;
@@ -154,7 +156,7 @@ final class Segments {
   }
 
   /**
-   * Moves the position past the encoded bytes; returns the state of the log once they are durable.
+   * Advances the write position, and returns the index update to apply once the write is durable.
    */
   Durable advance(int bytes) {
     position += bytes;
@@ -175,7 +177,7 @@ final class Segments {
     }
   }
 
-  /** The seal of the current segment is durable. */
+  /** Writes the index file after the active segment's seal has become durable. */
   void sealed(HardState state, long sequence, int crc) {
     KeptLog log = kept;
     if (log == null) {
@@ -208,7 +210,7 @@ final class Segments {
     }
   }
 
-  /** Drops all full segments, whose entries are void. */
+  /** Drops all full segments after the log has been reset. */
   void dropSealed() {
     Checks.that(kept == null, "a log that is never compacted is never reset");
     drop(Long.MAX_VALUE);
@@ -218,7 +220,7 @@ final class Segments {
     try {
       lowOnSpace = disk.usableBytes() < config.lowWaterBytes();
     } catch (IOException e) {
-      lowOnSpace = true; // no answer counts as no room
+      lowOnSpace = true; // treat an error as a full disk
     }
   }
 

@@ -18,21 +18,21 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the log. Runs on the node's loop. While one write and its sync are under way, everything
- * that is appended becomes the next batch: group commit without a timer.
+ * Writes the write-ahead log. Runs on the driver's loop. Everything that is appended while a write
+ * and its sync are in progress forms the next batch, which provides group commit without a timer.
  *
- * <p>Invariant: the log reports nothing as durable before its sync has succeeded, and after a
- * failed write or sync it reports nothing more.
+ * <p>Invariant: nothing is reported as durable before its sync has succeeded, and nothing at all is
+ * reported as durable after a write or sync has failed.
  */
 public final class Wal {
 
-  /** Called on the node's loop. */
+  /** Callbacks that run on the driver's loop. */
   public interface Listener {
 
-    /** The write {@code sequence} and all before it are durable. */
+    /** Called when write {@code sequence} and all earlier writes are durable. */
     void persisted(long sequence);
 
-    /** A write or sync failed: the node stops. */
+    /** Called when a write or sync has failed. The node must stop. */
     void failed(IOException cause);
   }
 
@@ -55,31 +55,34 @@ public final class Wal {
   private final BatchEncoder encoder = new BatchEncoder();
   private final Deque<Item> queue = new ArrayDeque<>();
 
-  /** Entries of the first item of the queue that are already in a batch. */
+  /** The number of entries from the first queued item that are already in a batch. */
   private int taken;
 
   private HardState hardState;
   private long nextSequence;
   private int chain;
 
-  /** Whether the batch being encoded has an entry. The first one fits however large it is. */
+  /**
+   * Whether the batch being encoded has an entry. Its first entry may exceed the batch size limit.
+   */
   private boolean holdsEntry;
 
   private boolean writing;
 
-  /** The last durable batch, null before the first since the start. */
+  /** The last durable batch, or null if none has been written since startup. */
   private EndFile.@Nullable End durable;
 
-  /** Whether the current segment has its index, so that the next batch goes to another. */
+  /** Whether the active segment is sealed, so that the next batch must go to a new segment. */
   private boolean sealed;
 
   private boolean failed;
 
   /**
-   * The parts of the node that the log uses.
+   * The node services that the log uses.
    *
-   * @param loop runs tasks on the node's loop
-   * @param acknowledgeEarly the planted bug of acknowledging before the sync; false but in tests
+   * @param loop runs tasks on the driver's loop
+   * @param acknowledgeEarly enables the planted bug of acknowledging before the sync; true only in
+   *     tests
    */
   public record Context(
       World world,
@@ -88,7 +91,7 @@ public final class Wal {
       Executor loop,
       boolean acknowledgeEarly) {}
 
-  /** Continues a log that was read. Blocks briefly. */
+  /** Opens a recovered log for appending. This constructor blocks briefly. */
   public Wal(Context context, RecoveredLog recovered, Listener listener) throws IOException {
     World world = context.world();
     this.loop = context.loop();
@@ -112,12 +115,15 @@ public final class Wal {
     queue.add(new Append(sequence, newState, entries));
   }
 
-  /** Queues the record that all entries so far are void; {@code then} runs once it is durable. */
+  /**
+   * Queues a record that invalidates all earlier entries. {@code then} runs once the record is
+   * durable.
+   */
   public void reset(SnapshotMeta meta, Runnable then) {
     queue.add(new Reset(meta, then));
   }
 
-  /** Starts the next batch unless one is under way; called at the end of each poll of the loop. */
+  /** Starts the next batch unless one is in progress. Called at the end of each poll. */
   public void flush() {
     if (writing || failed || queue.isEmpty()) {
       return;
@@ -125,7 +131,7 @@ public final class Wal {
     List<Runnable> then = new ArrayList<>();
     encoder.clear();
     if ((sealed || !segments.hasRoom(firstItemBytes())) && !roll()) {
-      return; // flush is called again when this segment is sealed and the next one ready
+      return; // flush is called again once this segment is sealed and the next is ready
     }
     Checks.that(segments.hasRoom(firstItemBytes()), "an entry fits a segment");
     long sequence = nextSequence++;
@@ -140,7 +146,7 @@ public final class Wal {
     write(sequence, then, voids);
   }
 
-  /** Whether everything appended is durable. */
+  /** Returns whether everything that was appended is durable. */
   public boolean idle() {
     return !writing && queue.isEmpty();
   }
@@ -150,10 +156,7 @@ public final class Wal {
     segments.dropBefore(firstIndex);
   }
 
-  /**
-   * Checks again whether the disk has room, and records how far the log is stored; called
-   * regularly.
-   */
+  /** Rechecks the free disk space and updates {@code wal/end}. Called periodically. */
   public void checkSpace() {
     preallocated.retry();
     segments.checkSpace();
@@ -166,7 +169,7 @@ public final class Wal {
     }
   }
 
-  /** Whether new proposals should be refused because the disk is nearly full. */
+  /** Returns whether new proposals should be rejected because the disk is nearly full. */
   public boolean lowOnSpace() {
     return preallocated.starved() || segments.lowOnSpace();
   }
@@ -175,7 +178,7 @@ public final class Wal {
     return syncTimes;
   }
 
-  /** Closes the files after the writes that were submitted. */
+  /** Closes the files after the submitted writes have completed. */
   public void close() {
     noteEnd();
     endFile.close();
@@ -194,8 +197,9 @@ public final class Wal {
   }
 
   /**
-   * Continues in the next segment. That begins only after the seal of this one is durable: every
-   * byte of a segment must be readable if another follows.
+   * Moves to the next segment, or returns false if it is not ready yet. The current segment's seal
+   * must be durable first, because recovery treats any unreadable batch as corruption if another
+   * segment follows.
    */
   private boolean roll() {
     DiskFile old = segments.current();
@@ -234,7 +238,9 @@ public final class Wal {
         }));
   }
 
-  /** Encodes as much of the queue as fits one write. */
+  /**
+   * Encodes as much of the queue as fits into one batch, and returns whether it includes a reset.
+   */
   private boolean fill(List<Runnable> then) {
     boolean voids = false;
     while (!queue.isEmpty()) {

@@ -3,23 +3,26 @@ package dev.trimaran.raft.node.wal;
 import dev.trimaran.base.Checks;
 
 /**
- * Sizes of the log on disk.
+ * The size limits of the write-ahead log.
  *
- * @param segmentBytes size of one segment file
- * @param maxBatchBytes most bytes of one write, unless one entry is larger
- * @param spareSegments how many dropped segments are kept for use again
- * @param lowWaterBytes while less than this is free on the disk, the node refuses new proposals
+ * @param segmentBytes the size of a segment file
+ * @param maxBatchBytes the maximum size of one write; a single entry may exceed it
+ * @param spareSegments the number of compacted segment files to keep for reuse
+ * @param lowWaterBytes the minimum free disk space; below it, the node rejects new proposals
  */
 public record WalConfig(
     int segmentBytes, int maxBatchBytes, int spareSegments, long lowWaterBytes) {
 
   /**
-   * Size of the first segment, unless the others are smaller. It is small because a new log waits
-   * until it is allocated.
+   * The maximum size of the first segment. It is small because a new log cannot be written until
+   * the segment has been allocated.
    */
   static final int FIRST_SEGMENT_BYTES = 4 << 20;
 
-  /** 64 MiB segments, 4 MiB batches, 1 spare, 256 MiB to be left free. */
+  /**
+   * The defaults: segments of 64 MiB, batches of 4 MiB, one spare segment and 256 MiB of free
+   * space.
+   */
   public static final WalConfig DEFAULT = new WalConfig(64 << 20, 4 << 20, 1, 256L << 20);
 
   public WalConfig {
@@ -31,12 +34,12 @@ public record WalConfig(
     Checks.argument(lowWaterBytes >= 0, "lowWaterBytes must not be negative");
   }
 
-  /** The size of a segment; its first entry may exceed it. */
+  /** Returns the preallocated size of a segment. The segment's first entry may exceed it. */
   int bytesOf(long segment) {
     return segment == 1 ? Math.min(FIRST_SEGMENT_BYTES, segmentBytes) : segmentBytes;
   }
 
-  /** The largest entry that fits, in bytes of data. */
+  /** Returns the maximum size of an entry's data that fits into one segment. */
   public int maxEntryBytes() {
     return segmentBytes
         - Layout.SEGMENT_HEADER_BYTES

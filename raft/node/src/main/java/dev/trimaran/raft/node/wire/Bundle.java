@@ -6,8 +6,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Frames of several groups between the same two nodes, sent as one. Big-endian: version u8, kind u8
- * (5), count u16, zero u64 in place of the group, then each frame with its length u32 before it.
+ * Combines frames from several groups to the same peer into one frame. The format is big-endian:
+ * version u8, kind u8 (5), count u16, a zero u64 in place of the group, and then each frame
+ * prefixed with its u32 length.
  */
 public final class Bundle {
 
@@ -17,12 +18,12 @@ public final class Bundle {
   private static final int GROUP_AT = 4;
   private static final int HEADER_BYTES = 12;
 
-  /** The most frames in one bundle. */
+  /** The maximum number of frames in a bundle. */
   public static final int MAX_FRAMES = 0xffff;
 
   private Bundle() {}
 
-  /** The bundle of these frames, in parts; nothing is copied. */
+  /** Returns the buffers that make up a bundle of these frames, without copying them. */
   public static ByteBuffer[] of(Collection<ByteBuffer> frames) {
     ByteBuffer[] parts = new ByteBuffer[1 + 2 * frames.size()];
     parts[0] =
@@ -40,15 +41,15 @@ public final class Bundle {
     return parts;
   }
 
-  /** Whether a received frame is a bundle. */
+  /** Returns whether a received frame is a bundle. */
   public static boolean is(ByteBuffer frame) {
     return frame.remaining() >= HEADER_BYTES && frame.get(frame.position() + KIND_AT) == KIND;
   }
 
   /**
-   * The frames of a bundle.
+   * Splits a bundle into its frames.
    *
-   * @throws MalformedFrameException when lengths or version do not fit
+   * @throws MalformedFrameException if the version is unsupported or the lengths are inconsistent
    */
   public static List<ByteBuffer> split(ByteBuffer bundle) throws MalformedFrameException {
     int start = bundle.position();
@@ -68,9 +69,9 @@ public final class Bundle {
   }
 
   /**
-   * The group of a frame.
+   * Returns the group ID of a frame.
    *
-   * @throws MalformedFrameException when it is too short for any
+   * @throws MalformedFrameException if the frame is too short to contain one
    */
   public static long group(ByteBuffer frame) throws MalformedFrameException {
     if (frame.remaining() < HEADER_BYTES) {

@@ -7,49 +7,55 @@ import java.util.List;
 /** One frame between two nodes of a group. */
 public sealed interface Frame {
 
-  /** Messages of the protocol, in order. */
+  /** Raft messages, in order. */
   record Messages(List<Message> messages) implements Frame {}
 
-  /** A request outside the log. */
+  /** An application request that bypasses the log. */
   record Ask(long id, byte[] question) implements Frame {}
 
-  /** Its answer, or why there is none. */
+  /** The response to an {@link Ask}, or an error message if {@code failed} is true. */
   record Answer(long id, boolean failed, byte[] answer) implements Frame {}
 
-  /** A request for committed entries, from a node that cannot read its own any more. */
+  /** A request for committed entries from a node whose own copies are unreadable. */
   record EntriesWanted(long id, long first, long last) implements Frame {}
 
-  /** The first of these entries, without a gap; none if they are unreadable here too. */
+  /**
+   * A consecutive prefix of the requested entries, which is empty if the peer cannot read them
+   * either.
+   */
   record EntriesFound(long id, long first, List<Entry> entries) implements Frame {}
 
   /**
-   * A node with a new directory sends this to all voters until it may take part.
+   * The handshake that a node with a new data directory sends to all voters until it is admitted.
    *
-   * @param rejoining whether the node lost its directory, and the operator let it rejoin
+   * @param rejoining whether the node has lost its directory and the operator has allowed it to
+   *     rejoin
    */
   record Greeting(boolean rejoining) implements Frame {}
 
   /**
-   * The answer to a greeting, sent after the directory is durably recorded.
+   * The response to a handshake, sent after the node's storage ID has been durably recorded.
    *
-   * @param directory the directory in the greeting
-   * @param refused whether the receiver knows the node by another directory
-   * @param newborn whether the node that answers has started with an empty directory itself
+   * @param directory the storage ID from the handshake
+   * @param refused whether the responder knows the node under a different storage ID
+   * @param newborn whether the responder itself started with an empty directory
    */
   record Welcome(long directory, boolean refused, boolean newborn) implements Frame {}
 
   /**
-   * A member that starts sends the end of the log on its disk, before any other frame.
+   * The startup check, in which a member reports the term and last index on its disk before it
+   * sends any other frame.
    *
-   * @param start random number of this start
+   * @param start a random ID for this startup
    */
   record StartCheck(long start, long term, long lastIndex) implements Frame {}
 
   /**
-   * The answer.
+   * The response to a {@link StartCheck}.
    *
-   * @param start the start in the request
-   * @param more whether the node that answers has later promises than that
+   * @param start the startup ID from the request
+   * @param more whether the responder has seen a vote or acknowledgment that the starting node has
+   *     lost
    */
   record StartCheckReply(long start, boolean more) implements Frame {}
 }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Frames as bytes, big-endian: version u8, kind u8, count u16 (of messages, else 0), group u64,
- * storage u64 (the sender's directory), then the messages, or the id u64 and the content of a
- * request or an answer.
+ * Encodes and decodes the frames of one Raft group. The header is big-endian: version u8, kind u8,
+ * message count u16 (0 for other kinds), group u64, and the sender's storage ID u64. It is followed
+ * by the messages, or by the fields of a request or response.
  */
 public final class FrameCodec {
 
@@ -36,9 +36,9 @@ public final class FrameCodec {
   private volatile long storage;
 
   /**
-   * A codec for the frames of one group.
+   * Creates a codec for one group.
    *
-   * @param storage number of the directory of this node
+   * @param storage the storage ID of this node's data directory
    */
   public FrameCodec(long group, long storage) {
     this.group = group;
@@ -46,20 +46,20 @@ public final class FrameCodec {
   }
 
   /**
-   * The directory of the node that sent a decoded frame.
+   * Returns the sender's storage ID from a frame that has been decoded successfully.
    *
-   * @param frame from its beginning
+   * @param frame a buffer in which the frame starts at index 0
    */
   public static long storage(ByteBuffer frame) {
     return frame.getLong(STORAGE_AT);
   }
 
-  /** Changes the number of this node's directory. */
+  /** Changes this node's storage ID. */
   public void storage(long newStorage) {
     storage = newStorage;
   }
 
-  /** Encodes messages in order, in as few frames as possible of about a mebibyte at most. */
+  /** Encodes messages in order, starting a new frame after about 1 MiB. */
   public List<ByteBuffer> encode(List<Message> messages) {
     List<ByteBuffer> frames = new ArrayList<>(1);
     WireEncoder out = null;
@@ -90,7 +90,7 @@ public final class FrameCodec {
         .done();
   }
 
-  /** See {@link #encode(Frame.Ask)}. */
+  /** Encodes the response to a request. */
   public ByteBuffer encode(Frame.Answer answer) {
     return head(answer.failed() ? FAILED_ANSWER : ANSWER, SMALL_BYTES + answer.answer().length)
         .i64(answer.id())
@@ -107,7 +107,7 @@ public final class FrameCodec {
         .done();
   }
 
-  /** See {@link #encode(Frame.EntriesWanted)}. */
+  /** Encodes the response to a request for entries. */
   public ByteBuffer encode(Frame.EntriesFound found) {
     WireEncoder out =
         head(ENTRIES_FOUND, SMALL_BYTES + size(found.entries())).i64(found.id()).i64(found.first());
@@ -115,12 +115,12 @@ public final class FrameCodec {
     return out.done();
   }
 
-  /** Encodes the greeting of a node that may not take part yet. */
+  /** Encodes the handshake of a node that has not been admitted yet. */
   public ByteBuffer encode(Frame.Greeting greeting) {
     return head(GREETING, SMALL_BYTES).flag(greeting.rejoining()).done();
   }
 
-  /** See {@link #encode(Frame.Greeting)}. */
+  /** Encodes the response to a handshake. */
   public ByteBuffer encode(Frame.Welcome welcome) {
     return head(WELCOME, SMALL_BYTES)
         .i64(welcome.directory())
@@ -129,7 +129,7 @@ public final class FrameCodec {
         .done();
   }
 
-  /** Encodes the first frame of a member that starts. */
+  /** Encodes a member's startup check. */
   public ByteBuffer encode(Frame.StartCheck found) {
     return head(START_CHECK, SMALL_BYTES)
         .i64(found.start())
@@ -138,7 +138,7 @@ public final class FrameCodec {
         .done();
   }
 
-  /** See {@link #encode(Frame.StartCheck)}. */
+  /** Encodes the response to a startup check. */
   public ByteBuffer encode(Frame.StartCheckReply startCheckReply) {
     return head(START_CHECK_REPLY, SMALL_BYTES)
         .i64(startCheckReply.start())
@@ -147,9 +147,9 @@ public final class FrameCodec {
   }
 
   /**
-   * * Decodes a frame.
+   * Decodes a frame.
    *
-   * @throws MalformedFrameException when it is not a frame of this group and version
+   * @throws MalformedFrameException if the frame is invalid or belongs to another group or version
    */
   public Frame decode(ByteBuffer bytes) throws MalformedFrameException {
     WireDecoder in = new WireDecoder(bytes);
@@ -184,7 +184,7 @@ public final class FrameCodec {
     return frame;
   }
 
-  /** Encodes the identity of a snapshot, as a snapshot file has it. */
+  /** Encodes snapshot metadata for the header of a snapshot file. */
   public static byte[] encodeMeta(SnapshotMeta meta) {
     WireEncoder out = new WireEncoder(SMALL_BYTES);
     MessageEncoder.meta(meta, out);
@@ -194,7 +194,7 @@ public final class FrameCodec {
     return bytes;
   }
 
-  /** The reverse of {@link #encodeMeta}. */
+  /** Decodes the output of {@link #encodeMeta}. */
   public static SnapshotMeta decodeMeta(byte[] bytes) throws MalformedFrameException {
     return MessageDecoder.meta(new WireDecoder(ByteBuffer.wrap(bytes)));
   }

@@ -1,6 +1,6 @@
 package dev.trimaran.raft.node.wire;
 
-/** This release does not understand a frame, and drops it. */
+/** Thrown when a frame cannot be decoded. The receiver drops the frame. */
 public final class MalformedFrameException extends Exception {
 
   private static final long serialVersionUID = 1L;

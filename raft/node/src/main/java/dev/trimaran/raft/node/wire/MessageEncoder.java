@@ -37,7 +37,7 @@ final class MessageEncoder {
   static final int REJOIN_REQUEST = 12;
   static final int REJOIN_RESPONSE = 13;
 
-  /** An entry without data: kind u8, term u64, length u32. */
+  /** The size of an entry without its data: kind u8, term u64, length u32. */
   static final int ENTRY_BYTES = 13;
 
   private MessageEncoder() {}
@@ -102,7 +102,10 @@ final class MessageEncoder {
     entries(m.entries(), out);
   }
 
-  /** Encodes consecutive entries; the reader knows the first index. */
+  /**
+   * Encodes consecutive entries without their indexes, which the decoder derives from the first
+   * index.
+   */
   static void entries(List<Entry> entries, WireEncoder out) {
     out.i32(entries.size());
     for (Entry entry : entries) {

@@ -36,7 +36,10 @@ final class WireDecoder {
     return buffer.getLong();
   }
 
-  /** A count of elements, each of at least {@code bytesEach}. */
+  /**
+   * Reads an element count, and checks that the frame has at least {@code bytesEach} bytes left per
+   * element.
+   */
   int count(int bytesEach) throws MalformedFrameException {
     need(Integer.BYTES);
     int count = buffer.getInt();
@@ -46,7 +49,7 @@ final class WireDecoder {
     return count;
   }
 
-  /** A length and that many bytes, as a view. */
+  /** Reads length-prefixed bytes as a view of the frame. */
   ByteBuffer slice() throws MalformedFrameException {
     int length = count(1);
     ByteBuffer part = buffer.slice(buffer.position(), length);

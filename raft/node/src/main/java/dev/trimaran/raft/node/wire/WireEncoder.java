@@ -3,7 +3,7 @@ package dev.trimaran.raft.node.wire;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A growing buffer for big-endian numbers and bytes. */
+/** A growable buffer for big-endian numbers and byte arrays. */
 final class WireEncoder {
 
   private byte[] bytes;
@@ -42,7 +42,7 @@ final class WireEncoder {
     return this;
   }
 
-  /** A length and that many bytes. */
+  /** Writes a length-prefixed byte array. */
   WireEncoder bytes(byte[] value) {
     room(Integer.BYTES + value.length);
     buffer.putInt(value.length).put(value);
@@ -57,7 +57,7 @@ final class WireEncoder {
     buffer.putShort(position, (short) value);
   }
 
-  /** The encoded bytes; do not use the encoder afterwards. */
+  /** Returns the encoded bytes. The encoder must not be used afterwards. */
   ByteBuffer done() {
     return buffer.flip();
   }

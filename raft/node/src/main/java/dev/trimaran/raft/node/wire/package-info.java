@@ -1,6 +1,7 @@
 /**
- * The frames between nodes as bytes: hand-coded and versioned, and the decoder checks every length
- * before it allocates anything. {@code docs/internals/storage.md} has the offsets.
+ * The binary encoding of frames between nodes. The format is versioned, and the decoder checks
+ * every length before it allocates memory. The layout is described in {@code
+ * docs/internals/storage.md}.
  */
 @NullMarked
 package dev.trimaran.raft.node.wire;
