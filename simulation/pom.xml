@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-simulation</artifactId>
-  <description>Virtual time, a lossy network and a crashing disk to test a state machine on</description>
+  <description>Virtual time, a lossy network and a crashing disk for testing state machines</description>
 
   <properties>
     <module.name>dev.trimaran.simulation</module.name>
