@@ -89,7 +89,8 @@ public final class PemFile {
     }
     if (certificates.isEmpty()) {
       throw new IOException(
-          file + " contains no PEM certificate: the line -----BEGIN CERTIFICATE----- is missing");
+          file
+              + " has no certificate in PEM format: the line -----BEGIN CERTIFICATE----- is missing");
     }
     return certificates;
   }

@@ -45,7 +45,7 @@ final class PrivateKeys {
             .orElseThrow(() ->
                 new IOException(
                     file
-                        + " contains no PEM private key: the line -----BEGIN PRIVATE KEY----- is"
+                        + " has no private key in PEM format: the line -----BEGIN PRIVATE KEY----- is"
                         + " missing"));
     if (block.label().startsWith("ENCRYPTED") || block.body().contains("ENCRYPTED")) {
       throw new IOException(

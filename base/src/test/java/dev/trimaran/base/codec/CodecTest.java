@@ -58,7 +58,7 @@ class CodecTest {
   void aLengthCannotPromiseMoreThanIsThere() {
     assertThatThrownBy(() -> of(0xff, 0xff, 0xff, 0xff, 0x07, 1).bytes())
         .isInstanceOf(DecodeException.class)
-        .hasMessage("2147483647 items in 1 bytes at offset 5");
+        .hasMessage("2147483647 items cannot fit in 1 bytes at offset 5");
     assertThatThrownBy(() -> of(3, 1, 2, 3, 4, 5).count(2)).isInstanceOf(DecodeException.class);
     assertThatThrownBy(() -> of(0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1).count(1))
         .isInstanceOf(DecodeException.class);

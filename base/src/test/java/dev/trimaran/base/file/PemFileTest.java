@@ -78,7 +78,7 @@ class PemFileTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ec-certificate.pem, rsa-pkcs8.pem, is not that of the first certificate",
+    "ec-certificate.pem, rsa-pkcs8.pem, does not match the first certificate",
     "ec-certificate.pem, ec-encrypted.pem, openssl pkcs8 -topk8 -nocrypt -in",
     "ec-certificate.pem, ec-sec1-encrypted.pem, has a password",
     "ec-certificate.pem, ec-certificate.pem, has no private key",

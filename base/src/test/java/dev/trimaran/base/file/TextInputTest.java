@@ -64,7 +64,7 @@ class TextInputTest {
     refused("a\nprix = 3 é".getBytes(ISO_8859_1), "line 2 of X is not UTF-8", "save it as UTF-8");
     refused("a\nb\n€".getBytes(Charset.forName("windows-1252")), "line 3 of X is not UTF-8");
     refused("text".getBytes(UTF_16LE), "line 1 of X has a NUL character");
-    refused(new byte[] {(byte) 0xFF, (byte) 0xFE, 'a'}, "ends within a character");
+    refused(new byte[] {(byte) 0xFF, (byte) 0xFE, 'a'}, "ends in the middle of a UTF-16 character");
     refused(new byte[] {(byte) 0xFF, (byte) 0xD8, 0, 0}, "line 1 of X is not UTF-8");
     refused(
         new byte[] {(byte) 0xFF, (byte) 0xFE, 0, (byte) 0xDC, 'a', 0}, "line 1 of X is not UTF-16");

@@ -203,7 +203,7 @@ class FileDiskTest {
     first.add(new Operation.Truncate(file, 0, failure -> note("truncate", failure != null)));
     new BatchRunner().run(first);
     assertThat(done).containsExactly("write failed", "sync failed", "other", "truncate failed");
-    assertThat(reasons).singleElement().asString().contains("an earlier operation of this file");
+    assertThat(reasons).singleElement().asString().contains("an earlier operation on this file");
   }
 
   @Test

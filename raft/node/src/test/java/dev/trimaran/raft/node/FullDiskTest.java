@@ -116,7 +116,7 @@ class FullDiskTest {
     }
     CompletableFuture<Long> read = cluster.node(full).readIndex();
     cluster.await(read::isDone);
-    assertThat(read.exceptionNow()).hasMessageContaining("has not applied in time");
+    assertThat(read.exceptionNow()).hasMessageContaining("was applying committed entries");
     free(cluster, full);
     cluster.awaitSame();
     assertThat(cluster.node(full).readIndex()).satisfies(again -> cluster.await(again::isDone));

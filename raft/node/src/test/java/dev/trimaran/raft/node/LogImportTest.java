@@ -160,7 +160,7 @@ class LogImportTest {
         .withMessageContaining("entry 102 of term 1 cannot follow entry 100");
     assertThatThrownBy(() -> give(first, entries))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("has a log here already");
+        .hasMessageContaining("already has a log here");
   }
 
   @Test

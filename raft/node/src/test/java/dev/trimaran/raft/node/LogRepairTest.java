@@ -168,7 +168,7 @@ class LogRepairTest {
     rot(cluster, only, all(cluster, only), 1);
     assertThatThrownBy(() -> all(cluster, only))
         .isInstanceOf(DamagedFileException.class)
-        .hasMessageContaining("needs a backup");
+        .hasMessageContaining("restored from a backup");
     cluster.simulation.run(Duration.ofSeconds(10));
     assertThatThrownBy(() -> all(cluster, only)).isInstanceOf(DamagedFileException.class);
   }

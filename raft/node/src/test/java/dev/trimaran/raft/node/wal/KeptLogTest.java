@@ -192,11 +192,11 @@ class KeptLogTest {
     MemoryDisk kept = long20().disk;
     assertThatThrownBy(() -> Recovery.read(kept, LogFixture.IDENTITY))
         .isInstanceOf(WrongDirectoryException.class)
-        .hasMessageContaining("kept for ever");
+        .hasMessageContaining("log that is never compacted");
     LogFixture compacted = LogFixture.open(new MemoryDisk());
     compacted.batch(null, LogFixture.entry(1, 1, 10));
     assertThatThrownBy(() -> LogFixture.keeping(compacted.disk, 1))
         .isInstanceOf(WrongDirectoryException.class)
-        .hasMessageContaining("keeps all");
+        .hasMessageContaining("this group never compacts");
   }
 }

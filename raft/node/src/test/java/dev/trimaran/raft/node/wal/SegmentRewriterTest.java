@@ -320,7 +320,7 @@ class SegmentRewriterTest {
             () -> fixture.rewriter.rewrite(2, Long.MAX_VALUE, SegmentRewriterTest::halved))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(Layout.path(2))
-        .hasMessageContaining("as before")
+        .hasMessageContaining("is unchanged")
         .hasMessageContaining("Free space");
     disk.usable(Long.MAX_VALUE);
     disk.full(true);

@@ -344,7 +344,7 @@ class WalTest {
       assertThatThrownBy(() -> Recovery.read(disk, other))
           .isInstanceOf(WrongDirectoryException.class)
           .hasMessageContaining("belongs to node 1 of cluster 7, group 1")
-          .hasMessageContaining("Point the data directory");
+          .hasMessageContaining("with its own data directory");
     }
   }
 }
