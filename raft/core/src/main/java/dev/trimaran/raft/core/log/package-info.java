@@ -2,8 +2,9 @@
  * The in-memory log and its indexes.
  *
  * <pre>
- *   1 ........ snapshot ........ applied ........ committed ........ durable ........ last
- *   └ in a snapshot ┘└─ applied ────┘└─ safe to apply ─┘└─ on this disk ─┘└─ being written ─┘
+ *              snapshot    applied         committed         durable            last
+ *   ───────────────┼──────────┼────────────────┼────────────────┼─────────────────┤
+ *    in a snapshot │ applied  │ ready to apply │ on local disk  │ being written   │
  * </pre>
  *
  * <p>The indexes always satisfy {@code snapshot <= applied <= committed <= durable <= last}.

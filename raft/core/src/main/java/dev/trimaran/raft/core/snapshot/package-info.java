@@ -2,9 +2,10 @@
  * Log compaction, and the transfer of snapshots in chunks (Raft paper, section 7).
  *
  * <pre>
- *   leader     ReadSnapshotChunk ──► SnapshotChunk ──►   follower   WriteSnapshotChunk
- *                      ▲                                                   │ after the last chunk
- *                      └────────── SnapshotResponse ◄─────────────── InstallSnapshot
+ *   leader                                     follower
+ *   ReadSnapshotChunk ──── SnapshotChunk ────► WriteSnapshotChunk
+ *   next chunk        ◄─── SnapshotResponse ── chunk written
+ *   resume the log    ◄─── SnapshotResponse ── InstallSnapshot, after the last chunk
  * </pre>
  *
  * <p>A snapshot of the state machine replaces a prefix of the log, which keeps the log from growing
