@@ -33,7 +33,7 @@ public final class CommandLimits {
         stream(tombstone.stream(), limits);
         Checks.argument(
             !StreamNames.isMetadata(tombstone.stream()),
-            "a metadata stream is deleted with the stream that it describes: delete that one");
+            "a metadata stream cannot be deleted on its own; delete the stream that it describes");
       }
     }
   }
@@ -50,12 +50,14 @@ public final class CommandLimits {
         metadata(StreamNames.described(write.stream()), write.events().getLast());
       }
     }
-    Checks.argument(!append.writes().isEmpty(), "an append names a stream");
+    Checks.argument(!append.writes().isEmpty(), "an append must name at least one stream");
     Checks.argument(
         events <= limits.appendEvents(),
-        events + " events in one append: appendEvents allows " + limits.appendEvents());
+        "the append has " + events + " events, but appendEvents allows " + limits.appendEvents());
     if (append.condition() != null) {
-      Checks.argument(append.condition().after() >= -1, "a condition is after -1 or a position");
+      Checks.argument(
+          append.condition().after() >= -1,
+          "the position of an append condition must be -1 or greater");
       query(append.condition().none());
     }
   }
@@ -68,7 +70,10 @@ public final class CommandLimits {
   public static void query(EventQuery query) {
     Checks.argument(
         query.terms() <= EventQuery.MAX_TERMS,
-        "a query of " + query.terms() + " types and tags: it may have " + EventQuery.MAX_TERMS);
+        "the query has "
+            + query.terms()
+            + " types and tags, but the maximum is "
+            + EventQuery.MAX_TERMS);
   }
 
   /** Rejects limits that no reader would obey. */
@@ -86,29 +91,32 @@ public final class CommandLimits {
   private static void stream(String name, EventLimits limits) {
     String refusal = StreamNames.refusal(name);
     Checks.argument(refusal.isEmpty(), refusal);
-    text("the name of a stream", name, limits);
+    text("the stream name", name, limits);
   }
 
   private static void event(ProposedEvent event, EventLimits limits) {
-    Checks.argument(!event.type().isEmpty(), "an event has a type");
-    text("the type of an event", event.type(), limits);
+    Checks.argument(!event.type().isEmpty(), "the event type must not be empty");
+    text("the event type", event.type(), limits);
     Checks.argument(
         event.tags().size() <= limits.tags(),
-        event.tags().size() + " tags of one event: tags allows " + limits.tags());
+        "the event has "
+            + event.tags().size()
+            + " tags, but the limit on tags is "
+            + limits.tags());
     for (String tag : event.tags()) {
-      Checks.argument(!tag.isEmpty(), "a tag is not empty");
+      Checks.argument(!tag.isEmpty(), "a tag must not be empty");
       text("a tag", tag, limits);
     }
     long bytes = (long) event.data().length + event.metadata().length;
     Checks.argument(
         bytes <= limits.eventBytes(),
-        "an event of " + bytes + " bytes: eventBytes allows " + limits.eventBytes());
+        "the event has " + bytes + " bytes, but eventBytes allows " + limits.eventBytes());
   }
 
   private static void text(String what, String text, EventLimits limits) {
     int bytes = text.length() * 3L <= limits.streamNameBytes() ? 0 : text.getBytes(UTF_8).length;
     Checks.argument(
         bytes <= limits.streamNameBytes(),
-        what + " of " + bytes + " bytes: streamNameBytes allows " + limits.streamNameBytes());
+        what + " has " + bytes + " bytes, but streamNameBytes allows " + limits.streamNameBytes());
   }
 }

@@ -185,13 +185,14 @@ public final class CommandCodec {
         || version > CommandVersion.LATEST
         || (kind != APPEND && kind != TOMBSTONE)) {
       throw new DecodeException(
-          "it has version "
+          "the command has version "
               + version
               + " and kind "
               + kind
-              + ", and this release reads versions up to "
+              + ", but this release reads versions up to "
               + CommandVersion.LATEST
-              + ": a newer release wrote it; start this node with that release, its files are whole");
+              + ". A newer release wrote it; start this node with that release. The files are not"
+              + " corrupt");
     }
     return kind;
   }
@@ -245,7 +246,7 @@ public final class CommandCodec {
   static ExpectedRevision expected(Decoder in) throws DecodeException {
     long kind = in.varint();
     if (kind < ANY || kind > TOMBSTONED) {
-      throw new DecodeException("an expectation of kind " + kind, 0);
+      throw new DecodeException("unknown kind of expected revision: " + kind, 0);
     }
     return switch ((int) kind) {
       case ANY -> ExpectedRevision.ANY;
@@ -259,7 +260,7 @@ public final class CommandCodec {
 
   private static ExpectedRevision exactly(long revision) throws DecodeException {
     if (revision < 0) {
-      throw new DecodeException("an expected revision of " + revision, 0);
+      throw new DecodeException("invalid expected revision: " + revision, 0);
     }
     return ExpectedRevision.exactly(revision);
   }

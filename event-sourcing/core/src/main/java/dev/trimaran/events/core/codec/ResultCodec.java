@@ -55,7 +55,7 @@ public final class ResultCodec {
           case WRITTEN -> written(in);
           case REFUSED -> refused(in);
           case CONDITION_FAILED -> new CommandResult.ConditionFailed(in.varint());
-          default -> throw new DecodeException("a result of kind " + kind, 0);
+          default -> throw new DecodeException("unknown kind of result: " + kind, 0);
         };
     in.end();
     return result;
@@ -81,7 +81,7 @@ public final class ResultCodec {
       ExpectedRevision expected = CommandCodec.expected(in);
       int kind = in.u8();
       if (kind >= KINDS.length) {
-        throw new DecodeException("a stream of kind " + kind, 0);
+        throw new DecodeException("unknown kind of stream state: " + kind, 0);
       }
       var actual = new StreamState(KINDS[kind], in.i64());
       violations.add(new CommandResult.Violation(index, stream, expected, actual));

@@ -136,7 +136,7 @@ final class PositionList {
     for (long i = 0; i < count; i++) {
       long difference = differences.varint();
       if (difference <= 0) {
-        throw new DecodeException("positions do not ascend", 0);
+        throw new DecodeException("positions are not in ascending order", 0);
       }
       list.add(list.last + difference);
     }

@@ -116,10 +116,10 @@ public final class Group {
   }
 
   private void check() {
-    Checks.that(bytes >= 0, "held messages have a size", bytes, 0);
+    Checks.that(bytes >= 0, "the size of the held messages must not be negative", bytes, 0);
     Checks.that(
         retrying >= 0 && retrying <= retries.size(),
-        "messages that wait for a retry are in its queue",
+        "messages waiting for a retry must be in the retry queue",
         retrying,
         retries.size());
     progress.check();
@@ -129,7 +129,7 @@ public final class Group {
   // ---- consumers
 
   private void connect(GroupInput.Connect connect) {
-    Checks.that(consumers.get(connect.consumer()) == null, "consumers have different numbers");
+    Checks.that(consumers.get(connect.consumer()) == null, "consumer numbers must be unique");
     int most = settings.maxSubscriberCount();
     if (most > 0 && consumers.size() >= most) {
       effects.add(new GroupEffect.Refuse(connect.consumer()));
@@ -275,12 +275,12 @@ public final class Group {
   // ---- reading
 
   private void page(GroupInput.Page page) {
-    Checks.that(page.next() >= progress.next(), "a group reads forwards", page.next(), 0);
+    Checks.that(page.next() >= progress.next(), "a group must read forwards", page.next(), 0);
     reading = false;
     live = page.end();
     long from = progress.next();
     for (GroupEvent event : page.events()) {
-      Checks.that(event.place() >= from, "events come in order", event.place(), from);
+      Checks.that(event.place() >= from, "events must arrive in order", event.place(), from);
       from = event.place() + 1;
       Message message = new Message(event, progress.retriesAt(event.place()), now);
       progress.hold(message);

@@ -97,8 +97,9 @@ final class GroupProgress {
   }
 
   void check() {
-    Checks.that(written <= place(), "a checkpoint is below the held messages", written, place());
-    Checks.that(place() < next, "a held message was read", place(), next);
+    Checks.that(
+        written <= place(), "the checkpoint must be below the held messages", written, place());
+    Checks.that(place() < next, "held messages must be below the read position", place(), next);
   }
 
   /** Asks for a checkpoint when one is due. */

@@ -36,23 +36,25 @@ public record GroupSettings(
   public static final int LARGEST_BUFFER = 100_000;
 
   public GroupSettings {
-    Checks.argument(start >= 0, "a group starts from 0 or more");
-    Checks.argument(messageTimeoutMs >= 0, "the message timeout is 0 or more milliseconds");
-    Checks.argument(maxRetryCount >= 0, "the largest number of retries is 0 or more");
+    Checks.argument(start >= 0, "the start of a group must not be negative");
+    Checks.argument(messageTimeoutMs >= 0, "the message timeout must not be negative");
+    Checks.argument(maxRetryCount >= 0, "the maximum retry count must not be negative");
     buffer(liveBufferSize, "live buffer");
     buffer(historyBufferSize, "history buffer");
     buffer(readBatchSize, "read batch");
     Checks.argument(
-        readBatchSize < historyBufferSize, "the read batch is smaller than the history buffer");
-    Checks.argument(checkpointAfterMs >= 0, "checkpoints come after 0 or more milliseconds");
-    Checks.argument(minCheckpointCount >= 0, "the smallest checkpoint count is 0 or more");
-    Checks.argument(maxCheckpointCount > 0, "the largest checkpoint count is 1 or more");
-    Checks.argument(maxSubscriberCount >= 0, "the largest number of subscribers is 0 or more");
+        readBatchSize < historyBufferSize,
+        "the read batch size must be smaller than the history buffer size");
+    Checks.argument(checkpointAfterMs >= 0, "the checkpoint interval must not be negative");
+    Checks.argument(minCheckpointCount >= 0, "the minimum checkpoint count must not be negative");
+    Checks.argument(maxCheckpointCount > 0, "the maximum checkpoint count must be at least 1");
+    Checks.argument(maxSubscriberCount >= 0, "the maximum subscriber count must not be negative");
   }
 
   private static void buffer(int size, String name) {
     Checks.argument(
-        size > 0 && size <= LARGEST_BUFFER, "the " + name + " size is 1 to " + LARGEST_BUFFER);
+        size > 0 && size <= LARGEST_BUFFER,
+        "the " + name + " size must be between 1 and " + LARGEST_BUFFER);
   }
 
   /** The same settings with another start. */
