@@ -1,24 +1,24 @@
 /**
- * The event store, pure: no IO, no threads, no clock.
+ * The pure core of the event store. It performs no I/O, starts no threads and reads no clock.
  *
- * <p>The log of a Raft group is the event log: it is kept for good, and each entry is a command.
- * Every node decides on a command when it applies the entry, in the order of the log, so all nodes
- * decide the same.
+ * <p>The log of a Raft group serves as the event log. It is kept permanently, and its entries
+ * contain commands. Every node evaluates each command when it applies the entry. Because all nodes
+ * apply entries in log order, they all reach the same result.
  *
  * <pre>
- *   command ---> state ---> refused: nothing is recorded
+ *   command ---> state ---> rejected: nothing is recorded
  *                  |
  *                  +------> events with the next positions of $all
  *                             |         and the next revisions of their streams
  *                             v
- *                           index ---> queries, subscriptions, groups of consumers
+ *                           index ---> queries, subscriptions, consumer groups
  * </pre>
  *
- * <p>What an event carries stays in the log. Memory holds only what decisions need: the heads of
- * streams, the ids of recent events, and the positions of events with tags.
+ * Event payloads stay in the log. Memory holds only the data needed to evaluate commands: the head
+ * of each stream, the ids of recent events, and the positions of tagged events.
  *
- * <p>Imports go one way: {@code model <- codec <- stream, filter, index, subscription, group <-
- * state}. More in {@code docs/internals/events.md}.
+ * <p>Package dependencies point in one direction: {@code model <- codec <- stream, filter, index,
+ * subscription, group <- state}. See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.core;

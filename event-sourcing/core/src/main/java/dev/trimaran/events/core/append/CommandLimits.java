@@ -14,17 +14,18 @@ import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 
 /**
- * Checks a command before it goes into the log. A command that is in the log is applied without
- * these checks, so the limits may be changed at any time.
+ * Validates a command before it is written to the log. These checks are not repeated when a logged
+ * command is applied, so the limits can be changed at any time.
  */
 public final class CommandLimits {
 
   private CommandLimits() {}
 
   /**
-   * Checks everything but the size of the whole command.
+   * Checks every limit except the total size of the command.
    *
-   * @throws IllegalArgumentException naming the limit and the value that exceeds it
+   * @throws IllegalArgumentException if a limit is exceeded; the message names the limit and the
+   *     offending value
    */
   public static void check(EventCommand command, EventLimits limits) {
     switch (command) {
@@ -63,9 +64,10 @@ public final class CommandLimits {
   }
 
   /**
-   * Checks a query: each of its terms costs the node that answers it.
+   * Checks the size of a query, because each term adds work for the node that evaluates it.
    *
-   * @throws IllegalArgumentException naming the limit and the value that exceeds it
+   * @throws IllegalArgumentException if the limit is exceeded; the message names the limit and the
+   *     offending value
    */
   public static void query(EventQuery query) {
     Checks.argument(
@@ -76,7 +78,7 @@ public final class CommandLimits {
             + EventQuery.MAX_TERMS);
   }
 
-  /** Rejects limits that no reader would obey. */
+  /** Rejects metadata limits on streams that are read by position, where they have no effect. */
   private static void metadata(String described, ProposedEvent event) {
     IndexedName name = IndexedName.parse(described);
     if (described.equals(StreamNames.ALL) || name != null && !name.hasRevisions()) {

@@ -13,41 +13,42 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The ids of the latest events with their revisions and positions, so that an append that is sent
- * again is recognized. An event takes about 60 bytes; {@code capacity} events are kept. An id
- * counts within its stream; when a stream has an id twice, the earlier event is found.
+ * Remembers the id, revision and position of the most recent events in order to detect retried
+ * appends. The table holds {@code capacity} events at about 60 bytes each. Ids are scoped to their
+ * stream. If a stream contains the same id twice, a lookup returns the earlier event.
  */
 public final class Deduplication {
 
-  /** Whether the events of a write were recorded before. */
+  /** The result of a lookup: whether the events of a write have already been recorded. */
   public sealed interface Finding {
 
-    /** None of them is among the latest events. */
+    /** None of the events is among the remembered events. */
     record New() implements Finding {}
 
     /**
-     * All were recorded, one directly after the other.
+     * All of the events were recorded, consecutively and in the same order.
      *
-     * @param first revision of the first
-     * @param position of the last
+     * @param first the revision of the first event
+     * @param position the position of the last event
      */
     record Repeated(long first, long position) implements Finding {}
 
-    /** Some were recorded but not all, or in another order. */
+    /** Only some of the events were recorded, or they were recorded in a different order. */
     record Overlapping() implements Finding {}
   }
 
-  /** Not an event's number: events are numbered from 0 in the order of {@link #add}. */
+  /** Marks the absence of an event. Events are numbered from 0 in the order of {@link #add}. */
   private static final long NONE = -1;
 
-  /** Not a revision: any one matches. */
+  /** Wildcard that matches any revision. */
   private static final long ANYWHERE = -1;
 
-  // An event's row. What a search reads comes first, so that it lies in one cache line mostly.
+  // Columns of an event's row. The columns that a search reads come first, so that they usually
+  // share a cache line.
   private static final int MOST = 0;
   private static final int LEAST = 1;
   private static final int STREAM = 2;
-  private static final int BEFORE = 3; // number of the event before it in its bucket
+  private static final int BEFORE = 3; // number of the previous event in the same bucket
   private static final int REVISION = 4;
   private static final int POSITION = 5;
   private static final int ROW = 6;
@@ -58,11 +59,16 @@ public final class Deduplication {
   /** For each bucket, the number of its latest event, or {@link #NONE}. */
   private final long[] buckets;
 
-  /** Events that were ever added. Numbers from {@code count - capacity} on are still kept. */
+  /**
+   * The total number of events added. Events numbered {@code count - capacity} or higher are still
+   * in the table.
+   */
   private long count;
 
   /**
-   * @param capacity how many of the latest events are kept
+   * Creates an empty table.
+   *
+   * @param capacity the number of recent events to remember
    */
   public Deduplication(int capacity) {
     this.capacity = capacity;
@@ -92,10 +98,10 @@ public final class Deduplication {
   }
 
   /**
-   * Looks for the events of a write at the only place of the stream where they can have been
-   * recorded.
+   * Looks for the events of a write at a known revision, the only place in the stream where they
+   * can have been recorded.
    *
-   * @param first revision of the first
+   * @param first the revision that the first event would have
    */
   public Finding find(StreamKey key, List<ProposedEvent> events, long first) {
     long revision = first;
@@ -111,8 +117,8 @@ public final class Deduplication {
   }
 
   /**
-   * The number of the event that directly follows {@code before} in its stream and has this id, or
-   * {@link #NONE}.
+   * Returns the number of the event that has this id and directly follows {@code before} in its
+   * stream, or {@link #NONE}.
    */
   private long follower(long before, long found, StreamKey key, EventId id) {
     if (before == NONE) {
@@ -121,8 +127,8 @@ public final class Deduplication {
     if (found != NONE && get(found, REVISION) == get(before, REVISION) + 1) {
       return found;
     }
-    // When a batch has an id twice, the search finds only the first of the two; the other is the
-    // next event.
+    // If a batch contains an id twice, the search finds only the first occurrence, so also check
+    // the next event in the table.
     long next = before + 1;
     boolean follows =
         next < count
@@ -136,7 +142,7 @@ public final class Deduplication {
     return number(key, id, ANYWHERE);
   }
 
-  /** The number of the earliest event with this id and revision, or {@link #NONE}. */
+  /** Returns the number of the earliest event with this id and revision, or {@link #NONE}. */
   private long number(StreamKey key, EventId id, long revision) {
     long found = NONE;
     long oldest = oldest();
@@ -170,8 +176,8 @@ public final class Deduplication {
   }
 
   private int bucket(long low, EventId id) {
-    // Writers choose the ids. The secret half of the name's hash goes into both parts, so that
-    // nobody can choose ids that all fall into one bucket.
+    // Clients choose the ids. Mixing the secret-keyed hash of the stream name into both halves
+    // prevents a client from choosing ids that all fall into one bucket.
     long mixed = SeededRandomness.mix(id.most() + low) + SeededRandomness.mix(id.least() ^ low);
     return (int) (mixed >>> 33) & buckets.length - 1;
   }
@@ -189,7 +195,10 @@ public final class Deduplication {
     buckets[bucket] = count++;
   }
 
-  /** The kept events as of now, oldest first. They are encoded when the supplier is called. */
+  /**
+   * Captures the remembered events, oldest first. Encoding is deferred until the supplier is
+   * called.
+   */
   public Supplier<ByteBuffer> checkpoint() {
     long oldest = oldest();
     int size = (int) (count - oldest);
@@ -206,14 +215,15 @@ public final class Deduplication {
     };
   }
 
-  /** Loads a checkpoint in place of the present content. */
+  /** Replaces the contents of the table with a checkpoint. */
   public void restore(ByteBuffer encoded) throws DecodeException {
     Arrays.fill(buckets, NONE);
     count = 0;
     var in = new Decoder(encoded);
     for (int left = in.count(26); left > 0; left--) {
       var id = new EventId(in.i64(), in.i64());
-      // Only the low half of the key is kept; it distinguishes two streams that have one id.
+      // Only the low half of the stream key is stored. It is enough to distinguish two streams that
+      // contain the same id.
       add(new StreamKey(0, in.i64()), id, in.varint(), in.varint());
     }
     in.end();

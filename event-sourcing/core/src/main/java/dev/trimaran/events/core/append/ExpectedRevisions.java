@@ -3,17 +3,23 @@ package dev.trimaran.events.core.append;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamState;
 
-/** Compares a stream's state with the one that a writer expects. */
+/** Compares the actual state of a stream with the state that a writer expects. */
 public final class ExpectedRevisions {
 
   private ExpectedRevisions() {}
 
-  /** For a write with events. A tombstoned stream takes no events, whatever the writer expects. */
+  /**
+   * Returns whether the expectation of a write with events is met. A tombstoned stream rejects
+   * events regardless of the expectation.
+   */
   public static boolean met(ExpectedRevision expected, StreamState actual) {
     return actual.kind() != StreamState.Kind.TOMBSTONED && guarded(expected, actual);
   }
 
-  /** For a guard, which writes nothing. It may expect a tombstoned stream. */
+  /**
+   * Returns whether the expectation of a guard (a write without events) is met. A guard may expect
+   * a tombstoned stream.
+   */
   public static boolean guarded(ExpectedRevision expected, StreamState actual) {
     StreamState.Kind kind = actual.kind();
     boolean ended = kind == StreamState.Kind.TOMBSTONED;

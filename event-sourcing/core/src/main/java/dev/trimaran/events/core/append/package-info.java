@@ -1,6 +1,6 @@
 /**
- * Checks whether a command may take effect: limits, expected revisions, and appends that are sent
- * again.
+ * Checks that decide whether a command may take effect: size limits, expected revisions, and
+ * detection of retried appends.
  */
 @NullMarked
 package dev.trimaran.events.core.append;

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes commands for the log. Numbers are varints; strings and bytes have their length before
- * them.
+ * Encodes and decodes the commands in the log. Numbers are varints; strings and byte arrays are
+ * prefixed with their length.
  *
  * <pre>
  * version u8 ({@link CommandVersion}) | kind u8 | created 8 | ...
@@ -55,16 +55,17 @@ public final class CommandCodec {
   /**
    * Encodes a command in a given version.
    *
-   * @param version of {@link CommandVersion}
+   * @param version a {@link CommandVersion} constant
    */
   public static byte[] encode(EventCommand command, int version) {
     return encode(command, version, _ -> false);
   }
 
   /**
-   * Encodes a command without the data and metadata of some events: see {@link ScavengedCommand}.
+   * Encodes a command, omitting the data and metadata of selected events. See {@link
+   * ScavengedCommand}.
    *
-   * @param scavenged which events lose data and metadata, by their number in the command
+   * @param scavenged selects those events by their number within the command
    */
   public static byte[] encode(EventCommand command, int version, Predicate<Integer> scavenged) {
     var out = new Encoder(size(command));
@@ -83,7 +84,7 @@ public final class CommandCodec {
     return bytes;
   }
 
-  /** About how many bytes a command takes. */
+  /** Estimates the encoded size of a command in bytes. */
   private static int size(EventCommand command) {
     long size = 64;
     if (command instanceof EventCommand.Append append) {
@@ -123,8 +124,8 @@ public final class CommandCodec {
   }
 
   /**
-   * Removes an event's data and metadata. Of a metadata event the limits stay, since later commands
-   * depend on them.
+   * Removes an event's data and metadata. An event in a metadata stream keeps its limits, because
+   * the results of later commands depend on them.
    */
   private static ProposedEvent remains(String stream, ProposedEvent event) {
     byte[] data =
@@ -155,8 +156,8 @@ public final class CommandCodec {
   }
 
   /**
-   * Decodes what {@code EventState} needs to decide on a command: only events of metadata streams
-   * have data.
+   * Decodes only the parts that {@code EventState} needs to evaluate a command. Payloads are
+   * skipped, except in metadata streams.
    */
   public static EventCommand decodeToDecide(ByteBuffer command) throws DecodeException {
     return decode(command, StreamNames::isMetadata);
@@ -172,7 +173,7 @@ public final class CommandCodec {
     return decoded;
   }
 
-  /** The {@link CommandVersion} of an encoded command. */
+  /** Returns the {@link CommandVersion} of an encoded command. */
   public static int version(ByteBuffer command) {
     return command.get(command.position());
   }
@@ -265,7 +266,7 @@ public final class CommandCodec {
     return ExpectedRevision.exactly(revision);
   }
 
-  /** The event that a tombstone records. */
+  /** Returns the event that is recorded when a stream is tombstoned. */
   public static ProposedEvent tombstoneEvent(EventId id) {
     return new ProposedEvent(
         id, TOMBSTONE_TYPE, ContentType.JSON, new byte[] {'{', '}'}, new byte[0], List.of());

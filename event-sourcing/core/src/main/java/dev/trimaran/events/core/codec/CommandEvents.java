@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads single events of an encoded command. They are numbered from 0, in the order of its writes.
- * Only the events that are read are copied.
+ * Reads individual events from an encoded command, copying only the requested events. Events are
+ * numbered from 0 in the order of the command's writes.
  */
 public final class CommandEvents {
 
   private CommandEvents() {}
 
   /**
-   * Reads consecutive events of a command.
+   * Reads consecutive events from a command.
    *
-   * @param first number of the first one wanted
-   * @param count how many are wanted; the result is shorter when the command has no more
+   * @param first the number of the first event to read
+   * @param count the number of events to read; fewer are returned if the command ends first
    */
   public static List<StoredEvent> read(ByteBuffer command, int first, int count)
       throws DecodeException {

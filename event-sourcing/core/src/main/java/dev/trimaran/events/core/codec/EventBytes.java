@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One event within a command.
+ * The encoding of one event within a command.
  *
  * <pre>
  * flags u8 | id 16 | type | [tags] | data | metadata
@@ -21,7 +21,7 @@ final class EventBytes {
 
   static final byte[] NOTHING = {};
 
-  /** The fewest bytes that an event takes. */
+  /** The minimum encoded size of an event, in bytes. */
   static final int LEAST = 20;
 
   // ---- the flags
@@ -29,7 +29,7 @@ final class EventBytes {
   private static final int JSON = 1;
   private static final int TAGS = 2;
 
-  /** A scavenge removed the data and the metadata. */
+  /** Set if a scavenge removed the data and the metadata. */
   private static final int SCAVENGED = 0x80;
 
   private EventBytes() {}
@@ -48,9 +48,9 @@ final class EventBytes {
   }
 
   /**
-   * Reads an event.
+   * Decodes an event.
    *
-   * @param payload whether data and metadata are read; else they are skipped and stay empty
+   * @param payload whether to read the data and metadata; if false, they are returned empty
    */
   static StoredEvent decode(Decoder in, String stream, long created, boolean payload)
       throws DecodeException {

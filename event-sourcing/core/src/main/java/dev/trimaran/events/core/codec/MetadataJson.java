@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.events.core.model.StreamMetadata;
 
 /**
- * Reads the three numbers of a stream's metadata that the log obeys, from the first level of a JSON
- * object (RFC 8259). A malformed value counts as a missing one: the document was accepted when it
- * was written, and must not stop the log now.
+ * Extracts {@code $maxCount}, {@code $maxAge} and {@code $tb} from the top level of a stream's
+ * metadata, a JSON object (RFC 8259). A malformed value is treated as missing, because the document
+ * is already in the log and must not prevent the log from being applied.
  */
 public final class MetadataJson {
 
@@ -29,7 +29,7 @@ public final class MetadataJson {
     }
   }
 
-  /** A document with the limits of another one, and nothing else. */
+  /** Returns a document that contains only the limits of the given document. */
   static byte[] limits(byte[] json) {
     StreamMetadata limits = read(json);
     var out = new StringBuilder("{");
@@ -62,7 +62,7 @@ public final class MetadataJson {
         case "$maxAge" -> maxAge = Math.max(0, value);
         case "$tb" -> truncateBefore = Math.max(0, value);
         default -> {
-          // Rights, cache control, the user's own: not the log's concern.
+          // ACLs, cache control and user-defined keys do not affect the log.
         }
       }
       if (peek() == '}') {
@@ -72,7 +72,7 @@ public final class MetadataJson {
     }
   }
 
-  /** Skips a value; returns it when it is a whole number, else 0. */
+  /** Consumes a value, and returns it if it is an integer or 0 otherwise. */
   private long value(int depth) {
     if (depth > DEEPEST) {
       throw garbled();
@@ -172,7 +172,7 @@ public final class MetadataJson {
     at++;
   }
 
-  /** Skips blanks and returns the next character without consuming it. */
+  /** Skips whitespace and returns the next character without consuming it. */
   private char peek() {
     while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
       at++;

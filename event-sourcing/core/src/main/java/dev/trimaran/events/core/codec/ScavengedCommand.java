@@ -7,9 +7,10 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes scavenged events from a command: their data and metadata go, everything that a later
- * decision depends on stays (ids, types, tags, and the limits in a stream's metadata). So a node
- * that applies the scavenged command reaches the same state as one that applied the original.
+ * Rewrites a command to remove the data and metadata of scavenged events. Everything that later
+ * commands depend on is preserved: ids, types, tags, and the limits in stream metadata. A node that
+ * applies the rewritten command therefore reaches the same state as a node that applied the
+ * original.
  */
 public final class ScavengedCommand {
 
@@ -18,10 +19,10 @@ public final class ScavengedCommand {
   public interface ScavengeRule {
 
     /**
-     * Whether an event is removed. Called in the order of the numbers.
+     * Returns whether to remove an event. Called in ascending order of event number.
      *
-     * @param number of the event in its command, from 0
-     * @param created milliseconds since 1970
+     * @param number the event's number within its command, starting at 0
+     * @param created the creation time, in milliseconds since 1970
      */
     boolean isGone(int number, String stream, long created);
   }
@@ -29,7 +30,8 @@ public final class ScavengedCommand {
   private ScavengedCommand() {}
 
   /**
-   * The command without the removed events' data; null when the scavenge removes nothing from it.
+   * Returns the command without the payloads of the removed events, or null if the scavenge removes
+   * nothing from it.
    */
   public static byte @Nullable [] of(ByteBuffer command, ScavengeRule question)
       throws DecodeException {

@@ -1,4 +1,4 @@
-/** Commands of the log and their results, as bytes. */
+/** The binary encoding of log commands and their results. */
 @NullMarked
 package dev.trimaran.events.core.codec;
 

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Ascending positions, stored as differences of one to three bytes each. Blocks of 128 let a search
- * read only one of them.
+ * A list of ascending positions, delta-encoded at one to three bytes each. The list is divided into
+ * blocks of 128 positions, so that a search decodes only one block.
  */
 final class PositionList {
 
@@ -19,7 +19,7 @@ final class PositionList {
   private int count;
   private long last = -1;
 
-  /** For each block, the position before its first one and the byte where it begins. */
+  /** Two values per block: the last position before the block, and the block's byte offset. */
   private long[] fences = new long[2];
 
   long last() {
@@ -57,7 +57,8 @@ final class PositionList {
     private long value = -1;
 
     /**
-     * The first position at {@code wanted} or after it, {@link Long#MAX_VALUE} when there is none.
+     * Returns the first position at or after {@code wanted}, or {@link Long#MAX_VALUE} if there is
+     * none.
      */
     long seek(long wanted) {
       if (value >= wanted || wanted > last) {
@@ -94,7 +95,7 @@ final class PositionList {
       }
     }
 
-    /** The last block that begins after a position before the wanted one. */
+    /** Returns the last block whose preceding position is less than {@code wanted}. */
     private int blockOf(long wanted) {
       int low = Math.max(0, block);
       int high = (count - 1) / BLOCK;
@@ -115,8 +116,8 @@ final class PositionList {
   }
 
   /**
-   * An immutable view of the list as it is now. Later additions go behind its bytes or into a new
-   * array.
+   * Returns an immutable view of the current contents. No copy is needed, because later additions
+   * are written after the captured bytes or to a new array.
    */
   FrozenPositions capture() {
     return new FrozenPositions(bytes, size, count);

@@ -18,14 +18,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Checks an append's condition in memory. It holds the positions of all events with tags, by tag
- * and by type, and of events without tags only the last position of each type. An event takes about
- * three bytes for each tag and three for its type; each different tag or type takes about 200
- * bytes, however long it is; an event without tags takes nothing.
+ * The in-memory index that evaluates append conditions. It holds the position of every tagged
+ * event, by tag and by type. For untagged events it holds only the last position of each type.
+ *
+ * <p>A tagged event uses about three bytes per tag and three bytes for its type. Each distinct tag
+ * or type uses about 200 bytes regardless of its length. Untagged events use no memory.
  */
 public final class TaggedEvents {
 
-  /** The most characters of a name that is kept as it is; of a longer one only the hash is kept. */
+  /** The maximum length of a name that is stored verbatim. Longer names are stored as a hash. */
   private static final int LONGEST_KEPT = 100;
 
   private final Map<String, PositionList> tags = new HashMap<>();
@@ -35,13 +36,15 @@ public final class TaggedEvents {
   private long last = -1;
 
   /**
-   * @param hash for names that are too long to be kept
+   * Creates an empty index.
+   *
+   * @param hash the hash function for names that are too long to store verbatim
    */
   public TaggedEvents(NameHash hash) {
     this.hash = hash;
   }
 
-  /** The name, or its hash when it is too long. */
+  /** Returns the name, or its hash if the name is too long. */
   private String key(String name) {
     if (name.length() <= LONGEST_KEPT) {
       return name;
@@ -73,8 +76,8 @@ public final class TaggedEvents {
   /**
    * Finds an event that violates a condition.
    *
-   * @return its position, or -1 when there is none. Of several it is the last one where that costs
-   *     no search
+   * @return the event's position, or -1 if there is none. If several events match, the last match
+   *     is returned when it is known without a search
    */
   public long violation(AppendCondition condition) {
     EventQuery query = condition.none();
@@ -125,8 +128,8 @@ public final class TaggedEvents {
   }
 
   /**
-   * The first position that is in every list of {@code all}, and in one of {@code any} unless that
-   * is empty.
+   * Returns the first position that is in every list of {@code all} and, unless {@code any} is
+   * empty, in at least one list of {@code any}.
    */
   private static long meet(
       List<PositionList.Cursor> all, List<PositionList.Cursor> any, long from) {
@@ -151,7 +154,7 @@ public final class TaggedEvents {
     return -1;
   }
 
-  /** The content as of now. It is encoded when the supplier is called. */
+  /** Captures the current contents. Encoding is deferred until the supplier is called. */
   public Supplier<ByteBuffer> checkpoint() {
     long lastNow = last;
     List<FrozenTag> tagsNow = capture(tags);
@@ -185,7 +188,7 @@ public final class TaggedEvents {
     }
   }
 
-  /** Loads a checkpoint in place of the present content. */
+  /** Replaces the contents of the index with a checkpoint. */
   public void restore(ByteBuffer encoded) throws DecodeException {
     var in = new Decoder(encoded);
     last = in.varint() - 1;

@@ -4,13 +4,13 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Chooses events by the name of their stream or by their type. */
+/** Selects events by stream name or by event type. */
 public sealed interface EventFilter {
 
-  /** Takes every event. */
+  /** The filter that matches every event. */
   EventFilter ALL = new All();
 
-  /** The text of an event that a filter compares. */
+  /** The event attribute that a filter examines. */
   enum Subject {
     STREAM,
     TYPE;
@@ -22,7 +22,7 @@ public sealed interface EventFilter {
 
   boolean takes(RecordedEvent event);
 
-  /** Every event. */
+  /** Matches every event. */
   record All() implements EventFilter {
     @Override
     public boolean takes(RecordedEvent event) {
@@ -30,7 +30,7 @@ public sealed interface EventFilter {
     }
   }
 
-  /** Events whose text begins with one of these prefixes. */
+  /** Matches events whose stream name or type starts with one of the prefixes. */
   record Prefix(Subject subject, List<String> prefixes) implements EventFilter {
     public Prefix {
       prefixes = List.copyOf(prefixes);
@@ -49,8 +49,8 @@ public sealed interface EventFilter {
   }
 
   /**
-   * Events whose text passes a test, such as a regular expression. The caller ensures that the test
-   * takes time proportional to the text.
+   * Matches events whose stream name or type satisfies a predicate, such as a regular expression.
+   * The caller must ensure that the predicate runs in time linear in the length of its input.
    */
   record Matching(Subject subject, Predicate<String> test) implements EventFilter {
     @Override

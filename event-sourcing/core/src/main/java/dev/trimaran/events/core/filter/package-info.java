@@ -1,4 +1,4 @@
-/** Filters that choose events of {@code $all}. */
+/** Filters that select events from {@code $all}. */
 @NullMarked
 package dev.trimaran.events.core.filter;
 

@@ -2,15 +2,18 @@ package dev.trimaran.events.core.group;
 
 import java.util.Optional;
 
-/** Which consumer gets a message. */
+/** The strategy that selects the consumer for each message. */
 public enum ConsumerStrategy {
-  /** The one that has been connected longest, until its buffer is full. */
+  /** Uses the longest-connected consumer until its buffer is full. */
   DISPATCH_TO_SINGLE("DispatchToSingle"),
-  /** The next in turn that has room. */
+  /** Rotates through the consumers that have buffer space. */
   ROUND_ROBIN("RoundRobin"),
-  /** The same for all events of a stream. */
+  /** Sends all events of a stream to the same consumer. */
   PINNED("Pinned"),
-  /** The same for all events with a {@code $correlationId}; by stream without one. */
+  /**
+   * Sends all events with the same {@code $correlationId} to the same consumer. Events without a
+   * correlation id are pinned by stream.
+   */
   PINNED_BY_CORRELATION("PinnedByCorrelation");
 
   private final String text;
@@ -19,7 +22,7 @@ public enum ConsumerStrategy {
     this.text = text;
   }
 
-  /** As clients write it. */
+  /** Returns the name that clients use for this strategy. */
   public String text() {
     return text;
   }

@@ -9,18 +9,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumers of a group, and which of them gets a message.
+ * Tracks the consumers of a group and selects the consumer for each message.
  *
- * <p>A pinned message goes to the consumer with the highest hash of (pin, consumer), so a consumer
- * that comes or goes moves only its own pins. While a pin has messages in flight it stays with
- * their consumer: two consumers never have messages of one pin at a time.
+ * <p>Pinned strategies use rendezvous hashing: a message goes to the consumer with the highest hash
+ * of (pin, consumer), so when a consumer joins or leaves, only its own pins move. A pin stays with
+ * its consumer while it has messages in flight, so two consumers never hold messages with the same
+ * pin at the same time.
  */
 final class Consumers {
 
   private final ConsumerStrategy strategy;
   private final Map<Long, Consumer> consumers = new LinkedHashMap<>();
 
-  /** In the order of their turns; the first is next. */
+  /** The consumers in rotation order; the first is next. */
   private final List<Consumer> turn = new ArrayList<>();
 
   private final Map<String, Pin> pins = new HashMap<>();
@@ -31,7 +32,7 @@ final class Consumers {
     this.strategy = strategy;
   }
 
-  /** The consumer that has a pin's messages, and how many are in flight. */
+  /** The consumer that holds a pin's messages, and the number of those messages in flight. */
   private static final class Pin {
     final Consumer consumer;
     int messages;
@@ -63,19 +64,19 @@ final class Consumers {
     room += consumer.buffer;
   }
 
-  /** Removes a consumer whose messages were released before. */
+  /** Removes a consumer. Its messages must already have been released. */
   void remove(Consumer consumer) {
     consumers.remove(consumer.number);
     turn.remove(consumer);
     room -= consumer.buffer;
   }
 
-  /** Whether a consumer has room for a message. */
+  /** Returns whether any consumer has buffer space for a message. */
   boolean anyRoom() {
     return room > 0;
   }
 
-  /** The consumer that gets a message now; null when the message has to wait. */
+  /** Returns the consumer that should receive a message, or null if the message must wait. */
   @Nullable Consumer choose(Message message) {
     return switch (strategy) {
       case DISPATCH_TO_SINGLE -> single();
@@ -84,7 +85,7 @@ final class Consumers {
     };
   }
 
-  /** Returns the first consumer until it is full; then the next one becomes the first. */
+  /** Returns the first consumer that has buffer space, rotating full consumers to the back. */
   private @Nullable Consumer single() {
     for (int i = 0; i < turn.size(); i++) {
       if (turn.getFirst().hasRoom()) {

@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A group of competing consumers. A message is delivered until it is settled: acknowledged, skipped
- * or parked. When it is unclear whether a consumer handled a message, the group delivers it
- * queueRetry. Times are milliseconds of a clock that never goes back.
+ * The state machine of a consumer group. A message is redelivered until it is settled:
+ * acknowledged, skipped or parked. If it is unclear whether a consumer handled a message, the group
+ * delivers it again. Times are in milliseconds on a monotonic clock.
  */
 public final class Group {
 
-  /** The group reads no further while it holds messages of this many bytes. */
+  /** The group stops reading while the messages it holds total at least this many bytes. */
   public static final long MOST_BYTES = 64L << 20;
 
-  /** So many outdated deadlines may wait in {@link #due} before they are removed. */
+  /** The number of obsolete deadlines tolerated in {@link #due} before they are purged. */
   private static final int STALE = 1_000;
 
   private final GroupSettings settings;
@@ -34,8 +34,8 @@ public final class Group {
   private final Deque<Message> retries = new ArrayDeque<>();
 
   /**
-   * Messages that are delivered, wait for a retry, or are being parked; by the id that a consumer
-   * acknowledges.
+   * Messages that are delivered, waiting for a retry, or being parked, keyed by the id that
+   * consumers acknowledge.
    */
   private final Map<EventId, Message> open = new HashMap<>();
 
@@ -50,19 +50,19 @@ public final class Group {
   /** The size of all held messages. */
   private long bytes;
 
-  /** Messages in {@link #retries} that still wait; the others were settled there. */
+  /** The number of unsettled messages in {@link #retries}. Settled ones are removed lazily. */
   private int retrying;
 
   private long now;
 
   private record DeliveryDeadline(Message message, int delivery, long at) {}
 
-  /** A group that continues from its checkpoint. */
+  /** Creates a group that resumes from its checkpoint. */
   public Group(GroupSettings settings, GroupStart from, long now) {
     this(settings, from, now, Set.of());
   }
 
-  /** With planted bugs, for tests. */
+  /** Creates a group with planted bugs, for tests. */
   Group(GroupSettings settings, GroupStart from, long now, Set<PlantedBug> bugs) {
     this.settings = settings;
     this.consumers = new Consumers(settings.strategy());
@@ -72,8 +72,8 @@ public final class Group {
   }
 
   /**
-   * Takes an input and returns what the caller has to do. Inputs and effects are the only way in
-   * and out.
+   * Processes one input and returns the effects that the caller must carry out. The group has no
+   * other side effects.
    */
   public List<GroupEffect> step(long time, GroupInput input) {
     now = Math.max(now, time);
@@ -102,12 +102,17 @@ public final class Group {
     return effects;
   }
 
-  /** Whether all messages that a {@link GroupInput.Forget} named are durably removed. */
+  /**
+   * Returns whether all messages covered by a {@link GroupInput.Forget} have been durably removed.
+   */
   public boolean forgot() {
     return parking.forgot();
   }
 
-  /** When the next {@link GroupInput.Tick} is due, because a delivery times out; -1: never. */
+  /**
+   * Returns the time of the next delivery timeout, when a {@link GroupInput.Tick} is due, or -1 if
+   * there is none.
+   */
   public long deadline() {
     while (!due.isEmpty() && stale(due.getFirst())) {
       due.removeFirst();
@@ -157,9 +162,9 @@ public final class Group {
     if (message == null
         || message.phase == Message.Phase.PARKING
         || !message.wasDeliveredTo(consumer)) {
-      return; // settled before, or never delivered
+      return; // already settled, or never delivered
     }
-    // A late acknowledgement counts too: it saves a second delivery.
+    // Accept a late acknowledgment too, because it avoids a redelivery.
     settle(message);
   }
 
@@ -169,7 +174,7 @@ public final class Group {
     for (EventId id : nack.ids()) {
       Message message = open.get(id);
       if (consumer == null || message == null || message.consumer != consumer) {
-        continue; // timed out, and is retried already
+        continue; // already timed out and queued for a retry
       }
       any = true;
       switch (nack.action()) {
@@ -260,7 +265,7 @@ public final class Group {
   private void settle(Message message) {
     consumers.release(message);
     if (message.phase == Message.Phase.RETRYING) {
-      retrying--; // stays in the queue until its turn
+      retrying--; // removed from the queue lazily, by dispatch()
     }
     message.phase = Message.Phase.SETTLED;
     open.remove(message.event.id());
@@ -329,7 +334,7 @@ public final class Group {
         continue;
       }
       if (message.phase == Message.Phase.FRESH && open.containsKey(message.event.id())) {
-        continue; // another event with this id is open, and an acknowledgement could mean either
+        continue; // another event with this id is unsettled, so an ack would be ambiguous
       }
       Consumer consumer = consumers.choose(message);
       if (consumer != null) {
@@ -361,8 +366,8 @@ public final class Group {
   // ---- statistics
 
   /**
-   * When the oldest held message was recorded, in milliseconds since 1970; -1 when the group holds
-   * none.
+   * Returns the creation time of the oldest held message in milliseconds since 1970, or -1 if the
+   * group holds no messages.
    */
   public long oldestCreated() {
     long none = Long.MAX_VALUE;
@@ -370,22 +375,22 @@ public final class Group {
     return oldest == none ? -1 : oldest;
   }
 
-  /** The messages that consumers have. */
+  /** Returns the number of messages that are delivered but not yet acknowledged. */
   public int inFlight() {
     return consumers.inFlight();
   }
 
-  /** The messages that are parked. */
+  /** Returns the number of parked messages. */
   public long parked() {
     return parking.count();
   }
 
-  /** The place of the last checkpoint; -1: none. */
+  /** Returns the place of the last checkpoint, or -1 if there is none. */
   public long checkpointed() {
     return progress.written();
   }
 
-  /** The group's statistics. Each call resets the consumers' counts of recent messages. */
+  /** Returns the group's statistics, and resets each consumer's count of recent messages. */
   public GroupStatistics measure(long time) {
     long oldest = Math.min(progress.oldestSince(time), parking.oldestSince(time));
     List<GroupStatistics.OfConsumer> figures = new ArrayList<>();

@@ -1,21 +1,21 @@
 package dev.trimaran.events.core.group;
 
-/** What the caller of {@link Group#step} has to do for the group. */
+/** An action that the caller of {@link Group#step} must carry out for the group. */
 public sealed interface GroupEffect {
 
-  /** Confirm to the consumer that it belongs to the group. */
+  /** Confirm the consumer's subscription. */
   record Accept(long consumer) implements GroupEffect {}
 
-  /** Refuse the consumer: the group has as many as it may have. */
+  /** Reject the consumer, because the group has reached its maximum number of consumers. */
   record Refuse(long consumer) implements GroupEffect {}
 
-  /** End the consumer's call: it no longer belongs to the group. */
+  /** Close the consumer's call, because the consumer was removed from the group. */
   record Drop(long consumer) implements GroupEffect {}
 
   /**
    * Send an event to a consumer.
    *
-   * @param retries how often it was delivered before
+   * @param retries the number of previous deliveries
    */
   record Deliver(long consumer, GroupEvent event, int retries) implements GroupEffect {}
 
@@ -24,18 +24,24 @@ public sealed interface GroupEffect {
    */
   record Park(GroupEvent event, String reason) implements GroupEffect {}
 
-  /** Write a checkpoint; {@link GroupInput.CheckpointDone} reports the outcome. One at a time. */
+  /**
+   * Write a checkpoint and report the outcome with {@link GroupInput.CheckpointDone}. At most one
+   * write is outstanding.
+   */
   record WriteCheckpoint(GroupCheckpoint checkpoint) implements GroupEffect {}
 
-  /** Read the next page, or wait at the end of the stream for new events. One at a time. */
+  /**
+   * Read the next page, or wait for new events at the end of the stream. At most one read is
+   * outstanding.
+   */
   record Read(long from, int most) implements GroupEffect {}
 
-  /** Read a page of parked messages. One at a time. */
+  /** Read a page of parked messages. At most one such read is outstanding. */
   record ReadParked(long from, int most) implements GroupEffect {}
 
   /**
-   * Remove parked messages below a place; {@link GroupInput.TruncateDone} reports the outcome. One
-   * at a time.
+   * Remove the parked messages below a place and report the outcome with {@link
+   * GroupInput.TruncateDone}. At most one truncation is outstanding.
    */
   record TruncateParked(long before) implements GroupEffect {}
 }

@@ -5,14 +5,16 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event as a group reads it.
+ * An event that a consumer group has read.
  *
- * @param id the id that consumers acknowledge: the link's when there is one, else the event's
- * @param place its revision in the stream that the group reads, its position when the group reads
- *     {@code $all}, or its revision in the stream of parked messages
- * @param replayed whether it was parked before
- * @param pin the key of pinned strategies: messages of one pin go to one consumer; else empty
- * @param event the event; null when a link points to an event that does not exist
+ * @param id the id that consumers acknowledge: the link's id if there is a link, otherwise the
+ *     event's id
+ * @param place the revision in the group's source stream, the position if the source is {@code
+ *     $all}, or the revision in the stream of parked messages
+ * @param replayed whether the event is being replayed from the parked messages
+ * @param pin the routing key for pinned strategies, which send all messages with the same key to
+ *     one consumer; empty for other strategies
+ * @param event the event, or null if a link points to an event that does not exist
  * @param link the link that pointed to the event, if links are resolved
  */
 public record GroupEvent(
@@ -23,18 +25,18 @@ public record GroupEvent(
     @Nullable RecordedEvent event,
     @Nullable RecordedEvent link) {
 
-  /** The same without the linked event, for a consumer that has no right to read it. */
+  /** Returns a copy without the linked event, for a consumer that is not allowed to read it. */
   public GroupEvent unresolved() {
     return new GroupEvent(id, place, replayed, pin, null, link);
   }
 
-  /** When it was recorded, in milliseconds since 1970. */
+  /** Returns the creation time, in milliseconds since 1970. */
   long created() {
     RecordedEvent known = event == null ? link : event;
     return known == null ? 0 : known.created();
   }
 
-  /** About how much memory it takes. */
+  /** Returns the approximate memory footprint in bytes. */
   public long bytes() {
     return 256 + bytes(event) + bytes(link);
   }

@@ -9,8 +9,8 @@ public sealed interface GroupInput {
   /**
    * A consumer connects.
    *
-   * @param consumer its number, which no other consumer of the group ever had
-   * @param buffer the most messages that it takes before it acknowledges one
+   * @param consumer a number that is unique for the lifetime of the group
+   * @param buffer the maximum number of unacknowledged messages that the consumer accepts
    */
   record Connect(long consumer, int buffer) implements GroupInput {}
 
@@ -25,10 +25,10 @@ public sealed interface GroupInput {
       implements GroupInput {}
 
   /**
-   * The page that {@link GroupEffect.Read} asked for.
+   * The result of a {@link GroupEffect.Read}.
    *
-   * @param events in order, without those that the filter removed
-   * @param next the place where the next read begins
+   * @param events the events that passed the filter, in order
+   * @param next the place where the next read starts
    * @param end whether the page reached the end of the stream
    */
   record Page(List<GroupEvent> events, long next, boolean end) implements GroupInput {}
@@ -36,24 +36,24 @@ public sealed interface GroupInput {
   /**
    * An operator replays the parked messages.
    *
-   * @param stop revision in the stream of parked messages, exclusive; {@link Long#MAX_VALUE}: all
-   *     that are there now
+   * @param stop the exclusive end revision in the stream of parked messages, or {@link
+   *     Long#MAX_VALUE} for all currently parked messages
    */
   record Replay(long stop) implements GroupInput {}
 
   /**
    * An operator removes the parked messages.
    *
-   * @param stop revision in the stream of parked messages, exclusive; {@link Long#MAX_VALUE}: all
-   *     that are there now
+   * @param stop the exclusive end revision in the stream of parked messages, or {@link
+   *     Long#MAX_VALUE} for all currently parked messages
    */
   record Forget(long stop) implements GroupInput {}
 
   /**
-   * The page that {@link GroupEffect.ReadParked} asked for.
+   * The result of a {@link GroupEffect.ReadParked}.
    *
-   * @param events in order, without those whose event was deleted
-   * @param next the place where the next read begins
+   * @param events the messages in order, omitting any whose event has been deleted
+   * @param next the place where the next read starts
    */
   record ParkedPage(List<GroupEvent> events, long next) implements GroupInput {}
 
@@ -70,7 +70,7 @@ public sealed interface GroupInput {
   /** The checkpoint is durable, or writing it failed. */
   record CheckpointDone(boolean written) implements GroupInput {}
 
-  /** The replayed messages were removed from the parked ones, or removing them failed. */
+  /** Truncation of the stream of parked messages succeeded or failed. */
   record TruncateDone(boolean written) implements GroupInput {}
 
   /** Time has passed. */

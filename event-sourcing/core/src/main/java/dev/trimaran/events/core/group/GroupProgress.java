@@ -9,28 +9,31 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The held messages of the stream, and when a checkpoint is due. The checkpoint is always below the
- * lowest held message: {@code written <= place() < next}.
+ * Tracks the unsettled messages of the source stream and decides when to write a checkpoint. The
+ * checkpoint is always below the lowest held message: {@code written <= place() < next}.
  */
 final class GroupProgress {
 
-  /** A checkpoint is due after so many places, even when the filter takes no message from them. */
+  /**
+   * The number of scanned events after which a checkpoint is due, even if none of them passed the
+   * filter.
+   */
   private static final int SCANNED = 1_000;
 
-  /** A changed count of retries waits at most so long for a checkpoint. */
+  /** The maximum delay before a changed retry count is written to a checkpoint. */
   private static final long RETRIES_MS = 100;
 
   private final GroupSettings settings;
   private final boolean hasty;
   private final TreeMap<Long, Message> held = new TreeMap<>();
 
-  /** From the last checkpoint: the retries of messages that this group has not read again yet. */
+  /** Retry counts from the last checkpoint, for messages that have not been read again yet. */
   private final Map<Long, Integer> remembered;
 
   /** The place to read from. */
   private long next;
 
-  /** The place of the latest checkpoint, written or on its way. */
+  /** The place of the latest checkpoint, which may still be being written. */
   private long written;
 
   private long lastAt;
@@ -56,7 +59,7 @@ final class GroupProgress {
     remembered.keySet().removeIf(at -> at < place);
   }
 
-  /** How often the message at a place was retried, from the last checkpoint. */
+  /** Returns the retry count that the last checkpoint recorded for the message at a place. */
   int retriesAt(long place) {
     return remembered.getOrDefault(place, 0);
   }
@@ -82,12 +85,12 @@ final class GroupProgress {
     return written;
   }
 
-  /** The place up to which all messages are settled. */
+  /** Returns the place up to which all messages are settled. */
   long place() {
     return (held.isEmpty() || hasty ? next : held.firstKey()) - 1;
   }
 
-  /** When the first held message was recorded. */
+  /** Returns the creation time of the first held message. */
   long oldestCreated(long otherwise) {
     return held.isEmpty() ? otherwise : held.firstEntry().getValue().event.created();
   }
@@ -102,7 +105,7 @@ final class GroupProgress {
     Checks.that(place() < next, "held messages must be below the read position", place(), next);
   }
 
-  /** Asks for a checkpoint when one is due. */
+  /** Requests a checkpoint if one is due. */
   void checkpoint(long now, List<GroupEffect> effects) {
     if (writing) {
       return;
@@ -138,7 +141,7 @@ final class GroupProgress {
   void checkpointDone(boolean done) {
     writing = false;
     if (!done) {
-      retriesChanged = true; // the next checkpoint has the same counts and more
+      retriesChanged = true; // the next checkpoint will include these retry counts
     }
   }
 }

@@ -3,19 +3,23 @@ package dev.trimaran.events.core.group;
 import dev.trimaran.base.Checks;
 
 /**
- * The settings of a group.
+ * The settings of a consumer group.
  *
- * @param resolveLinks whether links are followed
- * @param start where the group begins to read: a stream's revision, or a position of {@code $all}
- * @param extraStatistics whether statistics have the age of the oldest unacknowledged message
- * @param messageTimeoutMs after which an unacknowledged message is retried; 0: never
- * @param maxRetryCount retries before a message is parked
- * @param liveBufferSize messages waiting for a consumer, once the group has reached the end
- * @param readBatchSize messages that are read at a time
- * @param historyBufferSize messages waiting for a consumer, before that
- * @param checkpointAfterMs between two checkpoints of at least {@code minCheckpointCount} messages
- * @param maxCheckpointCount messages after which a checkpoint is due immediately
- * @param maxSubscriberCount consumers at a time; 0: any number
+ * @param resolveLinks whether links are resolved to their target events
+ * @param start where the group starts reading: a stream revision, or a position in {@code $all}
+ * @param extraStatistics whether statistics include the age of the oldest unacknowledged message
+ * @param messageTimeoutMs the time after which an unacknowledged message is retried, or 0 for no
+ *     timeout
+ * @param maxRetryCount the number of retries before a message is parked
+ * @param liveBufferSize the maximum number of messages waiting for a consumer after the group has
+ *     caught up
+ * @param readBatchSize the number of messages per read
+ * @param historyBufferSize the maximum number of messages waiting for a consumer while the group is
+ *     catching up
+ * @param checkpointAfterMs the time after which a checkpoint is written, provided that at least
+ *     {@code minCheckpointCount} messages have been settled
+ * @param maxCheckpointCount the number of settled messages that triggers a checkpoint immediately
+ * @param maxSubscriberCount the maximum number of connected consumers, or 0 for no limit
  */
 public record GroupSettings(
     boolean resolveLinks,
@@ -32,7 +36,7 @@ public record GroupSettings(
     int maxSubscriberCount,
     ConsumerStrategy strategy) {
 
-  /** The largest size of each buffer. */
+  /** The maximum size of each buffer, in messages. */
   public static final int LARGEST_BUFFER = 100_000;
 
   public GroupSettings {
@@ -57,7 +61,7 @@ public record GroupSettings(
         "the " + name + " size must be between 1 and " + LARGEST_BUFFER);
   }
 
-  /** The same settings with another start. */
+  /** Returns a copy of these settings with a different start. */
   public GroupSettings withStart(long place) {
     return new GroupSettings(
         resolveLinks,
@@ -75,7 +79,7 @@ public record GroupSettings(
         strategy);
   }
 
-  /** KurrentDB's defaults, from the first event on. */
+  /** Returns KurrentDB's default settings, starting at the first event. */
   public static GroupSettings defaults() {
     return new GroupSettings(
         false,

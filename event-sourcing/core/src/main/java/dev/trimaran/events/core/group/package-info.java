@@ -1,18 +1,22 @@
 /**
- * Groups of competing consumers (KurrentDB's persistent subscriptions), pure.
+ * The pure core of consumer groups (KurrentDB's persistent subscriptions), in which competing
+ * consumers share the events of a stream.
  *
  * <pre>{@code
  * reader -> fresh ---+--> delivered --ack--> settled --> checkpoint
- *                    |        | nack, timeout, consumer gone
+ *                    |        | nack, timeout, disconnect
  *           retries <---------+
- *                             | too often, or asked for
+ *                             | retry limit reached, or nack with PARK
  *                             +--> parked --replay--> retries
  * }</pre>
  *
- * <p>The group holds a message from reading it until it is settled: acknowledged, skipped, or
- * durably parked. The checkpoint is the place below the lowest held message, so no message is lost
- * when the group continues on another node. Messages that were settled above the checkpoint are
- * then delivered again.
+ * A group holds each message from the time it is read until it is <em>settled</em>: acknowledged,
+ * skipped, or durably parked. A message's <em>place</em> is its revision in the source stream, or
+ * its position if the source is {@code $all}. The checkpoint is the place just below the lowest
+ * held message, so no message is lost when the group resumes on another node. Messages above the
+ * checkpoint that were already settled are then delivered again.
+ *
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.core.group;
