@@ -108,9 +108,9 @@ final class Parking {
   }
 
   void check() {
-    Checks.that(first <= next, "removed messages were replayed or forgotten", first, next);
-    Checks.that(next <= stop, "a replay has a limit", next, stop);
-    Checks.that(stop <= end, "only parked messages are replayed", stop, end);
+    Checks.that(first <= next, "only replayed or discarded messages may be removed", first, next);
+    Checks.that(next <= stop, "a replay must not pass its end", next, stop);
+    Checks.that(stop <= end, "only parked messages may be replayed", stop, end);
   }
 
   /** Asks for the next messages to replay, and for the removal of settled ones. */

@@ -63,7 +63,7 @@ final class BloomFilter {
   static BloomFilter decode(Decoder in) throws DecodeException {
     int length = in.count(Long.BYTES);
     if (length == 0 || length % BLOCK_WORDS != 0) {
-      throw new DecodeException("a filter of " + length + " words", 0);
+      throw new DecodeException("invalid Bloom filter length: " + length + " words", 0);
     }
     long[] words = new long[length];
     for (int i = 0; i < length; i++) {

@@ -27,7 +27,8 @@ public final class Candidates {
    * @param high last revision, inclusive
    */
   public Candidates(long low, long high) {
-    Checks.argument(low >= 0 && high >= low && high - low < Integer.MAX_VALUE, "a range");
+    Checks.argument(
+        low >= 0 && high >= low && high - low < Integer.MAX_VALUE, "invalid revision range");
     this.low = low;
     this.high = high;
     this.positions = new long[(int) (high - low + 1)];

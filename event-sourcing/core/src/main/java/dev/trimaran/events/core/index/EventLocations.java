@@ -49,7 +49,7 @@ public final class EventLocations {
   }
 
   private int offset(long position) {
-    Checks.argument(position >= first && position < end(), "the position is in the range");
+    Checks.argument(position >= first && position < end(), "the position is out of range");
     return (int) (position - first);
   }
 }

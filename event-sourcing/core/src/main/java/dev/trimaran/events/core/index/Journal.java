@@ -64,12 +64,13 @@ public final class Journal {
     Decoder in = new Decoder(journal);
     int version = in.u8();
     if (version != VERSION) {
-      throw new DecodeException("version " + version + " of an index journal is unknown", 0);
+      throw new DecodeException("unknown index journal version " + version, 0);
     }
     long first = in.varint();
     int size = in.count(13);
     if (first < 0 || size > capacity) {
-      throw new DecodeException("a journal of " + size + " events from " + first, 0);
+      throw new DecodeException(
+          "invalid index journal: " + size + " events starting at position " + first, 0);
     }
     OpenSegment segment = new OpenSegment(first, capacity, secret);
     List<IndexTerm> known = new ArrayList<>();
@@ -97,13 +98,14 @@ public final class Journal {
     if (number == 0) {
       int kind = in.u8();
       if (kind >= IndexTerm.Kind.values().length) {
-        throw new DecodeException("a term of kind " + kind, 0);
+        throw new DecodeException("unknown kind of term: " + kind, 0);
       }
       known.add(new IndexTerm(IndexTerm.Kind.values()[kind], in.string()));
       return known.getLast();
     }
     if (number < 0 || number > known.size()) {
-      throw new DecodeException("term " + number + " of " + known.size(), 0);
+      throw new DecodeException(
+          "reference to term " + number + ", but the journal defines only " + known.size(), 0);
     }
     return known.get((int) number - 1);
   }

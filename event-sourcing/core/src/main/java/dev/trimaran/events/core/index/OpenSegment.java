@@ -32,8 +32,10 @@ public final class OpenSegment implements Segment<RuntimeException> {
    * @param secret a number that clients do not know. It changes only the layout in memory
    */
   public OpenSegment(long first, int capacity, long secret) {
-    Checks.argument(first >= 0, "a position is 0 or more");
-    Checks.argument(capacity > 0 && capacity <= MAX_EVENTS, "a segment has 1 to 65,536 events");
+    Checks.argument(first >= 0, "the first position must not be negative");
+    Checks.argument(
+        capacity > 0 && capacity <= MAX_EVENTS,
+        "the segment capacity must be between 1 and 65,536 events");
     this.first = first;
     this.capacity = capacity;
     this.streams = new StreamTable(secret);
@@ -49,7 +51,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
    * @param created when it was made, milliseconds since 1970
    */
   public void add(EventLocation location, long created, long streamHash, List<IndexTerm> terms) {
-    Checks.that(size < capacity, "a segment is sealed when it is full");
+    Checks.that(size < capacity, "events must not be added to a full segment");
     if (size == entries.length) {
       int grown = Math.min(capacity, size * 2);
       entries = Arrays.copyOf(entries, grown);
@@ -61,8 +63,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
           location.entry() == entries[size - 1]
               ? location.number() == numbers[size - 1] + 1
               : location.entry() > entries[size - 1] && location.number() == 0;
-      Checks.that(
-          next, "events are indexed in the order of the log", location.entry(), first + size);
+      Checks.that(next, "events must be indexed in log order", location.entry(), first + size);
     }
     entries[size] = location.entry();
     numbers[size] = location.number();
@@ -116,7 +117,8 @@ public final class OpenSegment implements Segment<RuntimeException> {
 
   @Override
   public EventLocations locations(long from, int max) {
-    Checks.argument(from >= first && from < end() && max > 0, "the position is in this segment");
+    Checks.argument(
+        from >= first && from < end() && max > 0, "the position must be in this segment");
     int start = (int) (from - first);
     int end = (int) Math.min(size, (long) start + max);
     return new EventLocations(

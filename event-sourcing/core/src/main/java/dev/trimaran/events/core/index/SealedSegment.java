@@ -84,7 +84,8 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
 
   @Override
   public EventLocations locations(long from, int max) throws X {
-    Checks.argument(from >= first() && from < end() && max > 0, "the position is in this segment");
+    Checks.argument(
+        from >= first() && from < end() && max > 0, "the position must be in this segment");
     int offset = (int) (from - first());
     int skip = offset % SegmentWriter.PLACES_EACH;
     int count = (int) Math.min(end() - from, SegmentWriter.PLACES_EACH - (long) skip);

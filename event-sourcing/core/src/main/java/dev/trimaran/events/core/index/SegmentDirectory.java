@@ -57,7 +57,7 @@ public final class SegmentDirectory {
         in.i64() == SegmentWriter.MAGIC
             && checksum == Hashes.checksum(bytes.slice(bytes.position(), 16));
     if (!sound) {
-      throw new DecodeException("the footer of an index file is not sound", 0);
+      throw new DecodeException("the footer of the index file is corrupt", 0);
     }
     in.end();
     return footer;
@@ -73,14 +73,15 @@ public final class SegmentDirectory {
     Decoder in = new Decoder(verified(bytes));
     int version = in.i32();
     if (version != SegmentWriter.VERSION) {
-      throw new DecodeException("version " + version + " of an index file is unknown", 0);
+      throw new DecodeException("unknown index file version " + version, 0);
     }
     Head head = new Head(in.i64(), in.varint(), in.i32(), in.varint(), in.i64());
     if (head.identity != identity) {
-      throw new DecodeException("the index file is of another log", 0);
+      throw new DecodeException("the index file belongs to another log", 0);
     }
     if (head.first < 0 || head.size <= 0 || head.size > Segment.MAX_EVENTS) {
-      throw new DecodeException("a segment of " + head.size + " events from " + head.first, 0);
+      throw new DecodeException(
+          "invalid segment: " + head.size + " events starting at position " + head.first, 0);
     }
     List<Fences> sections = new ArrayList<>();
     for (Section _ : Section.values()) {
@@ -99,11 +100,11 @@ public final class SegmentDirectory {
   public static ByteBuffer verified(ByteBuffer bytes) throws DecodeException {
     int length = bytes.remaining() - Long.BYTES;
     if (length < 0) {
-      throw new DecodeException("a block of " + bytes.remaining() + " bytes", 0);
+      throw new DecodeException("the block is too short: " + bytes.remaining() + " bytes", 0);
     }
     ByteBuffer content = bytes.slice(bytes.position(), length);
     if (bytes.getLong(bytes.position() + length) != Hashes.checksum(content)) {
-      throw new DecodeException("a checksum does not hold", 0);
+      throw new DecodeException("checksum mismatch", 0);
     }
     return content;
   }
@@ -241,7 +242,7 @@ public final class SegmentDirectory {
     private record Blocks(List<long[]> keys, List<Block> written) {
 
       Fences fences() {
-        Checks.that(keys.size() == written.size(), "each block has a fence");
+        Checks.that(keys.size() == written.size(), "each block must have a fence");
         return new Fences(
             written.toArray(Block[]::new),
             keys.stream().mapToLong(key -> key[0]).toArray(),

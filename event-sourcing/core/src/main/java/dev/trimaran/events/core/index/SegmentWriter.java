@@ -63,7 +63,7 @@ public final class SegmentWriter {
    * @param identity of the indexed log, so that a node refuses the file of another log
    */
   public static ByteBuffer write(OpenSegment segment, long identity) {
-    Checks.argument(segment.size() > 0, "an index file has events");
+    Checks.argument(segment.size() > 0, "cannot write an index file for an empty segment");
     SegmentWriter writer = new SegmentWriter(segment, identity);
     writer.file.i64(MAGIC).i32(VERSION);
     writer.streams();

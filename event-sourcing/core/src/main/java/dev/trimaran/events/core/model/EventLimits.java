@@ -25,12 +25,15 @@ public record EventLimits(
       new EventLimits(16 << 20, 32 << 20, 100_000, 64 << 10, 64, 100_000);
 
   public EventLimits {
-    Checks.argument(eventBytes > 0 && eventBytes <= appendBytes, "eventBytes is 1 to appendBytes");
-    Checks.argument(appendEvents > 0, "appendEvents is positive");
-    Checks.argument(streamNameBytes > 0, "streamNameBytes is positive");
-    Checks.argument(tags >= 0, "tags is 0 or more");
+    Checks.argument(
+        eventBytes > 0 && eventBytes <= appendBytes,
+        "eventBytes must be between 1 and appendBytes");
+    Checks.argument(appendEvents > 0, "appendEvents must be positive");
+    Checks.argument(streamNameBytes > 0, "streamNameBytes must be positive");
+    Checks.argument(tags >= 0, "tags must not be negative");
     Checks.argument(
         deduplicationEvents >= appendEvents,
-        "deduplicationEvents is at least appendEvents: a command can be repeated as a whole");
+        "deduplicationEvents must be at least appendEvents, so that a retry of a whole command can"
+            + " be detected");
   }
 }

@@ -43,7 +43,7 @@ public sealed interface ExpectedRevision {
    */
   record Exactly(long revision) implements ExpectedRevision {
     public Exactly {
-      Checks.argument(revision >= 0, "an expected revision is 0 or more");
+      Checks.argument(revision >= 0, "the expected revision must not be negative");
     }
   }
 }

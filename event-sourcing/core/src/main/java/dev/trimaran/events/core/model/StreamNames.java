@@ -55,19 +55,21 @@ public final class StreamNames {
    */
   public static String refusal(String name) {
     if (name.isEmpty()) {
-      return "a stream's name is not empty";
+      return "the stream name must not be empty";
     }
     if (!isSystem(name)) {
       return "";
     }
     String why = "";
     if (name.equals(ALL)) {
-      why = "it is the whole log; name a stream";
+      why = "it is a read-only view of the whole log; write to an individual stream";
     } else if (name.equals(METADATA) || name.startsWith(METADATA + METADATA)) {
-      why = "metadata has no metadata; name the stream that it is about";
+      why =
+          "a metadata stream has no metadata of its own; name the stream that the metadata"
+              + " describes";
     } else if (IndexedName.parse(name) != null) {
-      why = "the store makes it from the events of other streams; name one of those";
+      why = "it is a read-only view of other streams; write to one of those streams";
     }
-    return why.isEmpty() ? "" : "nobody can write to the stream \"" + name + "\": " + why;
+    return why.isEmpty() ? "" : "cannot write to the stream \"" + name + "\": " + why;
   }
 }
