@@ -3,17 +3,17 @@ package dev.trimaran.events.core.group;
 import java.util.List;
 
 /**
- * The statistics of a group at one moment.
+ * A snapshot of a consumer group's statistics.
  *
- * @param live whether it has reached the end
+ * @param live whether the group has caught up with the end of the stream
  * @param settled the place up to which all messages are settled
  * @param checkpoint the place of the last checkpoint
- * @param waiting messages that were read and never delivered
- * @param retrying messages that wait for another delivery
- * @param inFlight messages that consumers have
- * @param held messages that were read and are not settled
- * @param parked messages that are parked
- * @param oldestMs how long the oldest held message has been held; 0 when none is
+ * @param waiting the number of messages that have been read but never delivered
+ * @param retrying the number of messages waiting for redelivery
+ * @param inFlight the number of messages that are delivered but not acknowledged
+ * @param held the number of messages that have been read but not settled
+ * @param parked the number of parked messages
+ * @param oldestMs how long the oldest message has been held, or 0 if no message is held
  */
 public record GroupStatistics(
     boolean live,
@@ -31,12 +31,12 @@ public record GroupStatistics(
   }
 
   /**
-   * A consumer.
+   * The statistics of one consumer.
    *
-   * @param total messages that were delivered to it
-   * @param recent messages that were delivered to it since the last statistics
-   * @param perSecond deliveries a second on average since it connected
-   * @param room messages that fit into its buffer now
+   * @param total the number of messages delivered to the consumer
+   * @param recent the number of messages delivered since statistics were last collected
+   * @param perSecond the average number of deliveries per second since the consumer connected
+   * @param room the free space in the consumer's buffer, in messages
    */
   public record OfConsumer(
       long consumer, long total, long recent, int perSecond, int room, int inFlight) {}

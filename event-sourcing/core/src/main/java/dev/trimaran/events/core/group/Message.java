@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /** A message that the group holds, and its phase. */
 final class Message {
 
-  /** What happens to a message at the moment. */
+  /** The stages in the life cycle of a message. */
   enum Phase {
     /** Read, and not delivered yet. */
     FRESH,
-    /** A consumer has it. */
+    /** Delivered to a consumer and not yet acknowledged. */
     DELIVERED,
-    /** Waits for another delivery. */
+    /** Waiting for redelivery. */
     RETRYING,
     /** Being written to the parked messages. */
     PARKING,
@@ -22,13 +22,13 @@ final class Message {
 
   final GroupEvent event;
 
-  /** When the group read it. */
+  /** The time at which the group read the message. */
   final long since;
 
   int retries;
   Phase phase = Phase.FRESH;
 
-  /** How often this group delivered it since its start. */
+  /** The number of deliveries since the group was started. */
   int deliveries;
 
   @Nullable Consumer consumer;
@@ -51,7 +51,7 @@ final class Message {
     }
   }
 
-  /** Whether it was ever delivered to this consumer. */
+  /** Returns whether the message was ever delivered to the given consumer. */
   boolean wasDeliveredTo(long consumer) {
     return had.contains(consumer);
   }

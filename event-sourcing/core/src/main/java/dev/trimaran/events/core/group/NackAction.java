@@ -1,6 +1,6 @@
 package dev.trimaran.events.core.group;
 
-/** What the group does with a message that a consumer could not handle. */
+/** The action to take for a message that a consumer could not handle. */
 public enum NackAction {
   /** Park it; an operator can replay it. */
   PARK,

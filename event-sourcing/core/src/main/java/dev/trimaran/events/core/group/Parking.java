@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The parked messages, by their revision in the stream that holds them. A replayed message stays in
- * that stream until it is settled, so a restart loses none.
+ * Tracks a group's parked messages by their revision in the stream of parked messages. A replayed
+ * message stays in that stream until it is settled, so a restart cannot lose it.
  *
- * <p>{@code first <= next <= stop <= end}; {@code first} may also be -1, after a failure to remove
- * messages.
+ * <p>Invariant: {@code first <= next <= stop <= end}. After a failed truncation, {@code first} is
+ * -1.
  */
 final class Parking {
 
@@ -48,12 +48,12 @@ final class Parking {
     end = Math.max(end, place + 1);
   }
 
-  /** How many messages are parked, including those that are being replayed. */
+  /** Returns the number of parked messages, including messages that are being replayed. */
   long count() {
     return end - next + held.size();
   }
 
-  /** When the first held message was recorded. */
+  /** Returns the creation time of the first held message. */
   long oldestCreated(long otherwise) {
     return held.isEmpty() ? otherwise : held.firstEntry().getValue().event.created();
   }
@@ -70,19 +70,22 @@ final class Parking {
     stop = Math.max(stop, Math.min(upTo, end));
   }
 
-  /** Messages that consumers have at this moment are not delivered again. */
+  /**
+   * Discards the parked messages below {@code upTo}. Messages that are currently in flight are not
+   * delivered again.
+   */
   void forget(long upTo) {
     forgotten = Math.max(forgotten, Math.min(upTo, end));
     next = Math.max(next, forgotten);
     stop = Math.max(stop, next);
   }
 
-  /** Whether the forgotten messages are durably removed. */
+  /** Returns whether the discarded messages have been durably removed. */
   boolean forgot() {
     return !truncating && forgotten <= first;
   }
 
-  /** Whether the parked message at a place still has to be replayed. */
+  /** Returns whether the parked message at a place has yet to be replayed. */
   boolean wanted(long place) {
     return place >= next && place < stop;
   }
@@ -103,7 +106,7 @@ final class Parking {
   void truncateDone(boolean done) {
     truncating = false;
     if (!done) {
-      first = -1; // so that the next advance() asks again
+      first = -1; // makes the next advance() retry the truncation
     }
   }
 
@@ -113,7 +116,7 @@ final class Parking {
     Checks.that(stop <= end, "only parked messages may be replayed", stop, end);
   }
 
-  /** Asks for the next messages to replay, and for the removal of settled ones. */
+  /** Requests the next messages to replay, and the removal of settled messages. */
   void advance(List<GroupEffect> effects) {
     if (!reading && next < stop && held.size() + batch <= most) {
       reading = true;

@@ -5,8 +5,8 @@ import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 
 /**
- * A Bloom filter with 12 bits for each hash: about one absent hash in 200 is reported as present.
- * All bits of a hash are in one block of 512, so a lookup touches one cache line (Putze, Sanders,
+ * A blocked Bloom filter with 12 bits per hash and a false positive rate of about 1 in 200. All
+ * bits for a hash are in one 512-bit block, so a lookup touches one cache line (Putze, Sanders,
  * Singler 2007, section 3).
  */
 final class BloomFilter {

@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Positions where the events of a stream with revisions of a range may be. They are found by the
- * hash of the stream's name, so events of another stream may be among them.
+ * The candidate positions for a range of revisions of one stream. Candidates are found by the hash
+ * of the stream name, so after a hash collision they can include events of other streams.
  */
 public final class Candidates {
 
-  /** A second or later position that was found for a revision. */
+  /** An additional candidate for a revision that already has one. */
   private record Other(long revision, long position) {}
 
   private static final long NONE = -1;
@@ -23,8 +23,10 @@ public final class Candidates {
   private int missing;
 
   /**
-   * @param low first revision, inclusive
-   * @param high last revision, inclusive
+   * Creates an empty set of candidates for a range of revisions.
+   *
+   * @param low the first revision, inclusive
+   * @param high the last revision, inclusive
    */
   public Candidates(long low, long high) {
     Checks.argument(
@@ -44,12 +46,12 @@ public final class Candidates {
     return high;
   }
 
-  /** Whether each revision has a candidate. */
+  /** Returns whether every revision in the range has a candidate. */
   public boolean isComplete() {
     return missing == 0;
   }
 
-  /** The candidates of a revision, most often one; those of newer segments first. */
+  /** Returns the candidate positions for a revision, newest segment first. There is usually one. */
   public long[] of(long revision) {
     long position = positions[(int) (revision - low)];
     if (position == NONE) {

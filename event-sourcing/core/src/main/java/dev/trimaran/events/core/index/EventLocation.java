@@ -1,9 +1,9 @@
 package dev.trimaran.events.core.index;
 
 /**
- * Where an event is in the log, and its revision in the stream.
+ * The location of an event in the log, and its revision in its stream.
  *
- * @param entry index of the log's entry
- * @param number of the event among those of the entry, from 0
+ * @param entry the index of the log entry
+ * @param number the event's number within that entry, starting at 0
  */
 public record EventLocation(long entry, int number, long revision) {}

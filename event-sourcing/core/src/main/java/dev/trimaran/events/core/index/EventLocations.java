@@ -17,32 +17,32 @@ public final class EventLocations {
     this.revisions = revisions;
   }
 
-  /** The first position. */
+  /** Returns the first position. */
   public long first() {
     return first;
   }
 
-  /** The position after the last. */
+  /** Returns the end position, exclusive. */
   public long end() {
     return first + entries.length;
   }
 
-  /** Index of the log's entry that holds the event at a position. */
+  /** Returns the index of the log entry that contains the event at a position. */
   public long entry(long position) {
     return entries[offset(position)];
   }
 
-  /** The event's number within its entry. */
+  /** Returns the event's number within its log entry. */
   public int number(long position) {
     return numbers[offset(position)];
   }
 
-  /** The event's revision in its stream. */
+  /** Returns the event's revision in its stream. */
   public long revision(long position) {
     return revisions[offset(position)];
   }
 
-  /** The location of the event at a position. */
+  /** Returns the location of the event at a position. */
   public EventLocation at(long position) {
     int offset = offset(position);
     return new EventLocation(entries[offset], numbers[offset], revisions[offset]);

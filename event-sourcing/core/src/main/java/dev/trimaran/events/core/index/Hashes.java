@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The index's hash of names and its checksum of blocks. Both are part of the file format. They are
- * written here because a core does not use the platform's CRC.
+ * The name hash and the block checksum of the index. Both are part of the file format. They are
+ * implemented here because a core does not use the platform's CRC.
  */
 public final class Hashes {
 
@@ -13,7 +13,7 @@ public final class Hashes {
 
   private Hashes() {}
 
-  /** The hash of a stream's name. */
+  /** Returns the hash of a stream name. */
   public static long stream(String name) {
     return text(PRIME, name);
   }
@@ -27,7 +27,7 @@ public final class Hashes {
     return mix(hash ^ text.length());
   }
 
-  /** The finalizer of SplitMix64: every bit of the input reaches every bit of the output. */
+  /** Applies the SplitMix64 finalizer, in which every input bit affects every output bit. */
   static long mix(long value) {
     long hash = value;
     hash = (hash ^ (hash >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -36,8 +36,9 @@ public final class Hashes {
   }
 
   /**
-   * The checksum of the bytes between position and limit. Each step is one-to-one, so it always
-   * detects a change within eight aligned bytes, and misses one in 2^64 of the others.
+   * Returns the checksum of the buffer's remaining bytes. Each step is a bijection, so a change
+   * confined to one aligned 8-byte word is always detected. Any other change is missed with a
+   * probability of 1 in 2^64.
    */
   static long checksum(ByteBuffer bytes) {
     ByteBuffer data = bytes.duplicate().order(ByteOrder.BIG_ENDIAN);

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A property that events are found by: a type, a category, a tag. Terms are comparable, so that a
- * hash table stays fast when clients choose many names with one hash.
+ * An indexed property of an event, such as its type, category or tag. Terms are comparable so that
+ * a hash map stays fast even if clients choose many names with the same hash code.
  *
- * @param name empty for kinds that have one term only
+ * @param name the type, category or tag; empty for kinds that have only one term
  */
 public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm> {
 
@@ -17,13 +17,16 @@ public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm>
   public enum Kind {
     /** The event's type. */
     TYPE,
-    /** The stream's name up to its first {@code -}; streams of the system have none. */
+    /** The stream name up to its first {@code -}. System streams have no category. */
     CATEGORY,
-    /** One of its tags. */
+    /** One of the event's tags. */
     TAG,
-    /** The first event of each stream, except of metadata streams. */
+    /** Marks the first event of each stream other than a metadata stream. */
     STREAM_START,
-    /** Every event of users: neither its type nor its stream begins with {@code $}. */
+    /**
+     * Marks every user event, meaning that neither its type nor its stream name starts with {@code
+     * $}.
+     */
     ORDINARY
   }
 
@@ -42,7 +45,7 @@ public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm>
     return new IndexTerm(Kind.TAG, tag);
   }
 
-  /** The terms of an event, each once. */
+  /** Returns the distinct terms of an event. */
   public static List<IndexTerm> of(RecordedEvent event) {
     String stream = event.stream();
     boolean system = StreamNames.isSystem(stream);
@@ -73,7 +76,7 @@ public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm>
     return byKind == 0 ? name.compareTo(other.name) : byKind;
   }
 
-  /** The hash by which the term is found in a file. */
+  /** Returns the hash that identifies the term in an index file. */
   long hash() {
     return Hashes.text(kind.ordinal() + 1, name);
   }

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The additions to an open segment as bytes, in their order. An open segment has no file, so a
- * checkpoint has its journal. A term is written out once and has a number from then on.
+ * A serialized record of the events added to an open segment, in order. An open segment has no
+ * index file, so checkpoints store this journal instead. Each term is written in full once and
+ * referenced by number afterwards.
  */
 public final class Journal {
 
@@ -21,7 +22,7 @@ public final class Journal {
 
   Journal() {}
 
-  /** An event; its terms follow. */
+  /** Writes an event. Its terms must be written next. */
   void event(EventLocation place, long newCreated, long streamHash, int terms) {
     events.varint(place.entry() - entry).varint(place.number()).varint(place.revision());
     events.varint(zigzag(newCreated - created)).i64(streamHash).varint(terms);
@@ -29,7 +30,7 @@ public final class Journal {
     created = newCreated;
   }
 
-  /** A term that is new in this journal. It gets the next number, from 1. */
+  /** Writes the first occurrence of a term. Terms are numbered in this order, starting at 1. */
   void newTerm(IndexTerm term) {
     events.varint(0).u8(term.kind().ordinal()).string(term.name());
   }
@@ -38,7 +39,7 @@ public final class Journal {
     events.varint(number);
   }
 
-  /** Maps small numbers of both signs to small unsigned ones. */
+  /** Applies zigzag encoding, which maps small signed numbers to small unsigned numbers. */
   private static long zigzag(long value) {
     return value << 1 ^ value >> 63;
   }
@@ -53,11 +54,11 @@ public final class Journal {
   }
 
   /**
-   * Restores the segment that wrote a journal.
+   * Rebuilds an open segment from its journal.
    *
-   * @param capacity as the segment's
-   * @param secret as a new segment's
-   * @throws DecodeException when it is not a journal
+   * @param capacity the capacity of the original segment
+   * @param secret the hash table secret for the new {@link OpenSegment}
+   * @throws DecodeException if the bytes are not a valid journal
    */
   public static OpenSegment replay(ByteBuffer journal, int capacity, long secret)
       throws DecodeException {

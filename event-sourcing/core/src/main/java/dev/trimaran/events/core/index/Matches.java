@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the events of a segment that match a query, by merging the lists of positions of its terms;
- * it reads no event. A query without items, and an item without types and tags, match {@link
- * IndexTerm#ORDINARY}.
+ * Finds the events in a segment that match a query by merging the posting lists of the query's
+ * terms, without reading any event. An empty query, or an item with no types and no tags, matches
+ * {@link IndexTerm#ORDINARY}.
  */
 public final class Matches<X extends Exception> {
 
-  /** No further event matches. */
+  /** Returned when there are no more matches. */
   public static final long NONE = -1;
 
   private final boolean forwards;
@@ -37,9 +37,10 @@ public final class Matches<X extends Exception> {
   }
 
   /**
-   * The first match at a position or beyond it, {@link #NONE} when the segment has no more.
+   * Returns the first match at or beyond a position, or {@link #NONE} if the segment has no more
+   * matches.
    *
-   * @param position not before that of the last call, in the direction of the search
+   * @param position the start position; successive calls must not move against the search direction
    */
   public long next(long position) throws X {
     long wanted = forwards ? position : -position;
@@ -56,7 +57,7 @@ public final class Matches<X extends Exception> {
     return forwards ? nearest : -nearest;
   }
 
-  /** The events of one item: all of its tags, and one of its types. */
+  /** Finds the events that match one query item: they have all of its tags and one of its types. */
   private static final class ItemMatches<X extends Exception> {
 
     private final List<TermCursor<X>> all = new ArrayList<>();

@@ -2,7 +2,7 @@ package dev.trimaran.events.core.index;
 
 import java.util.Arrays;
 
-/** Ascending offsets of events within a segment: 16 bits each, in an array that grows. */
+/** A growable array of ascending 16-bit event offsets within a segment. */
 final class Offsets {
 
   private final int number;
@@ -10,7 +10,9 @@ final class Offsets {
   private int size;
 
   /**
-   * @param number of the term in the journal
+   * Creates an empty array.
+   *
+   * @param number the term's number in the journal
    */
   Offsets(int number) {
     this.number = number;
@@ -36,7 +38,7 @@ final class Offsets {
     return values[index];
   }
 
-  /** How many are below {@code offset}. */
+  /** Returns the number of offsets that are less than {@code offset}. */
   int rank(long offset) {
     int low = 0;
     int high = size;

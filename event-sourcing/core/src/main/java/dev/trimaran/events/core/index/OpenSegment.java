@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The newest segment, in memory while it grows: about 30 bytes for each event, and 60 for each
- * stream and term in it.
+ * The newest index segment, which stays in memory until it is full. It uses about 30 bytes per
+ * event, plus 60 bytes per distinct stream and term.
  */
 public final class OpenSegment implements Segment<RuntimeException> {
 
@@ -27,9 +27,12 @@ public final class OpenSegment implements Segment<RuntimeException> {
   private final Journal journal = new Journal();
 
   /**
-   * @param first the position of its first event
-   * @param capacity up to {@link Segment#MAX_EVENTS}
-   * @param secret a number that clients do not know. It changes only the layout in memory
+   * Creates an empty segment.
+   *
+   * @param first the position of the segment's first event
+   * @param capacity the maximum number of events, up to {@link Segment#MAX_EVENTS}
+   * @param secret a hash table seed that clients must not know; it affects only the layout in
+   *     memory
    */
   public OpenSegment(long first, int capacity, long secret) {
     Checks.argument(first >= 0, "the first position must not be negative");
@@ -46,9 +49,9 @@ public final class OpenSegment implements Segment<RuntimeException> {
   }
 
   /**
-   * Adds the event at {@link #end}.
+   * Adds an event at position {@link #end}.
    *
-   * @param created when it was made, milliseconds since 1970
+   * @param created the creation time, in milliseconds since 1970
    */
   public void add(EventLocation location, long created, long streamHash, List<IndexTerm> terms) {
     Checks.that(size < capacity, "events must not be added to a full segment");
@@ -85,12 +88,12 @@ public final class OpenSegment implements Segment<RuntimeException> {
     size++;
   }
 
-  /** Whether nothing more may be added. */
+  /** Returns whether the segment has reached its capacity. */
   public boolean isFull() {
     return size == capacity;
   }
 
-  /** All that was added, for a checkpoint; {@link Journal#replay} reads it. */
+  /** Serializes the segment for a checkpoint. {@link Journal#replay} restores it. */
   public byte[] journal() {
     return journal.toBytes(first, size);
   }

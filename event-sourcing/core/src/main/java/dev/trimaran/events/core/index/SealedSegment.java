@@ -6,20 +6,21 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A full segment in its file. The directory is in memory; blocks are read when they are needed.
+ * A full index segment that is stored in a file. Its directory is kept in memory, and its blocks
+ * are read on demand.
  *
- * @param <X> the exception of a failed read
+ * @param <X> the exception thrown when a read fails
  */
 public final class SealedSegment<X extends Exception> implements Segment<X> {
 
   /** Reads the blocks of the file. */
   public interface Blocks<X extends Exception> {
 
-    /** The {@link SegmentDirectory#verified verified} content of a block. */
+    /** Returns the {@link SegmentDirectory#verified verified} content of a block. */
     ByteBuffer read(SegmentDirectory.Block block) throws X;
   }
 
-  /** A term's entry: how many events have it, and where its postings begin. */
+  /** A term's entry in a block: its event count and the offset of its posting list. */
   private record Posting(ByteBuffer block, int count, int at) {}
 
   private final SegmentDirectory directory;
@@ -92,7 +93,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     count = Math.min(count, max);
     ByteBuffer block = read(Section.PLACES, offset / SegmentWriter.PLACES_EACH);
     long entry = varint(block);
-    int number = (int) varint(block) - 1; // the first location has no difference to its own entry
+    int number = (int) varint(block) - 1; // the first delta is 0, so the loop adds 1 back
     long[] entries = new long[count];
     int[] numbers = new int[count];
     long[] revisions = new long[count];

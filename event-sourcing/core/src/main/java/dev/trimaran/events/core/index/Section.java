@@ -2,10 +2,10 @@ package dev.trimaran.events.core.index;
 
 /** The kinds of blocks of an index file. The order is part of the format. */
 public enum Section {
-  /** Runs of revisions, by the stream's hash and revision. */
+  /** Runs of consecutive revisions, sorted by stream hash and revision. */
   STREAMS,
-  /** Where each position is in the log. */
+  /** The log location of each position. */
   PLACES,
-  /** Terms and their postings, by the term's hash. */
+  /** Terms and their posting lists, sorted by term hash. */
   TERMS
 }

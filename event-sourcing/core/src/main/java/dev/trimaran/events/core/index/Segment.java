@@ -1,54 +1,54 @@
 package dev.trimaran.events.core.index;
 
 /**
- * The index of consecutive events of the log. {@link OpenSegment} has it in memory, {@link
- * SealedSegment} in a file; both give the same answers.
+ * The index for a range of consecutive events. {@link OpenSegment} keeps it in memory and {@link
+ * SealedSegment} reads it from a file; both return the same results.
  *
- * @param <X> the exception of a failed read
+ * @param <X> the exception thrown when a read fails
  */
 public interface Segment<X extends Exception> {
 
-  /** Events of a full segment. */
+  /** The number of events in a full segment. */
   int MAX_EVENTS = 1 << 16;
 
-  /** Its first position. */
+  /** Returns the position of the first event. */
   long first();
 
-  /** Number of its events. */
+  /** Returns the number of events. */
   int size();
 
-  /** The latest time at which one of its events was made, milliseconds since 1970. */
+  /** Returns the latest creation time of any event in the segment, in milliseconds since 1970. */
   long latestCreated();
 
-  /** The position after its last. */
+  /** Returns the end position, exclusive. */
   default long end() {
     return first() + size();
   }
 
   /**
-   * Adds the positions of events whose stream has this hash and whose revision the candidates ask
-   * for.
+   * Adds to {@code into} the positions of all events that have the given stream hash and a revision
+   * within the range of {@code into}.
    */
   void find(long streamHash, Candidates into) throws X;
 
   /**
-   * The locations of the events from a position on: at least one, at most {@code max}.
+   * Returns the locations of between one and {@code max} consecutive events.
    *
-   * @param from a position of the segment
+   * @param from the first position, which must be in this segment
    */
   EventLocations locations(long from, int max) throws X;
 
-  /** How many of its events have a term. */
+  /** Returns the number of events in the segment that have a term. */
   int count(IndexTerm term) throws X;
 
   /**
-   * Positions of events with a term, ascending.
+   * Returns the positions of the events that have a term, in ascending order.
    *
-   * @param skip how many of them to skip
-   * @param max how many to return at most
+   * @param skip the number of matching events to skip
+   * @param max the maximum number of positions to return
    */
   long[] positions(IndexTerm term, int skip, int max) throws X;
 
-  /** How many of its events with a term are before a position. */
+  /** Returns the number of events in the segment that have a term and precede a position. */
   int rank(IndexTerm term, long position) throws X;
 }

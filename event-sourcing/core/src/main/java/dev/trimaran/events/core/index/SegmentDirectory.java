@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of a segment's file that stays in memory: the Bloom filter, and for each block its place
- * and its first key (a fence). About 1.5 bytes for each stream and term of the segment, and 0.1 for
- * each event.
+ * The part of an index file that is kept in memory: the Bloom filter, and each block's location and
+ * first key (its fence). It uses about 1.5 bytes per stream and term in the segment, plus 0.1 bytes
+ * per event.
  */
 public final class SegmentDirectory {
 
-  /** Where a block is in the file, its checksum included. */
+  /** The offset and length of a block in the file, including its checksum. */
   public record Block(int at, int bytes) {}
 
   /** The footer of an index file. */
@@ -24,11 +24,11 @@ public final class SegmentDirectory {
   /**
    * Identifies the segment.
    *
-   * @param identity of the log
-   * @param first its first position
-   * @param size number of its events
-   * @param lastEntry index of the log's entry that holds its last event
-   * @param latestCreated latest time at which one of its events was made
+   * @param identity the identity of the indexed log
+   * @param first the position of the first event
+   * @param size the number of events
+   * @param lastEntry the index of the log entry that contains the last event
+   * @param latestCreated the latest creation time of any event in the segment
    */
   record Head(long identity, long first, int size, long lastEntry, long latestCreated) {}
 
@@ -48,7 +48,10 @@ public final class SegmentDirectory {
     this.sections = sections;
   }
 
-  /** Reads the last {@link #FOOTER_BYTES} of a file, and then where its directory is. */
+  /**
+   * Decodes the footer, which locates the directory, from the last {@link #FOOTER_BYTES} bytes of a
+   * file.
+   */
   public static Footer footer(ByteBuffer bytes) throws DecodeException {
     Decoder in = new Decoder(bytes);
     Footer footer = new Footer(in.i32(), in.i32(), in.i64());
@@ -64,10 +67,10 @@ public final class SegmentDirectory {
   }
 
   /**
-   * Reads the directory.
+   * Decodes the directory.
    *
-   * @param bytes where the footer says, checksum included
-   * @throws DecodeException when it is damaged, or of another log
+   * @param bytes the range of the file that the footer points to, including the checksum
+   * @throws DecodeException if the directory is corrupt or belongs to another log
    */
   public static SegmentDirectory decode(ByteBuffer bytes, long identity) throws DecodeException {
     Decoder in = new Decoder(verified(bytes));
@@ -93,9 +96,9 @@ public final class SegmentDirectory {
   }
 
   /**
-   * The content of a block whose checksum holds.
+   * Verifies a block's checksum and returns its content.
    *
-   * @throws DecodeException when it does not
+   * @throws DecodeException if the checksum does not match
    */
   public static ByteBuffer verified(ByteBuffer bytes) throws DecodeException {
     int length = bytes.remaining() - Long.BYTES;
@@ -109,37 +112,37 @@ public final class SegmentDirectory {
     return content;
   }
 
-  /** The segment's first position. */
+  /** Returns the position of the segment's first event. */
   public long first() {
     return head.first;
   }
 
-  /** Number of its events. */
+  /** Returns the number of events in the segment. */
   public int size() {
     return head.size;
   }
 
-  /** Index of the log's entry that holds its last event. */
+  /** Returns the index of the log entry that contains the segment's last event. */
   public long lastEntry() {
     return head.lastEntry;
   }
 
-  /** Latest time at which one of its events was made, milliseconds since 1970. */
+  /** Returns the latest creation time of any event in the segment, in milliseconds since 1970. */
   public long latestCreated() {
     return head.latestCreated;
   }
 
-  /** Where a block is. */
+  /** Returns the location of a block in the file. */
   public Block block(Section section, int number) {
     return fences(section).blocks[number];
   }
 
-  /** How many blocks a section has. */
+  /** Returns the number of blocks in a section. */
   public int blocks(Section section) {
     return fences(section).blocks.length;
   }
 
-  /** About what the directory takes in memory. */
+  /** Returns the approximate memory footprint of the directory in bytes. */
   public long memoryBytes() {
     long bytes = filter.bytes();
     for (Fences fences : sections) {
@@ -152,7 +155,9 @@ public final class SegmentDirectory {
     return filter.mayHold(hash);
   }
 
-  /** The block in which a key would be first; the keys after it are in the blocks that follow. */
+  /**
+   * Returns the first block that can contain a key. Greater keys are in that block or later ones.
+   */
   int firstBlock(Section section, long hash, long revision) {
     Fences fences = fences(section);
     int low = 0;
@@ -168,7 +173,7 @@ public final class SegmentDirectory {
     return Math.max(0, low - 1);
   }
 
-  /** Whether all keys of a block are beyond this one. */
+  /** Returns whether all keys in a block are greater than the given key. */
   boolean isBeyond(Section section, int number, long hash, long revision) {
     return compare(fences(section), number, hash, revision) > 0;
   }
@@ -226,7 +231,7 @@ public final class SegmentDirectory {
       return filter;
     }
 
-    /** The first key of the block that is written next. */
+    /** Records the first key of the next block to be written. */
     void begin(Section section, long hash, long revision) {
       sections.get(section.ordinal()).keys.add(new long[] {hash, revision});
     }

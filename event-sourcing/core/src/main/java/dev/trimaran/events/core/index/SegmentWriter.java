@@ -10,19 +10,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Turns a full segment into the bytes of its file.
+ * Serializes a full segment into an index file.
  *
  * <pre>
  *   file      = magic u64, version u32, block ..., directory, checksum u64, footer
  *   block     = run ... | place ... | term ...; checksum u64
- *   run       = stream hash u64, first revision, count, offset u16 ...   (revisions without a gap)
- *   places    = first entry, first number, (entries further, revision) ...     of 512 positions
- *   term      = hash u64, kind u8, name, count, offset u16 ... | bitmap of 8 KiB beyond 4,096
+ *   run       = stream hash u64, first revision, count, offset u16 ...   (consecutive revisions)
+ *   places    = first entry, first number, (entry delta, revision) ...   (512 positions)
+ *   term      = hash u64, kind u8, name, count, offset u16 ... | 8 KiB bitmap if count &gt; 4,096
  *   footer    = directory at u32, directory bytes u32, file bytes u64, checksum u64, magic u64
  * </pre>
  *
- * <p>Numbers without a size are varints. The {@link SegmentDirectory directory} stays in memory: it
- * holds for each block its place and first key, and the filter of all hashes.
+ * Numbers without a stated size are varints. The {@link SegmentDirectory directory}, which readers
+ * keep in memory, contains the location and first key of each block and a Bloom filter of all
+ * hashes.
  */
 public final class SegmentWriter {
 
@@ -36,7 +37,7 @@ public final class SegmentWriter {
 
   static final int PLACES_EACH = 512;
 
-  /** The most offsets that are stored as an array; for more of them a bitmap is smaller. */
+  /** The maximum number of offsets stored as an array. Above this count, a bitmap is smaller. */
   static final int MAX_ARRAY = 4096;
 
   static final int BITMAP_WORDS = Segment.MAX_EVENTS / Long.SIZE;
@@ -60,7 +61,8 @@ public final class SegmentWriter {
   /**
    * Returns the bytes of the index file. The segment must not be empty.
    *
-   * @param identity of the indexed log, so that a node refuses the file of another log
+   * @param identity the identity of the indexed log, which lets a node reject a file that belongs
+   *     to another log
    */
   public static ByteBuffer write(OpenSegment segment, long identity) {
     Checks.argument(segment.size() > 0, "cannot write an index file for an empty segment");
@@ -85,7 +87,7 @@ public final class SegmentWriter {
     flush(Section.STREAMS);
   }
 
-  /** Streams of one hash come by revision, then by position. */
+  /** Writes the events that have one stream hash, sorted by revision and then by position. */
   private void stream(long hash, Offsets offsets) {
     Integer[] sorted = new Integer[offsets.size()];
     Arrays.setAll(sorted, offsets::get);

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The events of each stream of an open segment: an open-addressing table by hash. Clients choose
- * the names and so the hashes. The slot where a search begins therefore depends on a secret too:
- * without it nobody can choose names that all begin at one slot and make each event slower than the
- * one before.
+ * An open-addressing hash table that maps each stream in an open segment to its events. Clients
+ * choose stream names and therefore control the hashes. To prevent hash flooding, the first slot to
+ * probe also depends on a secret. A client that does not know the secret cannot choose names that
+ * all collide and make each insertion slower than the last.
  */
 final class StreamTable {
 
@@ -19,12 +19,14 @@ final class StreamTable {
   private long[] lastRevisions = new long[32];
   private Offsets[] offsets = new Offsets[32];
 
-  /** Rows of streams that share their hash: their revisions do not ascend. */
+  /** Marks rows shared by streams with colliding hashes. Revisions in these rows are not sorted. */
   private final BitSet mixed = new BitSet();
 
   private int size;
 
   /**
+   * Creates an empty table.
+   *
    * @param secret any number that clients do not know
    */
   StreamTable(long secret) {
@@ -84,7 +86,9 @@ final class StreamTable {
     return offsets[stream];
   }
 
-  /** The index of the first revision that is not below {@code low}; revisions ascend. */
+  /**
+   * Returns the index of the first revision that is at least {@code low}. Revisions must be sorted.
+   */
   private static int lowest(Offsets found, long[] revisions, long low) {
     int from = 0;
     int to = found.size();
@@ -100,9 +104,10 @@ final class StreamTable {
   }
 
   /**
-   * The slot where the search for a hash begins: the highest bits of its product with a secret odd
-   * number. Any two hashes share it for at most 2 / slots of all such numbers (Dietzfelbinger et
-   * al., "A reliable randomized algorithm for the closest-pair problem", 1997).
+   * Returns the first slot to probe for a hash: the high bits of the product of the hash and a
+   * secret odd multiplier. Any two hashes collide for at most a fraction 2 / slots of all
+   * multipliers (Dietzfelbinger et al., "A reliable randomized algorithm for the closest-pair
+   * problem", 1997).
    */
   int start(long hash) {
     return (int) ((hash * secret) >>> (Long.numberOfLeadingZeros(slots.length) + 1));

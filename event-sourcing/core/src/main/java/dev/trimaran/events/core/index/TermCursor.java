@@ -3,8 +3,8 @@ package dev.trimaran.events.core.index;
 import java.util.Arrays;
 
 /**
- * Iterates over the events of a segment that have a term, in one direction. It returns positions as
- * keys that always ascend: backwards they are negative.
+ * Iterates in one direction over the events in a segment that have a given term. Positions are
+ * returned as keys that always ascend, so they are negated when iterating backwards.
  */
 final class TermCursor<X extends Exception> {
 
@@ -20,7 +20,7 @@ final class TermCursor<X extends Exception> {
   /** A chunk of consecutive positions from the term's list. */
   private long[] chunk = {};
 
-  /** The present key. */
+  /** The current key. */
   private long at = Long.MIN_VALUE;
 
   TermCursor(Segment<X> segment, IndexTerm term, boolean forwards) {
@@ -30,9 +30,9 @@ final class TermCursor<X extends Exception> {
   }
 
   /**
-   * The first key that is {@code wanted} or beyond it; {@link #END} when there is none.
+   * Returns the first key that is at least {@code wanted}, or {@link #END} if there is none.
    *
-   * @param wanted not less than in the last call
+   * @param wanted the target key, which must not be less than in the previous call
    */
   long seek(long wanted) throws X {
     if (at < wanted) {
@@ -61,7 +61,7 @@ final class TermCursor<X extends Exception> {
     return chunk.length > 0 && position >= chunk[0] && position <= chunk[chunk.length - 1];
   }
 
-  /** Loads the next chunk of positions from this one on, in the direction of the search. */
+  /** Loads a chunk that starts at {@code position} and extends in the search direction. */
   private void load(long position) throws X {
     int skip =
         forwards

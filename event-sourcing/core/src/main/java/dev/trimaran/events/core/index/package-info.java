@@ -1,26 +1,28 @@
 /**
- * The index of the log. It finds where the revisions of a stream are, where a position is in the
- * log, and which events have a type, a category or a tag. Each 65,536 events have a segment of
- * their own: the newest one grows in memory, full ones become files that never change.
+ * The index of the event log. It maps stream revisions to positions, positions to log entries, and
+ * <em>terms</em> (event types, categories and tags) to the events that have them. The index is
+ * divided into segments of 65,536 events. The newest segment grows in memory, and each full segment
+ * is written to an immutable file.
  *
  * <pre>
  *   add -> OpenSegment --(full)--> SegmentWriter -> bytes -> SegmentDirectory + SealedSegment
  *              |                                                     |
- *              +------------------- Segment: the same answers -------+
+ *              +------------------ both implement Segment -----------+
  * </pre>
  *
- * <p>With 65,536 events an event's offset in its segment has 16 bits. The revisions of a stream and
- * the events of a term are arrays of such offsets, and a term with many events is a bitmap of 8
- * KiB, as in a container of a Roaring bitmap (Chambi, Lemire, Kaser, Godin 2016, section 2).
+ * This segment size lets an event's offset within its segment fit in 16 bits. The events of a
+ * stream or a term are stored as an array of such offsets. A term with many events is stored as an
+ * 8 KiB bitmap instead, like a container in a Roaring bitmap (Chambi, Lemire, Kaser, Godin 2016,
+ * section 2).
  *
- * <p>Streams and terms are found by 64-bit hashes. The index has the names of terms, but not those
- * of streams. So a search for a stream returns {@link dev.trimaran.events.core.index.Candidates},
- * and the reader compares the names in the log.
+ * <p>Streams and terms are looked up by 64-bit hashes. The index stores term names but not stream
+ * names. A stream lookup therefore returns {@link dev.trimaran.events.core.index.Candidates}, which
+ * the reader verifies against the stream names in the log.
  *
- * <p><b>Invariant:</b> the index follows from the log alone. A damaged or missing file is written
- * again from the log and never repaired.
+ * <p><b>Invariant:</b> the index is derived entirely from the log. A corrupt or missing index file
+ * is never repaired; it is rebuilt from the log.
  *
- * <p>More in {@code docs/internals/events.md}.
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.core.index;

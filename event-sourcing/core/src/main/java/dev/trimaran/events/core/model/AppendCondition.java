@@ -1,8 +1,10 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The condition of an append: no event that matches {@code none} was recorded after a position.
+ * A condition that allows an append only if no event matching the query {@code none} was recorded
+ * after a given position.
  *
- * @param after the last position the decision has seen; -1: none
+ * @param after the last position that the writer had seen when it made its decision, or -1 if it
+ *     had seen no events
  */
 public record AppendCondition(EventQuery none, long after) {}

@@ -6,12 +6,12 @@ import java.util.List;
 public sealed interface CommandResult {
 
   /**
-   * The command took effect, now or when it was sent before.
+   * The command succeeded, either now or in an earlier attempt.
    *
-   * @param written for each write of the command, in its order
-   * @param position of the last event that was written; for a command without events, of the last
-   *     event of the log, -1 in an empty store
-   * @param repeated whether the same events were recorded before, and nothing was written now
+   * @param written the revisions assigned to each write, in command order
+   * @param position the position of the last event written; for a command without events, the last
+   *     position in the log, or -1 if the store is empty
+   * @param repeated true if the same events were already recorded, so nothing was written this time
    */
   record Written(List<StreamRevisions> written, long position, boolean repeated)
       implements CommandResult {
@@ -21,16 +21,17 @@ public sealed interface CommandResult {
   }
 
   /**
-   * The revisions that a write got in its stream.
+   * The revisions assigned to one write.
    *
-   * @param first revision of the first event written
-   * @param last revision of the last event written; when there was none to write, the stream's own
-   *     ({@link StreamState})
+   * @param first the revision of the first event written
+   * @param last the revision of the last event written, or the stream's current revision ({@link
+   *     StreamState}) if the write had no events
    */
   record StreamRevisions(String stream, long first, long last) {}
 
   /**
-   * Expectations failed, and nothing was written. Lists all that failed, in the command's order.
+   * Nothing was written because expected revisions did not match. Lists every mismatch, in command
+   * order.
    */
   record Refused(List<Violation> violations) implements CommandResult {
     public Refused {
@@ -39,16 +40,18 @@ public sealed interface CommandResult {
   }
 
   /**
-   * An event that matches the condition's query was recorded after its position.
+   * The append condition failed, because a matching event was recorded after the condition's
+   * position.
    *
-   * @param position of such an event: of the latest for a condition on types alone
+   * @param position the position of a matching event; for a condition with types only, the latest
+   *     match
    */
   record ConditionFailed(long position) implements CommandResult {}
 
   /**
-   * One expectation that failed.
+   * An expected revision that did not match.
    *
-   * @param index of the write in its command
+   * @param index the index of the write within its command
    */
   record Violation(int index, String stream, ExpectedRevision expected, StreamState actual) {}
 }

@@ -1,10 +1,10 @@
 package dev.trimaran.events.core.model;
 
 /**
- * Versions of commands. A node decides on a command when it applies the log, and it may apply the
- * same log again years later. So a changed rule holds only for commands of a new version; older
- * commands keep the rules of their own version. Nodes write a version once every member of the
- * cluster reads it.
+ * The versions of the command format. A node evaluates a command when it applies the log, and it
+ * may replay the same log years later. A changed rule therefore applies only to commands of a new
+ * version, and older commands keep the rules of their own version. Nodes start writing a version
+ * only when every member of the cluster can read it.
  */
 public final class CommandVersion {
 
@@ -12,8 +12,9 @@ public final class CommandVersion {
   public static final int FIRST = 1;
 
   /**
-   * An append that expects an exact revision is a repetition only if its events directly follow
-   * that revision. At the end of the stream it is therefore written, whatever its ids are.
+   * From this version on, an append with an exact expected revision counts as a retry only if its
+   * events are already recorded directly after that revision. An append that expects the stream's
+   * current revision is therefore always written, regardless of its event ids.
    */
   public static final int IDS_BEHIND_EXPECTED = 2;
 

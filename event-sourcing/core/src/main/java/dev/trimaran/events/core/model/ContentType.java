@@ -11,12 +11,12 @@ public enum ContentType {
     this.text = text;
   }
 
-  /** As clients write it. */
+  /** Returns the MIME type that clients use. */
   public String text() {
     return text;
   }
 
-  /** JSON, or binary for everything else. */
+  /** Returns {@link #JSON} for the JSON MIME type, and {@link #BINARY} for anything else. */
   public static ContentType of(String text) {
     return text.equals(JSON.text) ? JSON : BINARY;
   }

@@ -3,17 +3,17 @@ package dev.trimaran.events.core.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A command of the log. It takes effect as a whole or not at all. */
+/** A command in the event log. Commands are atomic. */
 public sealed interface EventCommand {
 
   /**
-   * Appends to one stream or several.
+   * Appends events to one or more streams.
    *
-   * @param created the proposer's clock, milliseconds since 1970
-   * @param writes in the order in which their events get positions; a write without events is a
-   *     guard, which only checks its expectation. A stream may occur several times; each
-   *     expectation concerns the streams before the command
-   * @param condition checked besides the expectations
+   * @param created the time on the proposer's clock, in milliseconds since 1970
+   * @param writes the writes, in the order in which their events are assigned positions. A write
+   *     without events is a guard, which only checks its expected revision. A stream may appear
+   *     more than once; every expected revision is checked against the state before the command
+   * @param condition an optional condition that is checked in addition to the expected revisions
    */
   record Append(long created, List<StreamAppend> writes, @Nullable AppendCondition condition)
       implements EventCommand {
@@ -23,9 +23,9 @@ public sealed interface EventCommand {
   }
 
   /**
-   * Tombstones a stream: its last event has the type {@code $streamDeleted}, and no other follows.
+   * Tombstones a stream by appending a final event of type {@code $streamDeleted}.
    *
-   * @param created the proposer's clock, milliseconds since 1970
+   * @param created the time on the proposer's clock, in milliseconds since 1970
    */
   record Tombstone(long created, String stream, ExpectedRevision expected, EventId id)
       implements EventCommand {}

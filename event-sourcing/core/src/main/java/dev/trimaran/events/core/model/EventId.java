@@ -3,19 +3,19 @@ package dev.trimaran.events.core.model;
 import dev.trimaran.base.port.Randomness;
 
 /**
- * The id that a writer gave an event: the two halves of a UUID. The store recognizes an append that
- * is sent again by the ids of its events.
+ * The UUID that a writer assigned to an event, as its most and least significant 64 bits. The store
+ * uses event ids to detect retried appends.
  */
 public record EventId(long most, long least) {
 
-  /** A random id: a UUID of version 4 (RFC 9562). */
+  /** Returns a random version 4 UUID (RFC 9562). */
   public static EventId random(Randomness randomness) {
     return ofBits(randomness.nextLong(), randomness.nextLong());
   }
 
   /**
-   * An id made of 122 of these bits. The others mark a UUID of version 4, because some clients
-   * refuse ids without that mark.
+   * Creates an id from 122 of the given bits. The remaining bits mark the id as a version 4 UUID,
+   * because some clients reject ids without that marker.
    */
   public static EventId ofBits(long most, long least) {
     return new EventId(

@@ -5,13 +5,13 @@ import dev.trimaran.base.Checks;
 /**
  * The limits of the event store.
  *
- * @param eventBytes of one event, data and metadata together
- * @param appendBytes of one command as it is written to the log
- * @param appendEvents of one command
- * @param streamNameBytes of a stream's name in UTF-8; the same for a type and a tag
- * @param tags of one event
- * @param deduplicationEvents how many of the latest events are remembered by their ids. The results
- *     of commands depend on it, so it is the same on every node and never changes
+ * @param eventBytes the maximum size of an event's data and metadata combined
+ * @param appendBytes the maximum size of a command as it is written to the log
+ * @param appendEvents the maximum number of events in a command
+ * @param streamNameBytes the maximum UTF-8 length of a stream name, event type or tag
+ * @param tags the maximum number of tags per event
+ * @param deduplicationEvents the number of recent event ids that are remembered. Command results
+ *     depend on this value, so it must be the same on every node and must never change
  */
 public record EventLimits(
     int eventBytes,

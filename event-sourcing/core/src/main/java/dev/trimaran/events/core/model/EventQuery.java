@@ -3,14 +3,14 @@ package dev.trimaran.events.core.model;
 import java.util.List;
 
 /**
- * The events that a decision depends on: those that match any item. Without items it matches every
- * event.
+ * Selects the events that a decision depends on. An event matches the query if it matches any item.
+ * A query without items matches every event.
  *
  * @see <a href="https://dcb.events">Dynamic consistency boundary</a>
  */
 public record EventQuery(List<Item> items) {
 
-  /** The most types and tags that a query may have, in all its items together. */
+  /** The maximum total number of types and tags in a query. */
   public static final int MAX_TERMS = 1024;
 
   public EventQuery {
@@ -32,14 +32,14 @@ public record EventQuery(List<Item> items) {
     }
   }
 
-  /** How many types and tags it has; an item counts as at least one. */
+  /** Returns the total number of types and tags, counting each item as at least one. */
   public int terms() {
     return items.stream()
         .mapToInt(item -> Math.max(1, item.types().size() + item.tags().size()))
         .sum();
   }
 
-  /** Whether an event matches. */
+  /** Returns whether an event matches this query. */
   public boolean matches(ProposedEvent event) {
     return items.isEmpty() || items.stream().anyMatch(item -> item.matches(event));
   }

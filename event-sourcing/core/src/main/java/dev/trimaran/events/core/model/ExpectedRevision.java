@@ -14,7 +14,7 @@ public sealed interface ExpectedRevision {
   /** The revision of the event that tombstones a stream. */
   long TOMBSTONE = Long.MAX_VALUE;
 
-  /** The stream's last event has this revision. */
+  /** Returns the expectation that the stream's last event has the given revision. */
   static ExpectedRevision exactly(long revision) {
     return new Exactly(revision);
   }
@@ -22,7 +22,7 @@ public sealed interface ExpectedRevision {
   /** Any state. */
   record Any() implements ExpectedRevision {}
 
-  /** The stream has no events, or is deleted. A write to a tombstoned stream fails nevertheless. */
+  /** The stream has no events or is deleted. A write to a tombstoned stream still fails. */
   record NoStream() implements ExpectedRevision {}
 
   /** The stream has events and is not deleted. */
@@ -32,14 +32,15 @@ public sealed interface ExpectedRevision {
   record SoftDeleted() implements ExpectedRevision {}
 
   /**
-   * The stream is tombstoned. Only a guard can expect that, since such a stream takes no events.
+   * The stream is tombstoned. Only a guard can expect this state, because a tombstoned stream
+   * accepts no events.
    */
   record Tombstoned() implements ExpectedRevision {}
 
   /**
    * The stream's last event has exactly this revision.
    *
-   * @param revision from 0
+   * @param revision the revision, starting at 0
    */
   record Exactly(long revision) implements ExpectedRevision {
     public Exactly {

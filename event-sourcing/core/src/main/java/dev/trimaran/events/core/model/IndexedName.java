@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream's name that the store answers from its index, with events of other streams. Nobody can
- * write to such a stream, because nobody could read the events there.
+ * The name of a virtual stream, which the store assembles from the events of other streams by using
+ * its index. Writes to such a stream are rejected, because the written events could never be read.
  *
- * @param of the category or the type; empty for kinds that have neither
+ * @param of the category or event type; empty for kinds that have neither
  */
 public record IndexedName(Kind kind, String of) {
 
   /**
-   * What a name stands for: links, which are read by revision, or events, which are read by
-   * position.
+   * The kinds of virtual stream. Streams of links are read by revision, and streams of events are
+   * read by position.
    */
   public enum Kind {
     /** Links to the events of a category: {@code $ce-<category>}. */
@@ -26,14 +26,16 @@ public record IndexedName(Kind kind, String of) {
     CATEGORY("$idx-ce-", true),
     /** The events of a type: {@code $idx-et-<type>}. */
     TYPE("$idx-et-", true),
-    /** The events of users. */
+    /** All user events. */
     ALL("$idx-all", false);
 
     private final String word;
     private final boolean open;
 
     /**
-     * @param open whether a category or type follows the word
+     * Creates a kind.
+     *
+     * @param open whether {@code word} is a prefix that is followed by a category or type
      */
     Kind(String word, boolean open) {
       this.word = word;
@@ -43,7 +45,7 @@ public record IndexedName(Kind kind, String of) {
 
   private static final List<Kind> KINDS = List.of(Kind.values());
 
-  /** Whether the name stands for links, which are read by revision. */
+  /** Returns whether this is a stream of links, which is read by revision. */
   public boolean hasRevisions() {
     return switch (kind) {
       case CATEGORY_LINKS, TYPE_LINKS, STREAM_LINKS -> true;
@@ -51,7 +53,7 @@ public record IndexedName(Kind kind, String of) {
     };
   }
 
-  /** Parses a name; null when it is the name of an ordinary stream. */
+  /** Parses a stream name. Returns null for the name of an ordinary stream. */
   public static @Nullable IndexedName parse(String name) {
     if (!StreamNames.isSystem(name)) {
       return null;

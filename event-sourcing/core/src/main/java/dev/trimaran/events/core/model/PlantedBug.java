@@ -1,17 +1,17 @@
 package dev.trimaran.events.core.model;
 
 /**
- * Typical bugs of event stores. Tests switch them on to prove that the simulations find them. No
- * configuration reaches them: only constructors take them.
+ * Typical event store bugs, which tests enable to prove that the simulations detect them. They can
+ * be enabled only through constructors, not through configuration.
  */
 public enum PlantedBug {
-  /** An exact expectation is checked as if other appends could come between it and the write. */
+  /** The check of an exact expected revision is not atomic with the write. */
   CHECK_NOT_ATOMIC,
-  /** Events become visible in another order than that of their positions. */
+  /** Events become visible out of position order. */
   POSITION_BEFORE_ORDER,
-  /** A subscriber misses events that are written while it passes from history to live. */
+  /** A subscriber misses events that are written while it switches from catching up to live. */
   HANDOVER_WITH_GAP,
-  /** An event counts as a repetition when any stream has its id. */
+  /** An event is treated as a duplicate if any stream contains its id. */
   REPEATED_BY_ID_ALONE,
   /** A group's checkpoint is beyond messages that its consumers have not handled yet. */
   CHECKPOINT_BEFORE_HANDLED,
@@ -19,8 +19,8 @@ public enum PlantedBug {
   IDS_FORGOTTEN,
   /** Deletions of streams are not in the checkpoint. */
   DELETIONS_FORGOTTEN,
-  /** A subscriber of a stream waits for the event after its last one, though that was truncated. */
+  /** A stream subscriber keeps waiting for its next event even though that event was truncated. */
   TRUNCATED_AWAITED,
-  /** A node scavenges by the present state of streams, not by their state at the scavenge point. */
+  /** A scavenge uses the current state of streams instead of their state at the scavenge point. */
   SCAVENGED_BY_THE_PRESENT
 }

@@ -3,12 +3,12 @@ package dev.trimaran.events.core.model;
 import java.util.List;
 
 /**
- * An event that a client wants to write. The record owns the arrays from then on.
+ * An event that a client wants to write. The record takes ownership of the arrays.
  *
- * @param type not empty
- * @param data the event itself, in the writer's format
- * @param metadata further data of the writer about it, JSON by convention, may be empty
- * @param tags {@code key:value} words that queries of a dynamic consistency boundary match
+ * @param type the event type, which must not be empty
+ * @param data the payload, in a format chosen by the writer
+ * @param metadata additional data from the writer, JSON by convention; may be empty
+ * @param tags {@code key:value} strings that dynamic consistency boundary queries can match
  */
 public record ProposedEvent(
     EventId id,

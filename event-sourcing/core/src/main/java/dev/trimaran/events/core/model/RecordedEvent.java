@@ -1,13 +1,14 @@
 package dev.trimaran.events.core.model;
 
 /**
- * An event of the log. The arrays are shared and must not be changed.
+ * An event that is recorded in the log. The arrays are shared and must not be modified.
  *
- * @param position its place in {@code $all}: gapless, the first is 0
- * @param stream the stream it was appended to
- * @param revision its place in the stream: gapless, the first is 0; {@link
- *     ExpectedRevision#TOMBSTONE} for the event that ends a stream for ever
- * @param created when the proposer made it, milliseconds since 1970; orders nothing
+ * @param position the position in {@code $all}; positions start at 0 and have no gaps
+ * @param stream the stream that the event was appended to
+ * @param revision the revision in the stream; revisions start at 0 and have no gaps, except that a
+ *     tombstone event has {@link ExpectedRevision#TOMBSTONE}
+ * @param created the time on the proposer's clock, in milliseconds since 1970; not used for
+ *     ordering
  */
 public record RecordedEvent(
     long position, String stream, long revision, long created, ProposedEvent event) {

@@ -1,22 +1,22 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The point of the log that a scavenge refers to: every node removes exactly the events that
- * readers could no longer see at this point. It is an event of the stream {@link #STREAM}; {@code
- * $maxAge} is compared with its time.
+ * The point in the log on which a scavenge is based. Every node removes exactly the events that
+ * were no longer visible to readers at this point. A scavenge point is recorded as an event in
+ * {@link #STREAM}, and {@code $maxAge} is evaluated at that event's creation time.
  *
- * @param id of that event, which identifies the scavenge
- * @param revision of that event
- * @param position of that event
- * @param stopped whether an operator stopped the scavenge: events that were not removed yet stay
- *     until the next one
+ * @param id the id of the scavenge point event, which identifies the scavenge
+ * @param revision the revision of the scavenge point event
+ * @param position the position of the scavenge point event
+ * @param stopped whether an operator stopped the scavenge; events that have not been removed yet
+ *     remain until the next scavenge
  */
 public record ScavengePoint(EventId id, long revision, long position, boolean stopped) {
 
-  /** The stream that holds them. */
+  /** The stream that contains the scavenge points. */
   public static final String STREAM = "$scavengePoints";
 
-  /** The type of an event that begins a scavenge. */
+  /** The type of an event that starts a scavenge. */
   public static final String BEGIN = "$scavengePoint";
 
   /** The type of an event that stops the latest scavenge. */
@@ -25,7 +25,7 @@ public record ScavengePoint(EventId id, long revision, long position, boolean st
   /** No scavenge was ever started. */
   public static final ScavengePoint NONE = new ScavengePoint(new EventId(0, 0), -1, -1, true);
 
-  /** The same point, stopped. */
+  /** Returns a copy of this point that is marked as stopped. */
   public ScavengePoint off() {
     return new ScavengePoint(id, revision, position, true);
   }

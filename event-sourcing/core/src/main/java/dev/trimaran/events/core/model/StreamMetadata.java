@@ -1,11 +1,11 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The limits in a stream's metadata, which decide which of its events readers see. The log ignores
- * the rest of the metadata.
+ * The limits in a stream's metadata that determine which events are visible to readers. The log
+ * ignores all other metadata.
  *
- * @param maxCount how many of the latest events are visible; 0: all
- * @param maxAgeSeconds the age in seconds up to which events are visible; 0: any
+ * @param maxCount the number of most recent events that are visible, or 0 for no limit
+ * @param maxAgeSeconds the maximum age of a visible event in seconds, or 0 for no limit
  * @param truncateBefore the first visible revision
  */
 public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBefore) {
@@ -26,13 +26,16 @@ public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBef
     return new StreamMetadata(maxCount, maxAgeSeconds, revision);
   }
 
-  /** The earliest creation time of a visible event; both times are milliseconds since 1970. */
+  /**
+   * Returns the earliest creation time at which an event is still visible. The argument and the
+   * result are in milliseconds since 1970.
+   */
   public long oldestMillis(long nowMillis) {
     boolean unlimited = maxAgeSeconds == 0 || maxAgeSeconds > nowMillis / 1000;
     return unlimited ? Long.MIN_VALUE : nowMillis - maxAgeSeconds * 1000;
   }
 
-  /** The first visible revision of a stream, given its last one. */
+  /** Returns the first visible revision of a stream, given its last revision. */
   public long first(long lastRevision) {
     long byCount = maxCount == 0 ? 0 : Math.max(0, lastRevision - maxCount + 1);
     return Math.max(byCount, truncateBefore);

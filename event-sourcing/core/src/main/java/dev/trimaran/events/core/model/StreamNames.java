@@ -1,57 +1,64 @@
 package dev.trimaran.events.core.model;
 
-/** Names of streams that have a meaning for the store. */
+/** Conventions for stream names that have a special meaning to the store. */
 public final class StreamNames {
 
-  /** The whole log as a stream. Nobody can append to it. */
+  /** The whole log viewed as a stream. It is read-only. */
   public static final String ALL = "$all";
 
   private static final String METADATA = "$$";
 
   private StreamNames() {}
 
-  /** Whether a stream belongs to the system; clients need rights for those. */
+  /** Returns whether a stream is a system stream, which clients need permission to access. */
   public static boolean isSystem(String name) {
     return name.startsWith("$");
   }
 
   /**
-   * Whether an event belongs to the system, by its stream or its type. No query matches such
-   * events.
+   * Returns whether an event is a system event, based on its stream name or type. Queries never
+   * match system events.
    */
   public static boolean isSystem(String stream, String type) {
     return isSystem(stream) || type.startsWith("$");
   }
 
-  /** Whether a stream holds users and their password hashes, which only administrators may read. */
+  /**
+   * Returns whether a stream contains user accounts and password hashes, which only administrators
+   * may read.
+   */
   public static boolean isOfUsers(String name) {
     return name.startsWith("$user-") || name.equals("$users");
   }
 
-  /** Whether a stream holds the metadata of another one. */
+  /** Returns whether a stream contains the metadata of another stream. */
   public static boolean isMetadata(String name) {
     return name.startsWith(METADATA);
   }
 
-  /** The stream that holds the metadata of another. */
+  /** Returns the name of a stream's metadata stream. */
   public static String metadataOf(String name) {
     return METADATA + name;
   }
 
-  /** The stream whose metadata a metadata stream holds. */
+  /** Returns the name of the stream that a metadata stream describes. */
   public static String described(String metadataStream) {
     return metadataStream.substring(METADATA.length());
   }
 
-  /** The category of a name: the part before the first {@code -}; empty when there is none. */
+  /**
+   * Returns the part of a stream name before the first {@code -}, or an empty string if the name
+   * has no dash.
+   */
   public static String category(String name) {
     int dash = name.indexOf('-');
     return dash < 0 ? "" : name.substring(0, dash);
   }
 
   /**
-   * Why clients cannot write to a stream of this name, delete it or expect a revision of it; empty
-   * when they can. Only requests are checked: a node still applies a log that has such a name.
+   * Returns the reason why clients may not write to, delete, or expect a revision of the named
+   * stream, or an empty string if they may. The check applies only to requests; a node still
+   * applies log entries that contain such a name.
    */
   public static String refusal(String name) {
     if (name.isEmpty()) {
