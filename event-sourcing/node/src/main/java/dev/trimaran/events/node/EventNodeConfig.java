@@ -38,10 +38,11 @@ public record EventNodeConfig(
   public static final long EMBEDDED_CLUSTER = 0x656d626564646564L;
 
   public EventNodeConfig {
-    Checks.argument(raft.retention() == Retention.KEEP, "the log of the events is kept");
+    Checks.argument(raft.retention() == Retention.KEEP, "the event log requires Retention.KEEP");
     Checks.argument(
         limits.appendBytes() <= raft.limits().maxCommandBytes(),
-        "an append of appendBytes is a command of the log: raise maxCommandBytes");
+        "appendBytes must not exceed maxCommandBytes, because each append is one log command; raise"
+            + " maxCommandBytes");
   }
 
   /** With the default configuration of scavenges. */

@@ -160,13 +160,13 @@ public final class EventState {
     if (result instanceof CommandResult.Written written && !written.repeated()) {
       Checks.that(
           written.position() == nextPosition - 1,
-          "the last event is the command's",
+          "the command's last event must be the last event in the log",
           written.position(),
           nextPosition);
     } else {
       Checks.that(
           nextPosition == before,
-          "a refused or repeated command records nothing",
+          "a rejected or duplicate command must not record events",
           nextPosition,
           before);
     }
@@ -378,18 +378,20 @@ public final class EventState {
         var in = new Decoder(encoded);
         int version = in.u8();
         if (version != VERSION && version != VERSION_WITH_COMMANDS) {
-          throw new DecodeException("version " + version + " of a checkpoint is unknown", 0);
+          throw new DecodeException("unknown checkpoint version " + version, 0);
         }
         if (!new StreamKey(in.i64(), in.i64()).equals(heads.key(PROBE))) {
-          throw new DecodeException("the names of the checkpoint were hashed in another way", 1);
+          throw new DecodeException(
+              "the checkpoint was written with a different key for hashing stream names", 1);
         }
         nextPosition = in.varint();
         commandVersion = version == VERSION ? CommandVersion.FIRST : (int) in.varint();
         in.end();
         if (commandVersion > CommandVersion.LATEST) {
-          throw new DecodeException("it is of commands of version " + commandVersion, 1);
+          throw new DecodeException(
+              "the checkpoint covers commands of unsupported version " + commandVersion, 1);
         }
-        Checks.that(nextPosition >= 0, "positions are 0 or more");
+        Checks.that(nextPosition >= 0, "the next position must not be negative");
       }
       case 1 -> recent.restore(encoded);
       case 2 -> tagged.restore(encoded);

@@ -57,7 +57,7 @@ final class HeadTable {
         grow();
       }
       slot = -1 - find(key);
-      Checks.that(slot >= 0, "a new stream has a free slot");
+      Checks.that(slot >= 0, "the table must have a free slot for a new stream");
       slots[slot] = key.high();
       slots[slot + 1] = key.low();
       used++;

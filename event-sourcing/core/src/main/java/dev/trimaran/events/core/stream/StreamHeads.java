@@ -78,7 +78,7 @@ public final class StreamHeads {
    */
   public void appended(StreamKey key, long last) {
     StreamState before = state(key);
-    Checks.that(last > before.revision(), "revisions ascend", last, before.revision());
+    Checks.that(last > before.revision(), "revisions must increase", last, before.revision());
     StreamMetadata limits = metadata(key);
     if (limits.truncateBefore() == StreamMetadata.DELETED) {
       describe(key, limits.withTruncateBefore(before.revision() + 1));

@@ -44,8 +44,8 @@ public final class AllSubscription {
 
   /** With planted bugs, for tests. */
   public AllSubscription(long after, EventFilter filter, long interval, Set<PlantedBug> bugs) {
-    Checks.argument(after >= -1, "a position is -1 or more");
-    Checks.argument(interval > 0, "a checkpoint follows one event or more");
+    Checks.argument(after >= -1, "the start position must be -1 or greater");
+    Checks.argument(interval > 0, "the checkpoint interval must be at least one event");
     this.filter = filter;
     this.filtered = !(filter instanceof EventFilter.All);
     this.interval = interval;
@@ -67,13 +67,14 @@ public final class AllSubscription {
    * @param log the position that the next event of the log will get
    */
   public void page(List<RecordedEvent> events, long end, long log, SubscriptionSink sink) {
-    Checks.that(end >= next && end <= log, "a page begins at the requested position", next, end);
+    Checks.that(
+        end >= next && end <= log, "a page must start at the requested position", next, end);
     if (live && log - next > BEHIND) {
       live = false;
       sink.fellBehind(next - 1);
     }
     for (RecordedEvent event : events) {
-      Checks.that(event.position() >= next, "events come in order", event.position(), next);
+      Checks.that(event.position() >= next, "events must arrive in order", event.position(), next);
       checkpointBefore(event.position(), sink);
       if (filter.takes(event)) {
         sink.event(event);

@@ -27,7 +27,7 @@ public final class StreamSubscription {
 
   /** With planted bugs, for tests. */
   public StreamSubscription(long after, Set<PlantedBug> bugs) {
-    Checks.argument(after >= -1, "a revision is -1 or more");
+    Checks.argument(after >= -1, "the start revision must be -1 or greater");
     this.next = after + 1;
     this.bugs = Set.copyOf(bugs);
   }
@@ -60,7 +60,7 @@ public final class StreamSubscription {
       sink.fellBehind(next - 1);
     }
     for (RecordedEvent event : events) {
-      Checks.that(event.revision() >= next, "events come in order", event.revision(), next);
+      Checks.that(event.revision() >= next, "events must arrive in order", event.revision(), next);
       sink.event(event);
       next = event.revision() + 1;
     }

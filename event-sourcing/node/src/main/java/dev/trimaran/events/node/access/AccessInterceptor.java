@@ -174,7 +174,7 @@ final class AccessInterceptor implements ServerInterceptor {
         }
       } catch (IOException e) {
         throw Status.UNAVAILABLE
-            .withDescription("the rights cannot be read: " + e.getMessage())
+            .withDescription("cannot read the permissions: " + e.getMessage())
             .asRuntimeException();
       }
     }
@@ -182,10 +182,11 @@ final class AccessInterceptor implements ServerInterceptor {
     /** What the caller may not do; empty when the caller has the right. */
     private String refusal(RequiredRight required) throws IOException {
       return switch (required) {
-        case RequiredRight.Login _ -> identity.login() != null ? "" : "do this; send credentials";
+        case RequiredRight.Login _ ->
+            identity.login() != null ? "" : "perform this operation; send credentials";
         case RequiredRight.Operate _ ->
-            rules.mayOperate(identity) ? "" : "look after nodes and groups";
-        case RequiredRight.Administer _ -> identity.isAdmin() ? "" : "do this";
+            rules.mayOperate(identity) ? "" : "manage nodes and persistent subscriptions";
+        case RequiredRight.Administer _ -> identity.isAdmin() ? "" : "perform this operation";
         case RequiredRight.Read(String stream) ->
             rules.mayRead(identity, stream) ? "" : "read " + stream;
         case RequiredRight.Write(String stream) ->

@@ -73,10 +73,10 @@ final class Authenticator {
       }
     } catch (IOException e) {
       throw Status.UNAVAILABLE
-          .withDescription("the users cannot be read: " + e.getMessage())
+          .withDescription("cannot read the user accounts: " + e.getMessage())
           .asRuntimeException();
     }
-    throw refused("the login or the password is wrong, or the user is disabled");
+    throw refused("the login or password is wrong, or the user is disabled");
   }
 
   /** The password in a header, right or wrong. */
@@ -87,7 +87,8 @@ final class Authenticator {
   private static String[] credentials(String header) {
     if (header.length() <= BASIC.length()
         || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-      throw refused("the header authorization is not 'Basic' with a login and a password");
+      throw refused(
+          "the authorization header must use the 'Basic' scheme with a login and password");
     }
     try {
       byte[] decoded = Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
@@ -99,7 +100,7 @@ final class Authenticator {
     } catch (IllegalArgumentException e) {
       // Not base64, refused below.
     }
-    throw refused("the header authorization holds no login and password in base64");
+    throw refused("the authorization header does not contain a base64-encoded login and password");
   }
 
   private boolean verified(String login, String password, User user) {
@@ -137,7 +138,7 @@ final class Authenticator {
       mac.update((byte) 0);
       return Base64.getEncoder().encodeToString(mac.doFinal(password.getBytes(UTF_8)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+      throw new IllegalStateException("HMAC-SHA-256 is not available in this JDK", e);
     }
   }
 
