@@ -29,8 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The event store of one node: a Raft group whose log is kept for good, and an index of this node's
- * copy of the log. Both are in the directory {@code events}.
+ * The event store on one node. It consists of a Raft group whose log is never compacted, and a
+ * local index of that log. Both are stored in the {@code events} directory.
  *
  * <pre>
  *   writer -> Raft -> log -> machine -> index
@@ -65,16 +65,16 @@ public final class EventNode implements AutoCloseable {
   private record EventNodeContext(World world, EventWriter writer, Scavenger scavenger) {}
 
   /**
-   * Starts from the state on the disk.
+   * Starts the node from its state on disk.
    *
-   * @throws IOException as {@link RaftNode#start}
+   * @throws IOException under the same conditions as {@link RaftNode#start}
    */
   public static EventNode start(RaftGroups groups, World world, EventNodeConfig config)
       throws IOException {
     return start(groups, world, config, Set.of());
   }
 
-  /** With planted bugs, for tests. */
+  /** Starts the node with planted bugs, for tests. */
   static EventNode start(
       RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {
@@ -97,7 +97,7 @@ public final class EventNode implements AutoCloseable {
           machine.stopped();
           index.close();
         });
-    // A failed force is never repeated: the node stops.
+    // A failed fsync is never retried, so it stops the node.
     broken.thenAccept(raft::fail);
     IndexRepair.start(raft, index, empty);
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
@@ -126,18 +126,18 @@ public final class EventNode implements AutoCloseable {
     machine.onScavenge(scavenger::wake);
     raft.stopped()
         .whenComplete((_, _) -> {
-          machine.stopped(); // the scavenger may wait for a batch that never ends
+          machine.stopped(); // releases the scavenger if it is waiting for an unfinished batch
           scavenger.stop();
         });
     return new EventNode(raft, machine, index, new EventNodeContext(world, writer, scavenger));
   }
 
-  /** The secret of the index: the hash of a name that no stream has. */
+  /** Derives the index's secret by hashing the empty name, which no stream can have. */
   private static long secret(SipHash hash) {
     return hash.hash("").low();
   }
 
-  /** The world of the index, with a directory of its own. */
+  /** Returns the environment for the index, whose disk is confined to a subdirectory. */
   private static World indexWorld(World world) {
     return new World(
         world.clock(),
@@ -148,11 +148,11 @@ public final class EventNode implements AutoCloseable {
   }
 
   /**
-   * Imports the log of another cluster's event store into a node that has never run; see {@link
-   * RaftGroups#importLog}. Positions and revisions stay the same.
+   * Imports the event log of another cluster into a node that has never run. Positions and
+   * revisions are preserved. See {@link RaftGroups#importLog}.
    *
-   * @return completes with the position that the next event will get
-   * @throws IOException when the directory has events, or cannot be used
+   * @return a future that completes with the position that the next event will be assigned
+   * @throws IOException if the directory already contains events or cannot be used
    */
   public static CompletableFuture<Long> importLog(
       World world, EventNodeConfig config, EntrySource source) throws IOException {
@@ -180,47 +180,50 @@ public final class EventNode implements AutoCloseable {
     return done.whenComplete((_, _) -> index.close());
   }
 
-  /** The writer; for any thread. */
+  /** Returns the writer, which is thread-safe. */
   public EventWriter writer() {
     return writer;
   }
 
-  /** The reader; for any thread, blocks. */
+  /** Returns the event reader, which is thread-safe and blocking. */
   public EventReader reader() {
     return reader;
   }
 
-  /** The reader of the system's streams of links; for any thread, blocks. */
+  /** Returns the reader for system link streams, which is thread-safe and blocking. */
   public LinkReader links() {
     return reader;
   }
 
-  /** The reader of queries; for any thread, blocks. */
+  /** Returns the query reader, which is thread-safe and blocking. */
   public QueryReader queries() {
     return reader;
   }
 
-  /** The heads of streams; for any thread. */
+  /** Returns a thread-safe view of the stream heads. */
   public Heads heads() {
     return machine;
   }
 
-  /** Starts and stops scavenges on all nodes. */
+  /** Returns the component that starts and stops cluster-wide scavenges. */
   public ScavengeRuns scavenging() {
     return scavenging;
   }
 
-  /** The index; for any thread. */
+  /** Returns the index, which is thread-safe. */
   public EventIndex index() {
     return index;
   }
 
-  /** The Raft group. */
+  /** Returns the Raft node. */
   public RaftNode raft() {
     return raft;
   }
 
-  /** Stops gracefully. Calls that wait or read fail. Do not call it on the node's own threads. */
+  /**
+   * Shuts down gracefully. Pending waits and reads fail. Must not be called from one of the node's
+   * own threads.
+   */
   @Override
   public void close() {
     raft.close();

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 /**
  * The configuration of a node's event store.
  *
- * @param raft of the group whose log has the events
- * @param limits of commands
- * @param hash draws the key that hashes the names of streams, for a directory without one; see
+ * @param raft the configuration of the Raft group whose log stores the events
+ * @param limits the limits on commands
+ * @param hash generates the key for hashing stream names if the data directory has none yet; see
  *     {@link dev.trimaran.events.node.machine.NameKey}
- * @param index sizes of the index
- * @param scavenge speed and retries of scavenges
+ * @param index the index sizes
+ * @param scavenge the rate limit and retry settings for scavenges
  */
 public record EventNodeConfig(
     RaftNodeConfig raft,
@@ -29,11 +29,11 @@ public record EventNodeConfig(
     IndexConfig index,
     ScavengeConfig scavenge) {
 
-  /** The Raft group of the events within a cluster. */
+  /** The id of the event store's Raft group within a cluster. */
   public static final long GROUP = 2;
 
   /**
-   * The cluster of each store that an application has inside, so that its directory opens again.
+   * The cluster id of every embedded store. It is fixed so that the store can reopen its directory.
    */
   public static final long EMBEDDED_CLUSTER = 0x656d626564646564L;
 
@@ -45,7 +45,7 @@ public record EventNodeConfig(
             + " maxCommandBytes");
   }
 
-  /** With the default configuration of scavenges. */
+  /** Creates a configuration with the default scavenge settings. */
   public EventNodeConfig(
       RaftNodeConfig raft, EventLimits limits, Supplier<SipHash> hash, IndexConfig index) {
     this(raft, limits, hash, index, ScavengeConfig.DEFAULT);
@@ -56,15 +56,16 @@ public record EventNodeConfig(
   }
 
   /**
-   * The defaults for a cluster.
+   * Returns the default configuration for a cluster.
    *
-   * @param base whose group, retention and largest command are replaced
+   * @param base the Raft configuration to start from; its group, retention and maximum command size
+   *     are overridden
    */
   public static EventNodeConfig of(RaftNodeConfig base) {
     return of(base, EventLimits.DEFAULTS);
   }
 
-  /** The defaults with other limits. */
+  /** Returns the default configuration with the given limits. */
   public static EventNodeConfig of(RaftNodeConfig base, EventLimits limits) {
     RaftNodeConfig raft =
         base.withGroup(GROUP)

@@ -1,6 +1,6 @@
 /**
- * The replicated event store on one node. A Raft group keeps its log for good, and that log is the
- * event log. {@link dev.trimaran.events.node.EventNode} puts the parts together:
+ * The replicated event store on one node. The log of a Raft group is kept permanently and serves as
+ * the event log. {@link dev.trimaran.events.node.EventNode} assembles the components:
  *
  * <pre>{@code
  * clients --> access --> api, log
@@ -13,19 +13,21 @@
  *                 +---- events <-------+
  * }</pre>
  *
- * <p>An append becomes one command, which any node forwards to the leader. Every node applies the
- * committed commands in the order of the log: {@code machine} decides on them with the state of
- * {@code events.core}, and passes the recorded events to the index. An append is answered when the
- * node that took it has applied it, so its client can read its own events there.
+ * Each append becomes one command, which the receiving node forwards to the leader. Every node
+ * applies committed commands in log order: {@code machine} evaluates them against the state from
+ * {@code events.core} and passes the recorded events to the index. The receiving node responds to
+ * an append only after it has applied the command, so the client can read its own writes on that
+ * node.
  *
- * <p>Readers find events by the index and read them from the log. The index and the checkpoints
- * follow from the log, so a node that loses them applies its log again.
+ * <p>Readers locate events through the index and read them from the log. The index and the
+ * checkpoints are derived from the log, so a node that loses them rebuilds them by replaying the
+ * log.
  *
- * <p>Background work: {@code scavenge} removes events that nobody can see any more, {@code repair}
- * rebuilds damaged parts of the index, and on the leader {@code group} runs persistent
- * subscriptions. {@code vault} has the keys of personal data.
+ * <p>In the background, {@code scavenge} removes events that are no longer visible, {@code repair}
+ * rebuilds corrupt parts of the index, and {@code group} runs persistent subscriptions on the
+ * leader. {@code vault} stores the encryption keys for personal data.
  *
- * <p>More in {@code docs/internals/events.md}.
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node;

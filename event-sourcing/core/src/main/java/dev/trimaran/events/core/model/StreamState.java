@@ -1,10 +1,10 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The state of a stream at one moment.
+ * The state of a stream at one point in time.
  *
- * @param revision of its last event; -1 when it never had one. A soft-deleted stream keeps it,
- *     because its next event gets the next revision.
+ * @param revision the revision of the last event, or -1 if the stream never had an event. A
+ *     soft-deleted stream keeps its revision, because numbering continues with the next append.
  */
 public record StreamState(Kind kind, long revision) {
 
@@ -15,9 +15,9 @@ public record StreamState(Kind kind, long revision) {
   public enum Kind {
     ABSENT,
     LIVE,
-    /** Readers find no stream; the next append makes it live again. */
+    /** The stream appears not to exist. The next append makes it live again. */
     SOFT_DELETED,
-    /** Deleted for good: it takes no more events. */
+    /** The stream is permanently deleted and accepts no more events. */
     TOMBSTONED
   }
 }

@@ -11,15 +11,16 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds out whether an append was recorded before. {@code EventState} adds the finding for each of
- * its writes; an append is a repetition only when all of them are.
+ * Determines whether an append is a retry of one that was already recorded. {@code EventState} adds
+ * the lookup result for each write. The append is a retry only if all of its writes are duplicates.
  */
 final class DuplicateWrites {
 
   private final List<StreamRevisions> revisions = new ArrayList<>();
 
   /**
-   * The violations of writes that were recorded before. They count only if another write was not.
+   * Potential violations for the writes that are duplicates. They are reported only if another
+   * write in the append is not a duplicate.
    */
   private final List<Violation> recordedBefore = new ArrayList<>();
 
@@ -41,7 +42,7 @@ final class DuplicateWrites {
   /**
    * Adds a write with events.
    *
-   * @param clash its violation in case it is neither new nor a repetition
+   * @param clash the violation to report if the write is neither new nor part of a complete retry
    */
   void found(Deduplication.Finding finding, Violation clash, int events) {
     writes++;
@@ -56,10 +57,10 @@ final class DuplicateWrites {
     }
   }
 
-  /** Decides, after the last write. */
+  /** Completes the evaluation. Call it after adding the last write. */
   void end() {
     if (!all()) {
-      // One write is recorded and another is not, so they were never one command.
+      // Only some of the writes are recorded, so this is not a retry of the same command.
       recordedBefore.forEach(this::clash);
     }
   }
@@ -69,12 +70,12 @@ final class DuplicateWrites {
     clashing.set(violation.index());
   }
 
-  /** Whether all events of the append were recorded before. */
+  /** Returns whether all events of the append were already recorded. */
   boolean all() {
     return writes > 0 && recordedBefore.size() == writes;
   }
 
-  /** The result that the append had when it was recorded. */
+  /** Returns the result that the append had when it was first recorded. */
   CommandResult result() {
     return new CommandResult.Written(revisions, position, true);
   }

@@ -9,9 +9,10 @@ public interface EventSink {
   /**
    * Receives an event.
    *
-   * @param position in {@code $all}
-   * @param number of the event in its command, from 0
-   * @param event without its data and metadata, unless its stream holds metadata
+   * @param position the position in {@code $all}
+   * @param number the event's number within its command, starting at 0
+   * @param event the event; its data and metadata are omitted unless it belongs to a metadata
+   *     stream
    */
   void recorded(long position, int number, String stream, long revision, ProposedEvent event);
 }

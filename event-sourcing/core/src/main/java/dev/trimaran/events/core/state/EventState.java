@@ -33,23 +33,23 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Decides on commands, in the order of the log: equal commands give equal results and equal events
- * on every node. It keeps no events.
+ * The deterministic state machine that evaluates commands in log order. The same commands produce
+ * the same results and events on every node. It does not store the events.
  *
- * <p>An append is checked in this order: was it recorded before ({@link Deduplication}), are its
- * expectations met (the result lists all that are not), does its condition hold?
+ * <p>An append is checked in three steps: whether it is a retry ({@link Deduplication}), whether
+ * its expected revisions match (the result lists every mismatch), and whether its condition holds.
  */
 public final class EventState {
 
-  /** The version of a checkpoint without commands of a later version than the first. */
+  /** The checkpoint format used while the log contains only commands of the first version. */
   private static final int VERSION = 2;
 
-  /** The version of a checkpoint that also has the highest version of a command. */
+  /** The checkpoint format that also stores the highest command version. */
   private static final int VERSION_WITH_COMMANDS = 3;
 
   /**
-   * A checkpoint has the hash of this name, which shows whether its names were hashed with the same
-   * key.
+   * A name whose hash is stored in each checkpoint, to verify on restore that the checkpoint was
+   * written with the same hash key.
    */
   private static final String PROBE = "$";
 
@@ -61,20 +61,22 @@ public final class EventState {
   private final Scavenges scavenges;
   private final Set<PlantedBug> bugs;
 
-  /** Rises by one for each recorded event, and stays when a command is refused or repeated. */
+  /** Increases by one for each recorded event. Rejected and duplicate commands do not change it. */
   private long nextPosition;
 
-  /** The highest version of any command so far; it never falls. */
+  /** The highest command version applied so far. It never decreases. */
   private int commandVersion = CommandVersion.FIRST;
 
   /**
-   * @param remembered how many events are remembered by their ids
+   * Creates an empty state.
+   *
+   * @param remembered the number of recent event ids to remember for deduplication
    */
   public EventState(NameHash hash, int remembered) {
     this(hash, remembered, Set.of());
   }
 
-  /** With planted bugs, for tests. */
+  /** Creates an empty state with planted bugs, for tests. */
   public EventState(NameHash hash, int remembered, Set<PlantedBug> bugs) {
     heads = new StreamHeads(hash);
     recent = new Deduplication(remembered);
@@ -83,27 +85,33 @@ public final class EventState {
     this.bugs = Set.copyOf(bugs);
   }
 
-  /** The position that the next event will get. */
+  /** Returns the position that the next event will be assigned. */
   public long nextPosition() {
     return nextPosition;
   }
 
-  /** The highest {@link CommandVersion} in the log. Every member of the cluster reads it. */
+  /**
+   * Returns the highest {@link CommandVersion} in the log. Every member of the cluster can read
+   * this version.
+   */
   public int commandVersion() {
     return commandVersion;
   }
 
-  /** The state of a stream. */
+  /** Returns the state of a stream. */
   public StreamState state(String stream) {
     return stateOf(stream, heads.key(stream));
   }
 
-  /** The state of a stream's metadata stream, even when the stream is tombstoned. */
+  /** Returns the state of a stream's metadata stream, even if the stream itself is tombstoned. */
   public StreamState description(String stream) {
     return heads.state(heads.key(StreamNames.metadataOf(stream)));
   }
 
-  /** The limits in a stream's metadata. Of a metadata stream only the last event is visible. */
+  /**
+   * Returns the limits in a stream's metadata. For a metadata stream, the limits make only the last
+   * event visible.
+   */
   public StreamMetadata metadata(String stream) {
     if (StreamNames.isMetadata(stream)) {
       return StreamMetadata.OF_METADATA;
@@ -111,7 +119,7 @@ public final class EventState {
     return heads.metadata(heads.key(stream));
   }
 
-  /** The latest scavenge. The result is immutable. */
+  /** Returns the latest scavenge. The result is immutable. */
   public Scavenge scavenge() {
     Scavenge latest = scavenges.latest();
     return bugs.contains(PlantedBug.SCAVENGED_BY_THE_PRESENT)
@@ -119,12 +127,14 @@ public final class EventState {
         : latest;
   }
 
-  /** The number of known streams, deleted ones included. */
+  /** Returns the number of known streams, including deleted streams. */
   public long streams() {
     return heads.count();
   }
 
-  /** The state of a stream. The metadata stream of a tombstoned stream is tombstoned too. */
+  /**
+   * Returns the state of a stream. The metadata stream of a tombstoned stream is also tombstoned.
+   */
   private StreamState stateOf(String stream, StreamKey key) {
     if (StreamNames.isMetadata(stream)) {
       StreamState described = heads.state(heads.key(StreamNames.described(stream)));
@@ -136,9 +146,9 @@ public final class EventState {
   }
 
   /**
-   * Decides on a command, and passes the events that it records to {@code sink}.
+   * Evaluates a command and passes the events that it records to {@code sink}.
    *
-   * @param version the command's {@link CommandVersion}, whose rules apply
+   * @param version the command's {@link CommandVersion}, which selects the rules to apply
    */
   public CommandResult apply(EventCommand command, int version, EventSink sink) {
     long before = nextPosition;
@@ -153,8 +163,8 @@ public final class EventState {
   }
 
   /**
-   * Every command: one that is refused or repeated records nothing; else its last event is the last
-   * of the log.
+   * Verifies after each command that a rejected or duplicate command recorded nothing, and that any
+   * other command's last event is the last event in the log.
    */
   private void check(long before, CommandResult result) {
     if (result instanceof CommandResult.Written written && !written.repeated()) {
@@ -218,7 +228,7 @@ public final class EventState {
     return stale || ExpectedRevisions.met(write.expected(), actual);
   }
 
-  /** The stream that an id belongs to, for deduplication. */
+  /** Returns the scope within which event ids are compared for deduplication. */
   private StreamKey idScope(StreamKey key) {
     return bugs.contains(PlantedBug.REPEATED_BY_ID_ALONE) ? NO_STREAM : key;
   }
@@ -250,9 +260,10 @@ public final class EventState {
   }
 
   /**
-   * Whether the events of a write were recorded before.
+   * Looks up whether the events of a write were already recorded.
    *
-   * @param earlier how many events the append writes to the same stream before these
+   * @param earlier the number of events that the same append writes to this stream before this
+   *     write
    */
   private Deduplication.Finding find(StreamAppend write, StreamKey key, int version, int earlier) {
     return write.expected() instanceof ExpectedRevision.Exactly(long revision)
@@ -289,7 +300,7 @@ public final class EventState {
     return new CommandResult.Written(written, nextPosition - 1, false);
   }
 
-  /** The position that the event becomes visible with; only a planted bug changes it. */
+  /** Returns the position at which the event becomes visible. Only a planted bug alters it. */
   private long visiblePosition(long position, int number) {
     boolean disordered = number > 0 && bugs.contains(PlantedBug.POSITION_BEFORE_ORDER);
     return disordered ? position - 1 : position;
@@ -326,8 +337,8 @@ public final class EventState {
   // ---- checkpoint
 
   /**
-   * The state as of now, in pieces. The iterator encodes a piece when it returns it, so commands go
-   * on meanwhile.
+   * Captures the current state as a sequence of pieces. Each piece is encoded only when the
+   * iterator returns it, so commands can be applied in the meantime.
    */
   public Iterator<ByteBuffer> checkpoint() {
     StreamKey key = heads.key(PROBE);
@@ -356,21 +367,21 @@ public final class EventState {
   }
 
   private ByteBuffer head(StreamKey key) {
-    boolean first = commandVersion == CommandVersion.FIRST; // the first release can read it
+    boolean first = commandVersion == CommandVersion.FIRST; // stay readable by the first release
     var head = new Encoder(32).u8(first ? VERSION : VERSION_WITH_COMMANDS);
     head.i64(key.high()).i64(key.low()).varint(nextPosition);
     return first ? head.toBuffer() : head.varint(commandVersion).toBuffer();
   }
 
-  /** How many pieces {@link #checkpoint} has. */
+  /** Returns the number of pieces in a {@link #checkpoint}. */
   public static int pieces() {
     return 4 + StreamHeads.pieces();
   }
 
   /**
-   * Loads a piece of a checkpoint. Pieces come in order, and the state is new before the first.
+   * Loads one piece of a checkpoint. Pieces must be loaded in order, into a newly created state.
    *
-   * @param piece number of it
+   * @param piece the index of the piece
    */
   public void restore(int piece, ByteBuffer encoded) throws DecodeException {
     switch (piece) {

@@ -4,8 +4,8 @@ import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.stream.ScavengedEvents;
 
 /**
- * The latest scavenge in the log, the same on every node that has applied the log this far.
+ * The latest scavenge in the log. It is identical on all nodes that have applied the same entries.
  *
- * @param gone the events that this scavenge and earlier ones remove
+ * @param gone the events that this scavenge and earlier scavenges remove
  */
 public record Scavenge(ScavengePoint point, ScavengedEvents gone) {}

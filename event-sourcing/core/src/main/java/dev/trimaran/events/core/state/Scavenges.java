@@ -28,7 +28,7 @@ final class Scavenges {
     return latest;
   }
 
-  /** Looks for scavenge points in a recorded command. When it has several, the last one counts. */
+  /** Looks for scavenge points in a recorded command. If there are several, the last one wins. */
   void recorded(EventCommand.Append append, Written written) {
     for (int i = append.writes().size() - 1; i >= 0; i--) {
       StreamAppend write = append.writes().get(i);

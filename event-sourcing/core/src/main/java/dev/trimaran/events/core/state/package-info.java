@@ -1,32 +1,35 @@
 /**
- * The replicated state of the event store: {@link dev.trimaran.events.core.state.EventState} takes
- * commands and returns results and recorded events.
+ * The replicated state machine of the event store. {@link
+ * dev.trimaran.events.core.state.EventState} applies commands and produces their results and
+ * recorded events.
  *
- * <p>No node decides before a command is committed, not even the leader. So no other append can
- * come between the check of an expectation and the write. An append goes through three checks, and
- * the first that fails decides:
+ * <p>No node, not even the leader, evaluates a command before it is committed. As a result, no
+ * other append can slip in between the check of an expected revision and the write. An append
+ * passes through three checks, and the first one that fails determines the result:
  *
  * <pre>
  *   append --> recorded before? --> streams as expected? --> condition holds? --> record
  *                   | yes                 | no                    | no
  *                   v                     v                       v
- *             first result again       Refused             ConditionFailed
+ *             original result          Refused             ConditionFailed
  * </pre>
  *
  * <ol>
- *   <li>Clients send an append again when its answer was lost. {@code Deduplication} recognizes it
- *       by the ids of its events.
- *   <li>Each write expects a state of its stream. {@code StreamHeads} has the state of every
- *       stream.
- *   <li>A condition forbids events with certain types and tags after a position (a dynamic
- *       consistency boundary). {@code TaggedEvents} has the positions of such events.
+ *   <li>A client retries an append when the response is lost. {@code Deduplication} detects the
+ *       retry by its event ids.
+ *   <li>Each write specifies the expected state of its stream. {@code StreamHeads} holds the actual
+ *       state of every stream.
+ *   <li>An append condition (a dynamic consistency boundary) requires that no event with certain
+ *       types and tags exists after a position. {@code TaggedEvents} holds the positions of those
+ *       events.
  * </ol>
  *
- * <p><b>Invariant:</b> the state is a function of the log. Equal commands in equal order give equal
- * results, positions and revisions on every node, and after every restart. So a checkpoint holds
- * all that decisions depend on, and a changed rule needs a new {@code CommandVersion}.
+ * <b>Invariant:</b> the state is a function of the log. The same commands in the same order produce
+ * the same results, positions and revisions on every node and after every restart. A checkpoint
+ * must therefore contain everything that results depend on, and changing a rule requires a new
+ * {@code CommandVersion}.
  *
- * <p>More in {@code docs/internals/events.md}.
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.core.state;

@@ -4,10 +4,10 @@ import dev.trimaran.base.Checks;
 import java.util.Arrays;
 
 /**
- * A part of the heads: a hash table with open addressing and linear probing over one array. A
- * stream takes four longs (two of the key, the last revision, kind and metadata), and the array is
- * 40 to 80 % full, so that is 40 to 80 bytes. An array that a checkpoint holds is copied before it
- * changes.
+ * One partition of the stream heads: an open-addressing hash table with linear probing, stored in a
+ * single array. Each stream occupies four longs: two for the key, one for the last revision, and
+ * one for the kind and metadata. At a load factor of 40 to 80%, that is 40 to 80 bytes per stream.
+ * While a checkpoint shares the array, it is copied on write.
  */
 final class HeadTable {
 
@@ -18,7 +18,7 @@ final class HeadTable {
   private int used;
   private boolean shared;
 
-  /** The slot of a stream; when it is absent, -1 minus the free slot for it. */
+  /** Returns the slot of a stream, or {@code -1 - freeSlot} if the stream is absent. */
   int find(StreamKey key) {
     int mask = slots.length / WIDTH - 1;
     int at = (int) mixed(key) & mask;
@@ -35,7 +35,8 @@ final class HeadTable {
   }
 
   /**
-   * Mixes the key, because its high bits have chosen the table and would fill only a part of it.
+   * Mixes the key. Its high bits already selected this partition, so they would cover only part of
+   * the table.
    */
   private static long mixed(StreamKey key) {
     return key.low() * 0x9E3779B97F4A7C15L >>> 32;
@@ -88,7 +89,9 @@ final class HeadTable {
     return used;
   }
 
-  /** The first used slot from this one on; negative when there is none. */
+  /**
+   * Returns the first used slot at or after {@code from}, or a negative number if there is none.
+   */
   int next(int from) {
     for (int slot = from; slot < slots.length; slot += WIDTH) {
       if (slots[slot] != 0 || slots[slot + 1] != 0) {
@@ -102,7 +105,7 @@ final class HeadTable {
     return new StreamKey(slots[slot], slots[slot + 1]);
   }
 
-  /** An independent copy. */
+  /** Returns an independent copy. */
   HeadTable copy() {
     HeadTable copy = new HeadTable();
     copy.slots = share();
@@ -111,7 +114,7 @@ final class HeadTable {
     return copy;
   }
 
-  /** The array as it is now. It is not changed any more; the next change copies it. */
+  /** Returns the backing array as an immutable snapshot. The next modification copies it. */
   long[] share() {
     shared = true;
     return slots;

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The events that all scavenges up to the latest remove. A stream loses all events before a
- * revision, and those that were too old. Both limits end at the stream's last revision at the
- * scavenge point, so later events are never removed, and a node that scavenges late removes the
- * same events as the others. It is immutable once built, and takes 32 bytes, at 40 to 80 % fill,
+ * The cumulative set of events that all scavenges so far remove. For each stream, it covers all
+ * events before a certain revision, and events that exceeded the maximum age. Both limits are
+ * capped at the stream's last revision at the scavenge point. Later events are therefore never
+ * removed, and a node that scavenges late removes the same events as the other nodes.
+ *
+ * <p>An instance is immutable once built. It uses a 32-byte slot, at a load factor of 40 to 80%,
  * for each stream that was deleted or has limits.
  */
 public final class ScavengedEvents {
@@ -27,15 +29,15 @@ public final class ScavengedEvents {
 
   private final NameHash hash;
 
-  /** For each stream, the first revision that stays. */
+  /** For each stream, the first revision that is retained. */
   private final HeadTable beginnings;
 
   /** For each stream, its latest {@link AgeLimit}. */
   private final HeadTable aged;
 
   /**
-   * Earlier age limits of streams whose {@code $maxAge} grew: they removed events that the latest
-   * one would keep.
+   * Earlier age limits of streams whose {@code $maxAge} has increased. These limits removed events
+   * that the latest limit would keep.
    */
   private final Map<StreamKey, List<AgeLimit>> stricter;
 
@@ -50,12 +52,12 @@ public final class ScavengedEvents {
     this.stricter = stricter;
   }
 
-  /** Before the first scavenge. */
+  /** Returns the empty set, which applies before the first scavenge. */
   static ScavengedEvents none(NameHash hash) {
     return new ScavengedEvents(hash, new HeadTable(), new HeadTable(), new TreeMap<>());
   }
 
-  /** Whether an event is removed. A tombstone never is. */
+  /** Returns whether an event is removed. Tombstone events are never removed. */
   public boolean isGone(String stream, long revision, long created) {
     StreamKey key = hash.hash(stream);
     if (revision < first(key) || isAged(key, revision, created)) {
@@ -84,7 +86,7 @@ public final class ScavengedEvents {
 
   // ---- building
 
-  /** A copy that the next scavenge extends before it publishes it. */
+  /** Returns a copy for the next scavenge to extend and then publish. */
   ScavengedEvents copy() {
     Map<StreamKey, List<AgeLimit>> copied = new TreeMap<>();
     stricter.forEach((key, list) -> copied.put(key, new ArrayList<>(list)));
@@ -116,7 +118,7 @@ public final class ScavengedEvents {
 
   // ---- checkpoint
 
-  /** Encodes it for {@link StreamHeads#scavenged(ByteBuffer)}. */
+  /** Encodes this set. {@link StreamHeads#scavenged(ByteBuffer)} decodes it. */
   public ByteBuffer encode() {
     var out = new Encoder(64 + 27 * (beginnings.used() + aged.used()));
     encode(out, beginnings);

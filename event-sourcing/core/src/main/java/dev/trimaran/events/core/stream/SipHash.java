@@ -3,13 +3,13 @@ package dev.trimaran.events.core.stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * SipHash-2-4 with 128 bits of output (Aumasson and Bernstein, 2012, and their reference code):
- * without the key nobody can choose names that collide, and among 10^12 names two collide by chance
- * with a probability of 10^-15.
+ * SipHash-2-4 with 128-bit output (Aumasson and Bernstein, 2012, and their reference code).
+ * Colliding names cannot be constructed without the key. Among 10^12 names, the probability of an
+ * accidental collision is 10^-15.
  *
- * @param key0 first half of the key, little-endian; the key must stay the same as long as hashes
- *     are kept
- * @param key1 second half
+ * @param key0 the first half of the key, little-endian; the key must not change while hashes are
+ *     stored
+ * @param key1 the second half of the key
  */
 public record SipHash(long key0, long key1) implements NameHash {
 

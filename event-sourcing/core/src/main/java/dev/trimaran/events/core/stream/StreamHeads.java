@@ -16,19 +16,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The heads of all streams: last revision, state and limits, by the hash of the name. A stream
- * takes 40 to 80 bytes, and a little more when it has metadata. The table is divided into parts
- * that grow one at a time, so no single command waits long.
+ * The heads of all streams, keyed by the hash of the stream name. A head consists of the last
+ * revision, the state and the limits. Each stream uses 40 to 80 bytes, and slightly more if it has
+ * metadata. The table is split into partitions that are resized independently, so that resizing
+ * never delays a command for long.
  */
 public final class StreamHeads {
 
   private static final int PARTS = 256;
   private static final long KIND = 3;
 
-  /** The flag of a stream that holds the metadata of another. */
+  /** The flag that marks a metadata stream. */
   private static final long METADATA = 4;
 
-  /** The bits above the kind and the flag are the number of the stream's metadata, 0 for none. */
+  /** The bits above the kind and the flag hold a 1-based index into the metadata list, or 0. */
   private static final int NUMBER_SHIFT = 3;
 
   private static final StreamState.Kind[] KINDS = StreamState.Kind.values();
@@ -44,7 +45,7 @@ public final class StreamHeads {
     }
   }
 
-  /** The key that identifies a stream here. */
+  /** Returns the key that identifies a stream in this table. */
   public StreamKey key(String name) {
     return hash.hash(name);
   }
@@ -53,7 +54,7 @@ public final class StreamHeads {
     return parts[(int) (key.high() >>> 56)];
   }
 
-  /** The state of a stream. */
+  /** Returns the state of a stream. */
   public StreamState state(StreamKey key) {
     HeadTable part = part(key);
     int slot = part.find(key);
@@ -62,7 +63,7 @@ public final class StreamHeads {
         : new StreamState(KINDS[(int) (part.state(slot) & KIND)], part.revision(slot));
   }
 
-  /** The limits in a stream's metadata. */
+  /** Returns the limits in a stream's metadata. */
   public StreamMetadata metadata(StreamKey key) {
     HeadTable part = part(key);
     int slot = part.find(key);
@@ -71,10 +72,10 @@ public final class StreamHeads {
   }
 
   /**
-   * Records an append. It makes a soft-deleted stream live again, without its former events, even
-   * one that was deleted before it had any.
+   * Records an append. A soft-deleted stream becomes live again, and its earlier events stay
+   * hidden. This also applies to a stream that was deleted before it had any events.
    *
-   * @param last revision of the last one
+   * @param last the revision of the last appended event
    */
   public void appended(StreamKey key, long last) {
     StreamState before = state(key);
@@ -91,7 +92,7 @@ public final class StreamHeads {
     set(key, StreamState.Kind.TOMBSTONED, ExpectedRevision.TOMBSTONE);
   }
 
-  /** Records new metadata of a stream. It may delete the stream or make it live again. */
+  /** Records new metadata for a stream, which may soft-delete the stream or restore it. */
   public void described(StreamKey key, byte[] json) {
     StreamState before = state(key);
     if (before.kind() == StreamState.Kind.TOMBSTONED) {
@@ -128,7 +129,7 @@ public final class StreamHeads {
     part.set(key, revision, rest | kind.ordinal());
   }
 
-  /** Marks a stream that holds the metadata of another: only its last event is visible. */
+  /** Marks a stream as a metadata stream, in which only the last event is visible. */
   public void holdsMetadata(StreamKey key) {
     HeadTable part = part(key);
     int slot = part.find(key);
@@ -139,21 +140,22 @@ public final class StreamHeads {
 
   // ---- scavenging
 
-  /** The removed events before the first scavenge: none. */
+  /** Returns the empty set of removed events, which applies before the first scavenge. */
   public ScavengedEvents scavenged() {
     return ScavengedEvents.none(hash);
   }
 
-  /** Decodes what {@link ScavengedEvents#encode} wrote. */
+  /** Decodes the output of {@link ScavengedEvents#encode}. */
   public ScavengedEvents scavenged(ByteBuffer encoded) throws DecodeException {
     return ScavengedEvents.decode(hash, encoded);
   }
 
   /**
-   * The removed events after a scavenge now: those that were removed before, and all that readers
-   * of a stream cannot see. The last event of a live stream stays, visible or not.
+   * Computes the set of removed events for a new scavenge: the previously removed events, plus all
+   * events that are currently hidden from readers. The last event of a live stream is always
+   * retained, even if it is hidden.
    *
-   * @param nowMillis since 1970, for {@code $maxAge}
+   * @param nowMillis the time at which {@code $maxAge} is evaluated, in milliseconds since 1970
    */
   public ScavengedEvents scavenge(ScavengedEvents before, long nowMillis) {
     ScavengedEvents gone = before.copy();
@@ -188,7 +190,7 @@ public final class StreamHeads {
     }
   }
 
-  /** The number of known streams, deleted ones included. */
+  /** Returns the number of known streams, including deleted streams. */
   public long count() {
     long count = 0;
     for (HeadTable part : parts) {
@@ -199,12 +201,15 @@ public final class StreamHeads {
 
   // ---- checkpoint
 
-  /** The heads as of now, in parts. The iterator encodes a part when it returns it. */
+  /**
+   * Captures the current heads as a sequence of pieces. Each piece is encoded only when the
+   * iterator returns it.
+   */
   public Iterator<ByteBuffer> checkpoint() {
     return checkpoint(Set.of());
   }
 
-  /** With planted bugs, for tests. */
+  /** Captures a checkpoint with planted bugs, for tests. */
   public Iterator<ByteBuffer> checkpoint(Set<PlantedBug> bugs) {
     long forgotten = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND : 0;
     List<StreamMetadata> described = List.copyOf(metadata);
@@ -254,15 +259,15 @@ public final class StreamHeads {
     return out.toBuffer();
   }
 
-  /** How many pieces {@link #checkpoint} has. */
+  /** Returns the number of pieces in a {@link #checkpoint}. */
   public static int pieces() {
     return PARTS + 1;
   }
 
   /**
-   * Loads a piece of a checkpoint. Pieces come in order, and the heads are empty before the first.
+   * Loads one piece of a checkpoint. Pieces must be loaded in order, into an empty table.
    *
-   * @param piece number of it
+   * @param piece the index of the piece
    */
   public void restore(int piece, ByteBuffer encoded) throws DecodeException {
     var in = new Decoder(encoded);

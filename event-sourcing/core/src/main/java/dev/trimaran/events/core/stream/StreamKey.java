@@ -1,10 +1,6 @@
 package dev.trimaran.events.core.stream;
 
-/**
- * The hash of a stream's name.
- *
- * @param high and {@code low}: not both 0
- */
+/** The 128-bit hash of a stream name. The two halves are never both 0. */
 public record StreamKey(long high, long low) implements Comparable<StreamKey> {
 
   public StreamKey {

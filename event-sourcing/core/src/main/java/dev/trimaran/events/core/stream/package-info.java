@@ -1,6 +1,6 @@
 /**
- * The head of each stream in 40 to 80 bytes: last revision, deletion, limits. Also which events a
- * scavenge removes.
+ * Tracks the head of each stream (its last revision, deletion state and limits) in 40 to 80 bytes,
+ * and computes which events a scavenge removes.
  */
 @NullMarked
 package dev.trimaran.events.core.stream;

@@ -8,18 +8,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A subscription to {@code $all}. It reads the log page by page and waits at the end for more.
- * History and live events take the same path, so none is lost or sent twice between them.
+ * A subscription to {@code $all}. It reads the log page by page and waits at the end for new
+ * events. Historical and live events follow the same code path, so no event is lost or duplicated
+ * at the transition.
  *
- * <p>A filtered subscription also sends a checkpoint after every {@code interval} events that it
- * has read, matching or not. The subscriber has received all matching events up to it.
+ * <p>A filtered subscription also sends a checkpoint for every {@code interval} events that it
+ * reads, whether or not they match. A checkpoint guarantees that the subscriber has received all
+ * matching events up to that position.
  */
 public final class AllSubscription {
 
-  /** A live subscriber that is more than so many events behind reads history again. */
+  /** The lag, in events, above which a live subscriber is considered to be catching up again. */
   public static final int BEHIND = 4_096;
 
-  /** Events that a subscriber misses at most with {@link PlantedBug#HANDOVER_WITH_GAP}. */
+  /** The maximum number of events that {@link PlantedBug#HANDOVER_WITH_GAP} skips. */
   private static final int SKIPPED = 10;
 
   private final EventFilter filter;
@@ -34,15 +36,16 @@ public final class AllSubscription {
   private boolean live;
 
   /**
-   * @param after the position before the first event to send; -1 begins with the first event of the
-   *     log
-   * @param interval events between two checkpoints
+   * Creates a subscription.
+   *
+   * @param after the position after which to start, or -1 to start at the beginning of the log
+   * @param interval the number of events between checkpoints
    */
   public AllSubscription(long after, EventFilter filter, long interval) {
     this(after, filter, interval, Set.of());
   }
 
-  /** With planted bugs, for tests. */
+  /** Creates a subscription with planted bugs, for tests. */
   public AllSubscription(long after, EventFilter filter, long interval, Set<PlantedBug> bugs) {
     Checks.argument(after >= -1, "the start position must be -1 or greater");
     Checks.argument(interval > 0, "the checkpoint interval must be at least one event");
@@ -54,17 +57,17 @@ public final class AllSubscription {
     this.bugs = Set.copyOf(bugs);
   }
 
-  /** The position to read from. */
+  /** Returns the position from which to read the next page. */
   public long next() {
     return next;
   }
 
   /**
-   * Takes a page that was read from {@link #next} on.
+   * Processes a page that was read starting at {@link #next}.
    *
-   * @param events of the page, in order; scavenged ones are missing
-   * @param end the position after the last one that the page covers
-   * @param log the position that the next event of the log will get
+   * @param events the events in the page, in order, without scavenged events
+   * @param end the end position of the page, exclusive
+   * @param log the position that the next event in the log will be assigned
    */
   public void page(List<RecordedEvent> events, long end, long log, SubscriptionSink sink) {
     Checks.that(

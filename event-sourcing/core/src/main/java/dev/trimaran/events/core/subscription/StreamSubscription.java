@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A subscription to a stream. It reads the stream page by page and waits at the end for more. It
- * also waits for a stream that does not exist yet or is soft-deleted. A subscription that begins
- * beyond the end is not caught up until the stream has reached its revision, because it skips the
- * events up to there.
+ * A subscription to one stream. It reads the stream page by page and waits at the end for new
+ * events. It also waits if the stream does not exist yet or is soft-deleted. A subscription that
+ * starts beyond the end of the stream skips all events up to its start revision, and is not
+ * reported as caught up until the stream reaches that revision.
  */
 public final class StreamSubscription {
 
@@ -19,31 +19,33 @@ public final class StreamSubscription {
   private boolean live;
 
   /**
-   * @param after the revision before the first event to send; -1 begins with the first event
+   * Creates a subscription.
+   *
+   * @param after the revision after which to start, or -1 to start at the first event
    */
   public StreamSubscription(long after) {
     this(after, Set.of());
   }
 
-  /** With planted bugs, for tests. */
+  /** Creates a subscription with planted bugs, for tests. */
   public StreamSubscription(long after, Set<PlantedBug> bugs) {
     Checks.argument(after >= -1, "the start revision must be -1 or greater");
     this.next = after + 1;
     this.bugs = Set.copyOf(bugs);
   }
 
-  /** The revision to read from. */
+  /** Returns the revision from which to read the next page. */
   public long next() {
     return next;
   }
 
   /**
-   * Takes a page that was read from {@link #next} on.
+   * Processes a page that was read starting at {@link #next}.
    *
-   * @param events of the page, in order; truncated ones are missing
-   * @param nextRevision where the next page begins
+   * @param events the events in the page, in order, without truncated events
+   * @param nextRevision the revision at which the next page starts
    * @param end whether the page reached the end of the stream
-   * @param last revision of the stream, -1 when there is none
+   * @param last the stream's last revision, or -1 if there is none
    */
   public void page(
       List<RecordedEvent> events,

@@ -7,20 +7,21 @@ public interface SubscriptionSink {
 
   void event(RecordedEvent event);
 
-  /** The subscriber has received every matching event up to this position. */
+  /** Reports that the subscriber has received every matching event up to this position. */
   void checkpoint(long position);
 
   /**
-   * The subscriber has received all present events; from now on it receives new ones as they are
-   * written.
+   * Reports that the subscriber has received all existing events. From now on, it receives events
+   * as they are written.
    *
-   * @param last the position, or in a stream the revision, up to which everything was read; -1:
-   *     there was nothing
+   * @param last the last position that was read (the last revision, for a stream subscription), or
+   *     -1 if there were no events
    */
   void caughtUp(long last);
 
   /**
-   * The subscriber is so far behind that it reads history again, until the next {@link #caughtUp}.
+   * Reports that the subscriber has fallen behind and is catching up until the next {@link
+   * #caughtUp}.
    */
   void fellBehind(long last);
 }

@@ -1,6 +1,6 @@
 /**
- * Subscriptions: which events a subscriber receives, in which order. Pure: the caller reads the
- * pages.
+ * The pure logic of catch-up subscriptions, which determines the events that a subscriber receives
+ * and their order. The caller reads the pages and passes them in.
  */
 @NullMarked
 package dev.trimaran.events.core.subscription;

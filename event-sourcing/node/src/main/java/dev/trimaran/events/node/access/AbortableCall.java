@@ -7,8 +7,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /**
- * A call that can be ended while its service still answers on another thread. Answers that come
- * later are dropped.
+ * A call that can be aborted while its service is still responding on another thread. Later
+ * responses are dropped.
  */
 final class AbortableCall<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
 
@@ -18,7 +18,7 @@ final class AbortableCall<Q, R> extends ForwardingServerCall.SimpleForwardingSer
     super(call);
   }
 
-  /** Ends the call with an error. */
+  /** Closes the call with an error. */
   void refuse(StatusRuntimeException why) {
     Metadata trailers = why.getTrailers();
     close(why.getStatus(), trailers == null ? new Metadata() : trailers);

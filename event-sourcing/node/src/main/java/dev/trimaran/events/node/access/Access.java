@@ -24,7 +24,9 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Users and rights of an event store, and the services about them. */
+/**
+ * The entry point for an event store's users and permissions, and for the related gRPC services.
+ */
 public final class Access {
 
   private final Users users;
@@ -37,17 +39,17 @@ public final class Access {
     this.gate = gate;
   }
 
-  /** Without passwords: every caller is an administrator. */
+  /** Creates an instance with authentication disabled. Every caller is an administrator. */
   public static Access open(AccessContext context) {
     Users users = context.users();
     return new Access(users, new DefaultPassword(users, new Authenticator(users)), null);
   }
 
   /**
-   * With passwords and rights.
+   * Creates an instance with authentication and authorization enabled.
    *
-   * @param ownPassword whether callers from other machines are refused until {@code admin} has a
-   *     password of its own
+   * @param ownPassword whether to reject remote callers until the default password of {@code admin}
+   *     has been changed
    */
   public static Access guarded(AccessContext context, boolean ownPassword) {
     Users users = context.users();
@@ -63,16 +65,16 @@ public final class Access {
             ownPassword ? defaultPassword : null));
   }
 
-  /** Whether {@code admin} still has the default password. Blocks. */
+  /** Returns whether {@code admin} still has the default password. This method blocks. */
   public boolean hasDefaultPassword() throws IOException {
     return defaultPassword.isInUse();
   }
 
   /**
-   * Replaces the default password of {@code admin}, if it still has that. Blocks.
+   * Sets the password of {@code admin} if it is still the default. This method blocks.
    *
-   * @throws StatusRuntimeException when the write fails, or another node does the same at the same
-   *     time
+   * @throws StatusRuntimeException if the write fails, or another node changes the password
+   *     concurrently
    */
   public void replaceDefaultPassword(String password) throws IOException {
     if (defaultPassword.isStillThere()) {
@@ -95,8 +97,8 @@ public final class Access {
   }
 
   /**
-   * Puts the interceptor in front of all services. Without passwords, only services that ask for
-   * the caller's identity need one.
+   * Installs the access interceptor on all services. If authentication is disabled, only the
+   * services that use the caller's identity are intercepted.
    */
   public List<ServerServiceDefinition> guard(List<ServerServiceDefinition> services) {
     AccessInterceptor guarding = gate;
@@ -113,17 +115,17 @@ public final class Access {
   }
 
   /**
-   * Whether a header {@code authorization} belongs to a user; always true without passwords.
-   * Blocks.
+   * Returns whether an {@code authorization} header contains a user's valid credentials. Always
+   * true if authentication is disabled. This method blocks.
    */
   public boolean knows(String authorization) {
     return gate == null || gate.knows(authorization);
   }
 
   /**
-   * The services of users and operations.
+   * Returns the user management and operations services.
    *
-   * @param scavenging null when the node does not scavenge
+   * @param scavenging the scavenge control, or null if the node does not support scavenging
    */
   public List<BindableService> services(
       RaftNode raft,

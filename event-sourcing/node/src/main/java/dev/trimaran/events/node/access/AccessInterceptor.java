@@ -20,17 +20,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks every call: it authenticates the caller, and checks the rights that each message needs
- * before the service receives it. So no service can forget a check. A call without the necessary
- * right ends. No call is admitted until the node has caught up after its start. Blocks, so calls
- * need threads of their own.
+ * Authenticates every call and checks the permissions that each message requires before the service
+ * receives it, so that no service can omit a check. A call that lacks a permission is closed. No
+ * call is admitted until the node has caught up after startup. The interceptor blocks, so each call
+ * needs its own thread.
  */
 final class AccessInterceptor implements ServerInterceptor {
 
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Services that clients call before they log in. */
+  /** Services that clients may call without authentication. */
   private static final Set<String> OPEN =
       Set.of(
           "event_store.client.gossip.Gossip", "event_store.client.server_features.ServerFeatures");
@@ -40,8 +40,8 @@ final class AccessInterceptor implements ServerInterceptor {
   private final AccessRules rules;
 
   /**
-   * Refuses other machines while the default password is in use; null when they are always
-   * admitted.
+   * Rejects remote callers while the default password is in use. Null if that protection is
+   * disabled.
    */
   private final @Nullable DefaultPassword defaultPassword;
 
@@ -56,7 +56,10 @@ final class AccessInterceptor implements ServerInterceptor {
     this.defaultPassword = defaultPassword;
   }
 
-  /** Whether a header belongs to a user; false until the node has caught up. */
+  /**
+   * Returns whether a header contains valid credentials. Returns false until the node has caught
+   * up.
+   */
   boolean knows(String authorization) {
     if (authorization.isEmpty()) {
       return false;
@@ -102,12 +105,12 @@ final class AccessInterceptor implements ServerInterceptor {
     return new CheckingListener<>(abortable, listener, service, identity);
   }
 
-  /** Why a stream may not be written to; empty when it may. */
+  /** Returns the reason why the caller may not write to a stream, or an empty string if it may. */
   private String writeRefusal(Identity identity, String stream) throws IOException {
     return rules.mayWrite(identity, stream) ? "" : identity.name() + " may not write to " + stream;
   }
 
-  /** Passes messages on whose sender has the necessary rights. */
+  /** Forwards a message only if its sender has the required permissions. */
   private final class CheckingListener<Q>
       extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
 
@@ -179,7 +182,10 @@ final class AccessInterceptor implements ServerInterceptor {
       }
     }
 
-    /** What the caller may not do; empty when the caller has the right. */
+    /**
+     * Returns a description of the denied action, or an empty string if the caller has the
+     * permission.
+     */
     private String refusal(RequiredRight required) throws IOException {
       return switch (required) {
         case RequiredRight.Login _ ->

@@ -11,18 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides who may do what with a stream. Administrators may do everything. For others the first of
- * these that has an entry for the right decides:
+ * Evaluates stream permissions. Administrators have all permissions. For other users, the first of
+ * the following sources that has an entry for the permission applies:
  *
  * <ol>
  *   <li>the {@code $acl} in the stream's metadata,
  *   <li>{@code $userStreamAcl} or {@code $systemStreamAcl} in {@code $settings},
- *   <li>the default: users have all rights on ordinary streams and none on system streams.
+ *   <li>the default: users have all permissions on ordinary streams and none on system streams.
  * </ol>
  *
- * <p>Only administrators have rights on streams with users' passwords, and on streams whose rights
- * cannot be parsed. The rights of a deleted stream stay in force, because its events are found
- * until they are scavenged. Reads the disk when rights have changed.
+ * Only administrators can access streams that contain user passwords, or streams whose ACL cannot
+ * be parsed. The ACL of a deleted stream remains in effect, because its events can still be found
+ * until they are scavenged. ACLs are cached, and are read from disk again when they change.
  */
 public final class AccessRules {
 
@@ -41,11 +41,11 @@ public final class AccessRules {
       };
 
   /**
-   * The rights in the last event of a stream, cached with the stream's state.
+   * The ACLs in the last event of a stream, cached together with the stream's state.
    *
-   * @param own the {@code $acl} of a stream's metadata
-   * @param ofUsers from the settings, for streams of users
-   * @param ofSystem from the settings, for system streams
+   * @param own the {@code $acl} from a stream's metadata
+   * @param ofUsers the default ACL for user streams, from the settings
+   * @param ofSystem the default ACL for system streams, from the settings
    */
   private record StreamRights(
       StreamState state, StreamAcl own, StreamAcl ofUsers, StreamAcl ofSystem) {
@@ -53,7 +53,7 @@ public final class AccessRules {
     static final StreamRights NOTHING =
         new StreamRights(StreamState.ABSENT, StreamAcl.NONE, StreamAcl.NONE, StreamAcl.NONE);
 
-    /** For rights that cannot be parsed: they may have forbidden anything. */
+    /** Admin-only ACLs, used when the real ACL is unreadable and might have denied access. */
     static final StreamRights HIDDEN =
         new StreamRights(
             StreamState.ABSENT,
@@ -91,7 +91,7 @@ public final class AccessRules {
     return may(identity, stream, Right.DELETE);
   }
 
-  /** Whether a caller may operate nodes and groups of consumers. */
+  /** Returns whether a caller may manage nodes and consumer groups. */
   public boolean mayOperate(Identity identity) {
     return identity.isAdmin() || identity.roles().contains(Identity.OPS);
   }

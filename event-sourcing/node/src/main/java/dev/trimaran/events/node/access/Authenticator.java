@@ -17,15 +17,15 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates callers by the header {@code authorization: Basic ...} (RFC 7617). It caches right
- * passwords, so that they are not hashed again until the user changes. Blocks.
+ * Authenticates callers by the {@code authorization: Basic ...} header (RFC 7617). Verified
+ * credentials are cached, so a password is not hashed again until it changes. Methods block.
  */
 final class Authenticator {
 
-  /** How many passwords are hashed at a time. Each keeps a processor busy. */
+  /** The maximum number of passwords hashed concurrently. Each hash occupies one processor. */
   private static final int AT_ONCE = 2;
 
-  /** How many right passwords are cached. */
+  /** The maximum number of verified credentials in the cache. */
   private static final int REMEMBERED = 1_024;
 
   private static final String BASIC = "basic ";
@@ -34,7 +34,7 @@ final class Authenticator {
   private final Semaphore hashing = new Semaphore(AT_ONCE, true);
   private final SecretKeySpec key;
 
-  /** Users by a keyed hash of their right credentials. */
+  /** Users, keyed by an HMAC of their verified credentials. */
   private final Map<String, User> right =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -51,11 +51,12 @@ final class Authenticator {
   }
 
   /**
-   * Finds the caller's identity.
+   * Determines the caller's identity.
    *
-   * @param header the value of {@code authorization}, null when there is none
-   * @throws StatusRuntimeException UNAUTHENTICATED when the password is wrong or the header is not
-   *     one; without a header it is {@link Identity#NOBODY}
+   * @param header the value of the {@code authorization} header, or null if there is none
+   * @return the identity, which is {@link Identity#NOBODY} if there is no header
+   * @throws StatusRuntimeException with UNAUTHENTICATED if the credentials are wrong or the header
+   *     is malformed
    */
   Identity identify(@Nullable String header) {
     if (header == null) {
@@ -68,7 +69,7 @@ final class Authenticator {
         return Identity.of(user);
       }
       if (user == null) {
-        // An unknown login takes as long as a known one, so that nobody learns which exist.
+        // Hash anyway, so that the response time does not reveal which logins exist.
         hash(words[1], PasswordHash.NOBODY);
       }
     } catch (IOException e) {
@@ -79,7 +80,7 @@ final class Authenticator {
     throw refused("the login or password is wrong, or the user is disabled");
   }
 
-  /** The password in a header, right or wrong. */
+  /** Extracts the password from a header without verifying it. */
   String password(String header) {
     return credentials(header)[1];
   }
@@ -98,7 +99,7 @@ final class Authenticator {
         return new String[] {text.substring(0, colon), text.substring(colon + 1)};
       }
     } catch (IllegalArgumentException e) {
-      // Not base64, refused below.
+      // Invalid base64 is rejected below.
     }
     throw refused("the authorization header does not contain a base64-encoded login and password");
   }
@@ -129,7 +130,7 @@ final class Authenticator {
     }
   }
 
-  /** A keyed hash of the credentials. The key exists only in this object. */
+  /** Returns an HMAC of the credentials. The key never leaves this object. */
   private String print(String login, String password) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");

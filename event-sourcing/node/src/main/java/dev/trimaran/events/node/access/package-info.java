@@ -1,7 +1,7 @@
 /**
- * Access control: users and their passwords, rights on streams, and the interceptor that checks
- * every call. Everything is stored in streams: {@code $user-<login>}, the metadata of each stream,
- * {@code $settings}.
+ * Authentication and authorization: users and passwords, stream permissions, and the interceptor
+ * that checks every call. All of this data is stored in streams: {@code $user-<login>}, each
+ * stream's metadata, and {@code $settings}.
  */
 @NullMarked
 package dev.trimaran.events.node.access;
