@@ -71,18 +71,18 @@ final class DefaultPassword {
     try {
       if (isInUse()) {
         throw refused(
-            "this event store serves other machines only after the default password of admin was"
-                + " changed; start a node with --events-admin-password-file, or change it from"
-                + " there");
+            "this event store rejects remote clients until the default password of admin is"
+                + " changed; start a node with --events-admin-password-file, or change the password"
+                + " from a node's own machine");
       }
     } catch (IOException e) {
       throw Status.UNAVAILABLE
-          .withDescription("the users cannot be read: " + e.getMessage())
+          .withDescription("cannot read the user accounts: " + e.getMessage())
           .asRuntimeException();
     }
     if (isIn(authorization)) {
       throw refused(
-          "other machines cannot log in with the default password; have it changed first");
+          "remote clients cannot log in with the default password; change the password first");
     }
   }
 

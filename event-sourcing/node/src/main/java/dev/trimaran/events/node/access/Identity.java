@@ -57,6 +57,6 @@ public record Identity(@Nullable String login, Set<String> roles) {
 
   /** The name in messages. */
   String name() {
-    return login == null ? "a caller without a login" : "the user " + login;
+    return login == null ? "an anonymous caller" : "the user " + login;
   }
 }

@@ -45,7 +45,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   public void startScavenge(StartScavengeReq request, StreamObserver<ScavengeResp> observer) {
     Scavenging here = scavenging;
     if (here == null) {
-      unimplemented(observer, "this node does not scavenge yet");
+      unimplemented(observer, "this node does not support scavenging");
       return;
     }
     Thread.ofVirtual()
@@ -111,7 +111,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
     } else if (target == null) {
       observer.onError(
           Status.FAILED_PRECONDITION
-              .withDescription("no other node is there to lead")
+              .withDescription("cannot resign: no follower is available to become leader")
               .asRuntimeException());
     } else {
       var unused =

@@ -54,7 +54,7 @@ record PasswordHash(int iterations, String salt, String hash) {
     try {
       return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(spec).getEncoded();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has PBKDF2 with HMAC-SHA-512", e);
+      throw new IllegalStateException("PBKDF2 with HMAC-SHA-512 is not available in this JDK", e);
     } finally {
       spec.clearPassword();
       Arrays.fill(characters, '\0');

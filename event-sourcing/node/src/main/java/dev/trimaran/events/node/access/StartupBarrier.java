@@ -39,9 +39,9 @@ final class StartupBarrier {
       once = true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw behind("the node stops");
+      throw behind("the node is stopping");
     } catch (TimeoutException e) {
-      throw behind("there is no leader, or much to catch up with");
+      throw behind("there is no leader, or the node is far behind");
     } catch (ExecutionException e) {
       throw behind(
           String.valueOf(
@@ -52,9 +52,9 @@ final class StartupBarrier {
   private static StatusRuntimeException behind(String why) {
     return Status.UNAVAILABLE
         .withDescription(
-            "this node has just started and cannot know yet who may log in ("
+            "this node has just started and cannot authenticate clients until it has caught up ("
                 + why
-                + "); try again later, or another node")
+                + "); try again later or use another node")
         .asRuntimeException();
   }
 }

@@ -160,7 +160,8 @@ final class UsersService extends UsersGrpc.UsersImplBase {
           try {
             String login = login(options.getLoginName());
             if (!identity.isAdmin() && !login.equals(identity.login())) {
-              throw Failures.accessDenied(identity.name() + " may not change another's password");
+              throw Failures.accessDenied(
+                  identity.name() + " may not change another user's password");
             }
             PasswordHash hash = PasswordHash.of(password(options.getNewPassword()));
             users.change(
@@ -168,7 +169,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
                 PASSWORD_CHANGED,
                 user -> {
                   if (!user.password().matches(options.getCurrentPassword())) {
-                    throw Failures.accessDenied("the current password is another");
+                    throw Failures.accessDenied("the current password is wrong");
                   }
                   return user.withPassword(hash);
                 });
@@ -188,7 +189,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
         .start(() -> {
           try {
             if (!identity.isAdmin() && !login.equals(identity.login())) {
-              throw Failures.accessDenied(identity.name() + " may not look at other users");
+              throw Failures.accessDenied(identity.name() + " may not view other users");
             }
             for (User user : login.isEmpty() ? users.all() : List.of(one(login))) {
               observer.onNext(details(user));
@@ -227,17 +228,19 @@ final class UsersService extends UsersGrpc.UsersImplBase {
         || login.length() > MAX_LOGIN
         || login.chars().anyMatch(c -> c <= ' ' || c == ':' || c == 0x7f)) {
       throw Failures.invalid(
-          "a login is 1 to " + MAX_LOGIN + " characters without blanks and colons");
+          "a login must have 1 to "
+              + MAX_LOGIN
+              + " characters and must not contain spaces, control characters or colons");
     }
     if (login.startsWith("$")) {
-      throw Failures.invalid("a login does not begin with $: those are roles of the system");
+      throw Failures.invalid("a login must not start with $, which is reserved for system roles");
     }
     return login;
   }
 
   private static String password(String password) {
     if (password.isEmpty() || password.length() > MAX_PASSWORD) {
-      throw Failures.invalid("a password is 1 to " + MAX_PASSWORD + " characters");
+      throw Failures.invalid("a password must have 1 to " + MAX_PASSWORD + " characters");
     }
     return password;
   }
@@ -248,7 +251,8 @@ final class UsersService extends UsersGrpc.UsersImplBase {
       throw Failures.invalid(
           String.format(
               Locale.ROOT,
-              "a user has up to %d groups of 1 to %d characters",
+              "a user can be in at most %d groups, and each group name must have 1 to %d"
+                  + " characters",
               MAX_GROUPS,
               MAX_LOGIN));
     }

@@ -35,9 +35,9 @@ public record ApiConfig(
           PackMark.NONE);
 
   public ApiConfig {
-    Checks.argument(pageEvents > 0 && pageBytes > 0, "a page has events and bytes");
-    Checks.argument(heldBytes > 0, "calls hold bytes");
-    Checks.argument(writeTimeout.isPositive(), "writeTimeout is positive");
+    Checks.argument(pageEvents > 0 && pageBytes > 0, "pageEvents and pageBytes must be positive");
+    Checks.argument(heldBytes > 0, "heldBytes must be positive");
+    Checks.argument(writeTimeout.isPositive(), "writeTimeout must be positive");
   }
 
   public ApiConfig withPackMark(PackMark newPackMark) {

@@ -46,7 +46,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
         case OPTIONS -> options(request.getOptions());
         case PROPOSED_MESSAGE -> message(request.getProposedMessage());
         case CONTENT_NOT_SET ->
-            throw Failures.invalid("a message has neither options nor an event");
+            throw Failures.invalid("the message contains neither options nor an event");
       }
     } catch (StatusRuntimeException e) {
       fail(e);
@@ -55,7 +55,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
 
   private void options(AppendReq.Options options) {
     if (stream != null) {
-      throw Failures.invalid("options come once");
+      throw Failures.invalid("options must be sent only once");
     }
     stream = ProposedMessages.stream(options.getStreamIdentifier(), services.limits());
     expected =
@@ -65,7 +65,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
 
   private void message(AppendReq.ProposedMessage message) {
     if (stream == null) {
-      throw Failures.invalid("options come before events");
+      throw Failures.invalid("options must be sent before events");
     }
     ProposedEvent event =
         ProposedMessages.event(
@@ -76,7 +76,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
             services.limits());
     batch.add(event);
     if (!held.take(EventBatch.bytes(event))) {
-      throw Failures.busy("appends that are not written");
+      throw Failures.busy("pending appends");
     }
   }
 
@@ -109,7 +109,8 @@ final class AppendCall implements StreamObserver<AppendReq> {
     return switch (result) {
       case CommandResult.Written written -> success(write, written);
       case CommandResult.Refused refused -> wrong(refused.violations().getFirst());
-      case CommandResult.ConditionFailed _ -> throw Failures.invalid("this call has no condition");
+      case CommandResult.ConditionFailed _ ->
+          throw Failures.invalid("this call does not support append conditions");
     };
   }
 
@@ -149,7 +150,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
       case ExpectedRevision.StreamExists _ ->
           wrong.setExpectedStreamExists(EMPTY).setStreamExists2060(EMPTY);
       case ExpectedRevision.SoftDeleted _, ExpectedRevision.Tombstoned _ ->
-          throw Failures.invalid("an append does not expect a deleted stream");
+          throw Failures.invalid("an append cannot expect a deleted stream");
       case ExpectedRevision.Exactly(long revision) ->
           wrong.setExpectedRevision(revision).setExpectedRevision2060(revision);
     }

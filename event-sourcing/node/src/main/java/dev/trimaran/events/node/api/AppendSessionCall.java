@@ -52,7 +52,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
     }
     try {
       if (!held.take(request.getSerializedSize())) {
-        throw Failures.busy("appends that are not written");
+        throw Failures.busy("pending appends");
       }
       writes.add(write(request));
     } catch (StatusRuntimeException e) {
@@ -66,7 +66,8 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       throw RecordFailures.streamTwice(stream);
     }
     if (request.getRecordsCount() == 0) {
-      throw Failures.invalid("an append to the stream " + stream + " has a record or more");
+      throw Failures.invalid(
+          "the append to the stream " + stream + " must contain at least one record");
     }
     ExpectedRevision expected =
         request.hasExpectedRevision()
@@ -118,7 +119,8 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       }
       case CommandResult.Refused refused ->
           throw RecordFailures.conflict(refused.violations().getFirst());
-      case CommandResult.ConditionFailed _ -> throw Failures.invalid("this call has no condition");
+      case CommandResult.ConditionFailed _ ->
+          throw Failures.invalid("this call does not support append conditions");
     };
   }
 

@@ -71,7 +71,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
       out.complete();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      out.fail(Status.UNAVAILABLE.withDescription("the node stops").asRuntimeException());
+      out.fail(Status.UNAVAILABLE.withDescription("the node is stopping").asRuntimeException());
     } catch (TimeoutException e) {
       out.fail(Failures.notLeader(null));
     } catch (ExecutionException e) {
@@ -93,13 +93,13 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     }
     BackupResumePoint resumePoint = BackupResumePoint.decode(request.getResume().toByteArray());
     if (resumePoint == null) {
-      throw Failures.invalid("what the backup is to go on with is garbled");
+      throw Failures.invalid("the resume point of the backup is malformed");
     }
     if (resumePoint.clusterId() != clusterId || !resumePoint.isIn(log)) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
-              "the backup is of another event store, or of one that was here before; begin a new"
-                  + " one in an empty directory")
+              "the backup belongs to another event store, or to an earlier store at this address;"
+                  + " start a new backup in an empty directory")
           .asRuntimeException();
     }
     return resumePoint;

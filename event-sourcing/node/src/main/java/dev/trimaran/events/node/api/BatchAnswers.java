@@ -54,7 +54,7 @@ final class BatchAnswers {
       case CommandResult.Refused refused ->
           answer.setError(refusal(append.options, refused.violations().getFirst())).build();
       case CommandResult.ConditionFailed _ ->
-          answer.setError(badRequest("this call has no condition")).build();
+          answer.setError(badRequest("this call does not support append conditions")).build();
     };
   }
 
@@ -102,7 +102,7 @@ final class BatchAnswers {
     }
     return status(
         Code.ALREADY_EXISTS,
-        "the stream " + violation.stream() + " is not as expected",
+        "the stream " + violation.stream() + " is not at the expected revision",
         wrong.build());
   }
 
@@ -127,7 +127,8 @@ final class BatchAnswers {
   private static Status timeout() {
     return status(
         Code.DEADLINE_EXCEEDED,
-        "the append took too long; it may have been written: send it again with the same ids",
+        "the append timed out and may or may not have been written; retry it with the same event"
+            + " ids",
         Timeout.getDefaultInstance());
   }
 

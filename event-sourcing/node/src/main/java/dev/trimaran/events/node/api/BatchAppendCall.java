@@ -109,17 +109,20 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     long before = append == null ? 0 : append.bytes();
     if (append == null) {
       if (!request.hasOptions()) {
-        throw Failures.invalid("the first part of an append has options");
+        throw Failures.invalid("the first part of an append must contain options");
       }
       if (open.size() == MAX_OPEN) {
         throw Status.RESOURCE_EXHAUSTED
-            .withDescription(MAX_OPEN + " appends are unfinished; finish some first")
+            .withDescription(
+                "this call already has "
+                    + MAX_OPEN
+                    + " unfinished appends; finish some before starting another")
             .asRuntimeException();
       }
       append = new OpenAppend(services, request.getCorrelationId(), request.getOptions());
       open.put(id, append);
     } else if (request.hasOptions()) {
-      append.refuse(Failures.invalid("only the first part of an append has options"));
+      append.refuse(Failures.invalid("only the first part of an append may contain options"));
     }
     openBytes -= before;
     append.add(request);
@@ -142,7 +145,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       held.giveBack(-more);
     } else if (!held.take(more)) {
       held.giveBack(before);
-      append.refuse(Failures.busy("appends that are not written"));
+      append.refuse(Failures.busy("pending appends"));
     }
   }
 

@@ -55,7 +55,8 @@ final class Deletes {
       case CommandResult.Written written -> written.position();
       case CommandResult.Refused refused ->
           throw refusal(stream, expected, refused.violations().getFirst().actual());
-      case CommandResult.ConditionFailed _ -> throw Failures.invalid("a delete has no condition");
+      case CommandResult.ConditionFailed _ ->
+          throw Failures.invalid("a delete does not support append conditions");
     };
   }
 
