@@ -9,16 +9,17 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects a new store, whose default password of {@code admin} everybody knows. While {@code
- * admin} has it, calls from other machines are refused; later, calls from there with that password
- * are. This machine is admitted, so that somebody can change the password. Blocks.
+ * Protects a new store, because the default password of {@code admin} is public knowledge. While
+ * {@code admin} has that password, all remote calls are rejected. After it is changed, remote calls
+ * that present the default password are still rejected. Local calls are always admitted, so that an
+ * operator can change the password. Methods block.
  */
 final class DefaultPassword {
 
   private final Users users;
   private final Authenticator authenticator;
 
-  /** The cached result for the last known hash of {@code admin}, because hashing takes long. */
+  /** The cached result for the last known hash of {@code admin}, because hashing is slow. */
   private record CheckedPassword(PasswordHash hash, boolean isDefault) {}
 
   private volatile @Nullable CheckedPassword known;
@@ -28,7 +29,7 @@ final class DefaultPassword {
     this.authenticator = authenticator;
   }
 
-  /** Whether {@code admin} still has the default password. */
+  /** Returns whether {@code admin} still has the default password. */
   boolean isStillThere() throws IOException {
     Users.Found found = users.find(Users.ADMIN);
     User admin = found.user();
@@ -44,24 +45,24 @@ final class DefaultPassword {
     return before.isDefault();
   }
 
-  /** Whether {@code admin} is enabled and has the default password. */
+  /** Returns whether {@code admin} is enabled and has the default password. */
   boolean isInUse() throws IOException {
     User admin = users.find(Users.ADMIN).user();
     return admin != null && !admin.disabled() && isStillThere();
   }
 
-  /** Whether a header {@code authorization} has the default password. */
+  /** Returns whether an {@code authorization} header contains the default password. */
   boolean isIn(@Nullable String authorization) {
     return authorization != null
         && authenticator.password(authorization).equals(Users.FIRST_PASSWORD);
   }
 
   /**
-   * Checks where a call comes from.
+   * Checks whether a call is allowed from its source address.
    *
-   * @param from null when the address is unknown
-   * @param to the address of this machine that was called; null when it is unknown
-   * @throws StatusRuntimeException when it comes from another machine and is refused
+   * @param from the caller's address, or null if unknown
+   * @param to the local address that was called, or null if unknown
+   * @throws StatusRuntimeException if the call is remote and must be rejected
    */
   void check(
       @Nullable SocketAddress from, @Nullable SocketAddress to, @Nullable String authorization) {
@@ -86,7 +87,10 @@ final class DefaultPassword {
     }
   }
 
-  /** A machine that calls one of its own addresses calls from the same one. */
+  /**
+   * Returns whether a call is local. A connection to one of the machine's own addresses has that
+   * same address as its source.
+   */
   private static boolean isThisMachine(@Nullable SocketAddress from, @Nullable SocketAddress to) {
     return from instanceof InetSocketAddress caller
         && (caller.getAddress().isLoopbackAddress()

@@ -7,7 +7,10 @@ import dev.trimaran.events.client.persistent.ReadReq;
 import dev.trimaran.events.core.model.StreamNames;
 import java.util.List;
 
-/** The rights that messages to groups of consumers need. To consume a stream is to read it. */
+/**
+ * The permissions required by persistent subscription requests. Consuming a stream requires
+ * permission to read it.
+ */
 final class GroupRights {
 
   private GroupRights() {}

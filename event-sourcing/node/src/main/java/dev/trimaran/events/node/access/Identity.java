@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record Identity(@Nullable String login, Set<String> roles) {
 
-  /** The role of administrators, who have all rights. */
+  /** The role of administrators, who have all permissions. */
   public static final String ADMINS = "$admins";
 
-  /** The role of operators, who may operate nodes and groups. */
+  /** The role of operators, who may manage nodes and consumer groups. */
   public static final String OPS = "$ops";
 
-  /** The role of all users who are logged in. */
+  /** The role of all authenticated users. */
   public static final String ALL = "$all";
 
   /** A caller without credentials. */
   public static final Identity NOBODY = new Identity(null, Set.of());
 
-  /** The identity of every caller when the node runs without passwords. */
+  /** The identity of every caller when authentication is disabled. */
   public static final Identity ANY_ADMIN = new Identity("admin", Set.of(ADMINS, ALL));
 
   private static final Context.Key<Identity> KEY = Context.keyWithDefault("identity", NOBODY);
@@ -42,7 +42,7 @@ public record Identity(@Nullable String login, Set<String> roles) {
     return new Identity(user.login(), roles);
   }
 
-  /** The caller of the current context. */
+  /** Returns the caller in the current gRPC context. */
   public static Identity current() {
     return KEY.get();
   }
@@ -55,7 +55,7 @@ public record Identity(@Nullable String login, Set<String> roles) {
     return roles.contains(ADMINS);
   }
 
-  /** The name in messages. */
+  /** Describes the caller for use in error messages. */
   String name() {
     return login == null ? "an anonymous caller" : "the user " + login;
   }

@@ -8,12 +8,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The rights that messages of Trimaran's own service need. */
+/** The permissions required by requests to Trimaran's own event log service. */
 final class LogRights {
 
   private LogRights() {}
 
-  /** A guard reveals the state of a stream, so it needs the right to read it. */
+  /**
+   * Returns the permissions for an append. A guard reveals a stream's state, so it requires read
+   * permission.
+   */
   static List<RequiredRight> of(AppendEventsRequest append) {
     Set<RequiredRight> rights = new LinkedHashSet<>(List.of(new RequiredRight.Login()));
     for (StreamAppend write : append.getWritesList()) {
@@ -25,12 +28,18 @@ final class LogRights {
     return List.copyOf(rights);
   }
 
-  /** A report is written to no stream, but the name of one lets rights be given as for writes. */
+  /**
+   * Returns the permission for a projection report. Reports are not written to a stream, but using
+   * a stream name lets administrators grant the permission with an ordinary ACL.
+   */
   static RequiredRight of(ReportProjectionRequest report) {
     return new RequiredRight.Write("projection-" + report.getName());
   }
 
-  /** A query needs no right, because its result leaves out events that the caller may not read. */
+  /**
+   * Returns the permission for a read. A query requires only authentication, because its result
+   * omits events that the caller may not read.
+   */
   static RequiredRight of(ReadEventsRequest read) {
     return read.hasStream() ? new RequiredRight.Read(read.getStream()) : new RequiredRight.Login();
   }

@@ -19,7 +19,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** The service for operators. Operations that do not exist here return UNIMPLEMENTED. */
+/** KurrentDB's Operations service. Unsupported operations return UNIMPLEMENTED. */
 final class OperationsService extends OperationsGrpc.OperationsImplBase {
 
   private final RaftNode raft;
@@ -28,7 +28,9 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   private final @Nullable Scavenging scavenging;
 
   /**
-   * @param scavenging null when the node does not scavenge
+   * Creates the service.
+   *
+   * @param scavenging the scavenge control, or null if the node does not support scavenging
    */
   OperationsService(
       RaftNode raft,
@@ -89,14 +91,14 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
         });
   }
 
-  /** Answers first, because the node cannot answer after the shutdown. */
+  /** Responds first and then shuts down, because the node cannot respond after the shutdown. */
   @Override
   public void shutdown(Empty request, StreamObserver<Empty> observer) {
     done(observer);
     raft.shutdown();
   }
 
-  /** Transfers the leadership to the follower with the highest priority. */
+  /** Transfers leadership to the follower with the highest priority. */
   @Override
   public void resignNode(Empty request, StreamObserver<Empty> observer) {
     NodeId target =
@@ -127,8 +129,8 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   }
 
   /**
-   * The priority matters when a leader resigns. Elections ignore it, because a leader needs a
-   * complete log.
+   * Sets the priority that is used to choose a successor when a leader resigns. Elections ignore
+   * it, because a leader must have a complete log.
    */
   @Override
   public void setNodePriority(SetNodePriorityReq request, StreamObserver<Empty> observer) {

@@ -9,22 +9,22 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * A password's hash: PBKDF2 with HMAC-SHA-512 (RFC 8018), which makes guessing slow.
+ * A PBKDF2 password hash with HMAC-SHA-512 (RFC 8018), which slows down brute-force attacks.
  *
- * @param iterations of the hash
- * @param salt random, base64
- * @param hash base64
+ * @param iterations the iteration count
+ * @param salt the random salt, in base64
+ * @param hash the derived key, in base64
  */
 record PasswordHash(int iterations, String salt, String hash) {
 
-  /** Takes about a tenth of a second. */
+  /** The iteration count for new hashes. Computing one hash takes about 100 ms. */
   static final int ITERATIONS = 210_000;
 
   private static final int BITS = 256;
   private static final int SALT_BYTES = 16;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** The hash of no password. */
+  /** A dummy hash that matches no password. */
   static final PasswordHash NOBODY =
       new PasswordHash(
           ITERATIONS,

@@ -23,16 +23,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A right that a message needs. It is checked before the service receives the message. */
+/** A permission that a message requires. It is checked before the service receives the message. */
 sealed interface RequiredRight {
 
-  /** Any user who is logged in. */
+  /** Requires any authenticated user. */
   record Login() implements RequiredRight {}
 
-  /** To operate nodes and groups. */
+  /** Requires permission to manage nodes and consumer groups. */
   record Operate() implements RequiredRight {}
 
-  /** For administrators. Methods without a rule need this. */
+  /** Requires an administrator. This is the default for methods that have no rule. */
   record Administer() implements RequiredRight {}
 
   record Read(String stream) implements RequiredRight {}
@@ -42,14 +42,15 @@ sealed interface RequiredRight {
   record Delete(String stream) implements RequiredRight {}
 
   /**
-   * The rights that a message needs; empty for a message that continues an earlier one of its call.
+   * Returns the permissions that a message requires. The list is empty for a message that continues
+   * an earlier message of the same call.
    */
   static List<RequiredRight> of(String service, MessageLite message) {
     return switch (message) {
       case ReadReq read -> List.of(new Read(stream(read)));
       case AppendReq append ->
           append.hasOptions() ? write(append.getOptions().getStreamIdentifier()) : List.of();
-      // Each append of this call has its own answer, so the service checks its WriteRight.
+      // Each append in this call has its own response, so the service checks WriteRight per append.
       case BatchAppendReq _ -> List.of();
       case DeleteReq delete -> List.of(new Delete(name(delete.getOptions().getStreamIdentifier())));
       case TombstoneReq tombstone ->
@@ -79,14 +80,14 @@ sealed interface RequiredRight {
     return List.of(new Write(name(identifier)));
   }
 
-  /** The service itself refuses bytes that are not UTF-8. */
+  /** Decodes a stream name leniently. The service itself rejects invalid UTF-8. */
   static String name(StreamIdentifier identifier) {
     ByteString name = identifier.getStreamName();
     return name.toStringUtf8();
   }
 
   private static List<RequiredRight> records(AppendRecordsRequest request) {
-    // A message may name a million streams, and its sender is not known yet.
+    // Use a set: a message from an unauthorized sender may name a million streams.
     Set<RequiredRight> rights = new LinkedHashSet<>();
     request.getRecordsList().forEach(appended -> rights.add(new Write(appended.getStream())));
     for (ConsistencyCheck check : request.getChecksList()) {

@@ -10,12 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits once after the start until the node has applied everything that was committed. Before that
- * it may have outdated passwords and rights, or only those of a new store. Blocks.
+ * Holds back calls after startup until the node has applied all committed entries. Until then, the
+ * node may have outdated passwords and permissions, or only the defaults of a new store.
  */
 final class StartupBarrier {
 
-  /** How long a call waits: enough for an election, or for the last entries after a restart. */
+  /**
+   * How long a call waits. This allows for an election, or for applying the last entries after a
+   * restart.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private final ReadBarrier barrier;
@@ -26,9 +29,9 @@ final class StartupBarrier {
   }
 
   /**
-   * Returns once the node has caught up.
+   * Blocks until the node has caught up.
    *
-   * @throws StatusRuntimeException UNAVAILABLE when that takes too long
+   * @throws StatusRuntimeException with UNAVAILABLE if the wait times out
    */
   void await() {
     if (once) {

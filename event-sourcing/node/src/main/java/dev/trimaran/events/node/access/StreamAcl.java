@@ -9,13 +9,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An access control list, as a stream's metadata has it.
+ * An access control list (ACL), in the form used by stream metadata.
  *
- * @param roles the roles that have each right; for a right without an entry another list decides
+ * @param roles the roles that have each permission; a permission without an entry falls back to
+ *     another ACL
  */
 record StreamAcl(Map<Right, Set<String>> roles) {
 
-  /** A right on a stream, with its key in an access control list. */
+  /** A stream permission, with its JSON key in an ACL. */
   enum Right {
     READ("$r"),
     WRITE("$w"),
@@ -38,7 +39,7 @@ record StreamAcl(Map<Right, Set<String>> roles) {
     roles = Map.copyOf(roles);
   }
 
-  /** All rights for one role. */
+  /** Returns an ACL that grants all permissions to one role. */
   static StreamAcl all(String role) {
     Map<Right, Set<String>> roles = new EnumMap<>(Right.class);
     for (Right right : Right.values()) {
@@ -47,7 +48,7 @@ record StreamAcl(Map<Right, Set<String>> roles) {
     return new StreamAcl(roles);
   }
 
-  /** This list, with the entries of another one for rights that it lacks. */
+  /** Returns this ACL with its missing entries filled in from {@code other}. */
   StreamAcl orElse(StreamAcl other) {
     Map<Right, Set<String>> merged = new EnumMap<>(Right.class);
     merged.putAll(other.roles);
@@ -60,9 +61,9 @@ record StreamAcl(Map<Right, Set<String>> roles) {
   }
 
   /**
-   * Reads a list from a document.
+   * Reads an ACL from a JSON document.
    *
-   * @param key of the list in the document
+   * @param key the name of the field that contains the ACL
    */
   static StreamAcl read(byte[] document, String key) {
     try {

@@ -3,14 +3,14 @@ package dev.trimaran.events.node.access;
 import java.util.List;
 
 /**
- * A user.
+ * A user account.
  *
- * @param login unique, without what separates it from the password
- * @param fullName for display
- * @param groups roles that rights are given to
- * @param disabled whether even the right password is refused
- * @param updated when it was last changed, milliseconds since 1970; 0 for a default user that was
- *     never changed
+ * @param login the unique user name, which cannot contain a colon
+ * @param fullName the display name
+ * @param groups the user's roles, to which permissions are granted
+ * @param disabled whether authentication fails even with the correct password
+ * @param updated the time of the last change in milliseconds since 1970, or 0 for an unmodified
+ *     default user
  */
 record User(
     String login,

@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A user as the JSON of an event. */
+/** Converts a user account to and from the JSON payload of an event. */
 final class UserDocument {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -31,7 +31,7 @@ final class UserDocument {
     return JSON.writeValueAsString(object).getBytes(UTF_8);
   }
 
-  /** Parses a user; null when an administrator has written something else to the stream. */
+  /** Parses a user. Returns null if an administrator wrote some other document to the stream. */
   static @Nullable User read(byte[] document, long updated) {
     try {
       JsonNode object = JSON.readTree(document);

@@ -28,9 +28,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users. Each is the last event of a stream of its own, and {@code $users} lists them. A new
- * store has the users {@code admin} and {@code ops}, which have no events until somebody changes
- * them. Blocks.
+ * The user accounts. Each account is stored as the last event of its own stream, and {@code $users}
+ * lists all accounts. A new store has the default users {@code admin} and {@code ops}, which have
+ * no events until they are modified. Methods block.
  */
 final class Users {
 
@@ -58,7 +58,7 @@ final class Users {
   /**
    * The result of a lookup.
    *
-   * @param state of the user's stream
+   * @param state the state of the user's stream
    */
   record Found(StreamState state, @Nullable User user) {}
 
@@ -69,7 +69,7 @@ final class Users {
     this.randomness = randomness;
   }
 
-  /** One of the two users of a new store. */
+  /** Returns the default user with this login, or null if there is none. */
   private @Nullable User first(String login) {
     return switch (login) {
       case ADMIN ->
@@ -80,7 +80,7 @@ final class Users {
     };
   }
 
-  /** The hash of the default password, made when it is first needed. */
+  /** Returns the hash of the default password, computing it on first use. */
   private synchronized PasswordHash first() {
     PasswordHash hash = first;
     if (hash == null) {
@@ -90,7 +90,7 @@ final class Users {
     return hash;
   }
 
-  /** The present user. The stream is read again only when it has changed. */
+  /** Looks up a user. The user's stream is read again only if it has changed. */
   Found find(String login) throws IOException {
     StreamState state = reader.state(STREAM + login);
     if (state.kind() == StreamState.Kind.ABSENT) {
@@ -117,7 +117,7 @@ final class Users {
         : UserDocument.read(last.getFirst().event().data(), last.getFirst().created());
   }
 
-  /** All users, in the order of their creation. */
+  /** Returns all users in creation order. */
   List<User> all() throws IOException {
     List<String> logins = new ArrayList<>(List.of(ADMIN, "ops"));
     long from = 0;
@@ -144,7 +144,7 @@ final class Users {
     return users;
   }
 
-  /** Creates a user. It is a conflict if the user exists. */
+  /** Creates a user. Fails with a conflict if the user already exists. */
   void create(User user) throws IOException {
     Found found = find(user.login());
     if (found.user() != null) {
@@ -160,7 +160,7 @@ final class Users {
     write(user.login(), writes);
   }
 
-  /** Changes a user. It is a conflict if another call changes the user at the same time. */
+  /** Modifies a user. Fails with a conflict if another call modifies the user concurrently. */
   void change(String login, String type, UnaryOperator<User> change) throws IOException {
     Found found = find(login);
     if (found.user() == null) {
@@ -170,7 +170,7 @@ final class Users {
     write(login, List.of(append(changed, type, expected(found.state()))));
   }
 
-  /** Deletes a user. A later user may have the same login. */
+  /** Deletes a user. The login can be reused later. */
   void delete(String login) throws IOException {
     Found found = find(login);
     if (found.user() == null) {
@@ -178,7 +178,7 @@ final class Users {
     }
     List<StreamAppend> writes = new ArrayList<>();
     if (found.state().kind() == StreamState.Kind.ABSENT) {
-      // The default users have no event, so one is written that can be deleted.
+      // A default user has no events, so create its stream in order to delete it.
       writes.add(append(found.user(), "$UserCreated", ExpectedRevision.NO_STREAM));
     } else {
       writes.add(new StreamAppend(STREAM + login, expected(found.state()), List.of()));
@@ -192,7 +192,7 @@ final class Users {
     write(login, writes);
   }
 
-  /** The expectation that the user has not changed since the lookup. */
+  /** Returns an expected revision that fails if the user has changed since the lookup. */
   private static ExpectedRevision expected(StreamState state) {
     return switch (state.kind()) {
       case ABSENT, SOFT_DELETED -> ExpectedRevision.NO_STREAM;

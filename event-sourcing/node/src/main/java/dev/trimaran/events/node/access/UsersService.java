@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The service that manages users, for administrators. Other users can see their own entry and
- * change their own password.
+ * The user management service. Only administrators can manage users. Other users can view their own
+ * account and change their own password.
  */
 final class UsersService extends UsersGrpc.UsersImplBase {
 

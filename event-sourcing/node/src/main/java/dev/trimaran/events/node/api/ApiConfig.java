@@ -5,14 +5,15 @@ import dev.trimaran.events.core.model.EventLimits;
 import java.time.Duration;
 
 /**
- * The configuration of the services.
+ * The configuration of the gRPC services.
  *
- * @param version that {@code ServerFeatures} returns; clients choose by it which features they use
- * @param writeTimeout the longest time of a write, even if a client would wait longer
- * @param pageEvents how many events are read at a time
- * @param pageBytes how many bytes are read at a time
- * @param heldBytes how much memory all reads, and all appends, may hold for slow clients
- * @param packMark that marks packed messages for the transport
+ * @param version the version that {@code ServerFeatures} reports; clients use it to select features
+ * @param writeTimeout the maximum duration of a write, even if the client would wait longer
+ * @param pageEvents the maximum number of events read per page
+ * @param pageBytes the maximum number of bytes read per page
+ * @param heldBytes the memory budget for slow clients; reads and appends each have a budget of this
+ *     size
+ * @param packMark the marker by which the transport recognizes packed messages
  */
 public record ApiConfig(
     String version,

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of {@code Streams.Append}: options with the expected revision, then events. When the
- * revision is another one, the call returns that as a response, not as an error.
+ * Handles one {@code Streams.Append} call. The client sends options with the expected revision,
+ * followed by events. A revision mismatch is returned as a normal response, not as an error.
  */
 final class AppendCall implements StreamObserver<AppendReq> {
 

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * A call of {@code AppendSession}: a request for each stream. When the client has sent the last
- * one, all are written together or none is.
+ * Handles one {@code AppendSession} call, in which the client sends one request per stream. After
+ * the last request, all of them are written atomically.
  */
 final class AppendSessionCall implements StreamObserver<AppendRequest> {
 

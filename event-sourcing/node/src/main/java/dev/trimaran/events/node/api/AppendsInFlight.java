@@ -11,8 +11,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The appends of one call that are being written. They share one timer, because a timer for each
- * would wake a thread for every append. The call's lock guards this class.
+ * The in-flight appends of one call. They share a single timer, because a timer per append would
+ * wake a thread for every append. Guarded by the call's lock.
  */
 final class AppendsInFlight {
 
@@ -25,8 +25,10 @@ final class AppendsInFlight {
   private long watchedNanos;
 
   /**
-   * @param onDeadline receives, without the call's lock, the deadline for which {@link #late} is
-   *     due
+   * Creates an empty set.
+   *
+   * @param onDeadline called with the timer's deadline when the timer fires, without the call's
+   *     lock; it should then call {@link #late}
    */
   AppendsInFlight(Clock clock, LongConsumer onDeadline) {
     this.clock = clock;
@@ -77,10 +79,10 @@ final class AppendsInFlight {
   }
 
   /**
-   * Removes and returns the appends whose deadline is over.
+   * Returns the appends whose deadline has passed, and sets the timer for the remaining appends.
    *
-   * @param nanos the deadline of the timer; the result is empty when an earlier deadline has
-   *     replaced it
+   * @param nanos the deadline of the timer that fired; the result is empty if that timer has been
+   *     replaced by an earlier one
    */
   List<OpenAppend> late(long nanos) {
     if (!watched || nanos != watchedNanos) {

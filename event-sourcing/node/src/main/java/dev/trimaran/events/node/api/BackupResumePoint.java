@@ -11,22 +11,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a backup resumes, and what identifies its log: the session and number of its last command.
- * A session is random, and no scavenge changes it.
+ * The point from which a backup resumes. It also identifies the log, by the Raft session and
+ * sequence number of the last command that was backed up. Sessions are random, and scavenging does
+ * not alter them.
  *
- * @param next index of the next entry
- * @param index of the last command; 0 when there is none
+ * @param next the index of the next entry to send
+ * @param index the index of the last command, or 0 if there is none
  */
 record BackupResumePoint(long clusterId, long next, long index, long term, byte[] session) {
 
-  /** The length of the session in front of each command, see {@link LogReader#command}. */
+  /** The length of the session header that precedes each command. See {@link LogReader#command}. */
   private static final int SESSION_BYTES = 25;
 
   static BackupResumePoint first(long clusterId) {
     return new BackupResumePoint(clusterId, 1, 0, 0, new byte[0]);
   }
 
-  /** The resume point after more entries. */
+  /** Returns the resume point that follows the given entries. */
   BackupResumePoint after(List<Entry> entries) {
     Entry last = null;
     for (Entry entry : entries) {
@@ -42,7 +43,7 @@ record BackupResumePoint(long clusterId, long next, long index, long term, byte[
     return Arrays.copyOf(entry.data(), SESSION_BYTES);
   }
 
-  /** Whether this log has the last command of the backup. */
+  /** Returns whether the log contains the last command of the backup. */
   boolean isIn(LogReader log) throws IOException {
     if (next > log.lastIndex() + 1) {
       return false;
@@ -66,7 +67,7 @@ record BackupResumePoint(long clusterId, long next, long index, long term, byte[
         .array();
   }
 
-  /** Decodes a resume point; null when it is malformed. */
+  /** Decodes a resume point, or returns null if it is malformed. */
   static @Nullable BackupResumePoint decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     try {

@@ -24,13 +24,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends the log to backup clients. A backup is a prefix of the committed log, so it is consistent
- * although appends go on. Any node can send it, and a client that loses the connection continues at
- * another node.
+ * Streams the log to backup clients. A backup is a prefix of the committed log, so it is consistent
+ * even while appends continue. Any node can serve a backup, and a client that loses its connection
+ * can resume on another node.
  *
- * <p>A scavenge that begins meanwhile removes data from entries that are not sent yet, because of
- * deletions and metadata further on in the log. So the backup continues until it includes those.
- * Otherwise it would restore streams that look undeleted but have lost their events and rights.
+ * <p>A scavenge that starts during a backup removes data from entries that have not been sent yet,
+ * based on deletions and metadata that appear later in the log. The backup is therefore extended
+ * until it includes those later entries. Otherwise, a restore would produce streams that appear
+ * undeleted but have lost their events and ACLs.
  */
 public final class BackupService extends BackupGrpc.BackupImplBase {
 
@@ -45,8 +46,10 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
   private final long clusterId;
 
   /**
-   * @param index of the log
-   * @param heads of the same node
+   * Creates the service.
+   *
+   * @param index the index of {@code log}
+   * @param heads the stream heads of the same node
    */
   public BackupService(
       LogReader log, EventIndex index, Heads heads, ReadBarrier barrier, long clusterId) {
@@ -110,12 +113,15 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     BackupResumePoint resumePoint = from;
     long scavenges;
     do {
-      scavenges = scavenges(); // read first, so that the entries sent next include all of them
+      scavenges = scavenges(); // read first, so that the entries sent next cover these scavenges
       resumePoint = sendWhatIsThere(resumePoint, out);
     } while (scavenges != scavenges());
   }
 
-  /** The latest scavenge's revision. It changes before that scavenge removes anything. */
+  /**
+   * Returns the revision of the latest scavenge point. It changes before that scavenge removes
+   * anything.
+   */
   private long scavenges() {
     return heads.head(ScavengePoint.STREAM).state().revision();
   }
@@ -125,7 +131,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
       throws IOException, InterruptedException {
     IndexView view = index.view();
     long next = view.next();
-    // Entries after the last event's have changed nothing.
+    // Entries after the one that holds the last event did not change the state, so skip them.
     long last = next == 0 ? 0 : view.of(next - 1).locations(next - 1, 1).entry(next - 1);
     out.send(
         ReadLogResp.newBuilder()

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The responses to the appends of a {@code Streams.BatchAppend} call. Each names the append, its
- * stream and the expected revision. An error has a code and a message of details.
+ * Builds the responses for a {@code Streams.BatchAppend} call. Each response identifies the append,
+ * its stream and the expected revision. An error response has a status code and a details message.
  */
 final class BatchAnswers {
 
@@ -107,9 +107,9 @@ final class BatchAnswers {
   }
 
   /**
-   * The response to an append that failed, or whose outcome is unknown.
+   * Returns the response for an append that failed or whose outcome is unknown.
    *
-   * @param limit the most bytes of an append, for the message of one that exceeds it
+   * @param limit the maximum append size in bytes, which is reported if the append exceeded it
    */
   static BatchAppendResp failed(OpenAppend append, Throwable failure, int limit) {
     return answer(append).setError(error(failure, limit)).build();

@@ -17,19 +17,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of {@code Streams.BatchAppend}: many appends, each in one or more parts with the same
- * correlation id. Responses come in any order. The call requests no more from the client while many
- * appends are being written or responses are not taken.
+ * Handles one {@code Streams.BatchAppend} call, which carries many appends. Each append consists of
+ * one or more parts with the same correlation id. Responses can be sent in any order. For
+ * backpressure, the call stops requesting messages while too many appends are in flight or the
+ * client is not reading responses.
  */
 final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
-  /** The most appends of a call that are being written. */
+  /** The maximum number of appends per call that are being written. */
   static final int MAX_IN_FLIGHT = 256;
 
-  /** The most unfinished appends of a call. */
+  /** The maximum number of appends per call that are waiting for their final part. */
   static final int MAX_OPEN = 1_000;
 
-  /** How many messages the call requests ahead. */
+  /** The number of messages that the call requests in advance. */
   private static final int AHEAD = 16;
 
   private final EventServices services;
@@ -37,7 +38,9 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private final ServerCallStreamObserver<BatchAppendResp> answers;
   private final boolean leaderOnly;
 
-  /** Only the thread that delivers requests uses it. */
+  /**
+   * Appends that are waiting for more parts. Accessed only by the thread that delivers requests.
+   */
   private final Map<EventId, OpenAppend> open = new HashMap<>();
 
   private long openBytes;
@@ -50,7 +53,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private boolean complete;
   private boolean over;
 
-  /** Create it before the service's method returns. */
+  /** Creates the handler. Must be called before the service method returns. */
   BatchAppendCall(
       EventServices services,
       MemoryBudget appends,
@@ -138,7 +141,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     }
   }
 
-  /** Reserves memory for what an append has received. */
+  /** Reserves memory for the newly received part of an append. */
   private void hold(OpenAppend append, long before) {
     long more = append.bytes() - before;
     if (more <= 0) {
@@ -168,7 +171,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     }
   }
 
-  // ---- writing and answering
+  // ---- writing and responding
 
   private void write(OpenAppend append) {
     StatusRuntimeException failure = append.failure();
@@ -192,7 +195,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     }
   }
 
-  /** Answers the appends whose deadline is over. */
+  /** Sends a timeout response for each append whose deadline has passed. */
   private void expire(long nanos) {
     List<OpenAppend> late;
     synchronized (lock) {
@@ -206,7 +209,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     StatusRuntimeException gone = failure == null ? null : gone(failure);
     synchronized (lock) {
       if (!writing.remove(append)) {
-        return; // its deadline was over, and it has been answered
+        return; // a timeout response has already been sent
       }
       held.giveBack(append.bytes());
       if (gone != null) {
@@ -226,8 +229,9 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   }
 
   /**
-   * The error that ends the whole call: without a leader, without disk space, or on a node that
-   * stops no append can succeed, and the client has to go to another node.
+   * Returns the error with which to close the whole call, or null if the failure affects only one
+   * append. If there is no leader, the disk is full or the node is stopping, no append can succeed
+   * and the client must switch to another node.
    */
   private static @Nullable StatusRuntimeException gone(Throwable failure) {
     Throwable cause =
@@ -237,7 +241,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     return Failures.isGone(cause) ? Failures.of(cause) : null;
   }
 
-  /** Completes the call once the client has sent everything and every append is answered. */
+  /** Completes the call once the client has finished sending and every append has a response. */
   private void finish() {
     if (complete && writing.count() == 0 && !over) {
       close();
@@ -254,7 +258,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     }
   }
 
-  /** Ends the call: the client receives nothing more. */
+  /** Marks the call as closed and releases its resources. No more responses are sent. */
   private void close() {
     over = true;
     writing.unwatch();

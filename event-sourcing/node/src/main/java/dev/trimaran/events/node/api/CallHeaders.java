@@ -21,20 +21,20 @@ final class CallHeaders implements ServerInterceptor {
   private static final Context.Key<RawHeaders> KEY =
       Context.keyWithDefault("headers", new RawHeaders("", "", ""));
 
-  /** The headers as the client sent them. They are parsed when a call needs them, since few do. */
+  /** The unparsed headers. They are parsed on demand, because few calls need them. */
   private record RawHeaders(Object from, String connection, String requiresLeader) {}
 
-  /** Whether the current call is for the leader only. */
+  /** Returns whether the current call must be served by the leader. */
   static boolean requireLeader() {
     return "true".equalsIgnoreCase(KEY.get().requiresLeader());
   }
 
-  /** The name that the client gave its connection. */
+  /** Returns the name that the client gave its connection. */
   static String connection() {
     return KEY.get().connection();
   }
 
-  /** The client's address. */
+  /** Returns the client's address. */
   static String from() {
     return KEY.get().from().toString();
   }

@@ -17,10 +17,10 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Deletes streams. A soft delete writes metadata with a {@code $tb} beyond all revisions and keeps
- * the rest of the metadata. It is written only if neither the stream nor its metadata have changed
- * meanwhile. As in KurrentDB, a stream with neither events nor metadata cannot be deleted, whatever
- * the client expects.
+ * Deletes streams. A soft delete writes metadata whose {@code $tb} is above every revision and
+ * preserves the rest of the metadata. The write succeeds only if neither the stream nor its
+ * metadata changed in the meantime. As in KurrentDB, deleting a stream that has neither events nor
+ * metadata fails, regardless of the expected revision.
  */
 final class Deletes {
 
@@ -98,7 +98,7 @@ final class Deletes {
             services::write, guard, StreamMetadata.DELETED, services.clock().currentTimeMillis()));
   }
 
-  /** Whether no node had the stream when the call came. */
+  /** Returns whether the stream was unknown to the whole cluster when the call arrived. */
   private boolean neverExisted(String stream) {
     if (isKnown(stream)) {
       return false;

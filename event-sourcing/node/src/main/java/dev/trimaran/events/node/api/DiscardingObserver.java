@@ -2,7 +2,7 @@ package dev.trimaran.events.node.api;
 
 import io.grpc.stub.StreamObserver;
 
-/** Drops what a client still sends after its call was refused. */
+/** Discards any messages that a client sends after its call was rejected. */
 final class DiscardingObserver<T> implements StreamObserver<T> {
 
   @Override

@@ -8,7 +8,7 @@ import java.util.List;
 /** Collects the events of an append and checks the limits. */
 final class EventBatch {
 
-  /** The most bytes that a command has besides its events. */
+  /** An upper bound on the size of a command, excluding its events, in bytes. */
   static final long MARGIN = 1024;
 
   private final EventLimits limits;
@@ -27,7 +27,7 @@ final class EventBatch {
     events.add(event);
   }
 
-  /** About how many bytes an event takes in the log, with its id, lengths and type. */
+  /** Estimates the size of an event in the log, including its id, length prefixes and type. */
   static long bytes(ProposedEvent event) {
     return 64L + 3L * event.type().length() + event.data().length + event.metadata().length;
   }
@@ -36,7 +36,7 @@ final class EventBatch {
     return events;
   }
 
-  /** About how many bytes the events take. */
+  /** Returns the estimated total size of the events in bytes. */
   long bytes() {
     return bytes;
   }

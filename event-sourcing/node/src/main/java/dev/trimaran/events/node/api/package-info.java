@@ -1,6 +1,6 @@
 /**
- * KurrentDB's gRPC services. They read the clients' messages, use the node's reader and writer, and
- * return errors as KurrentDB's clients expect them.
+ * KurrentDB's gRPC services. They decode client requests, call the node's reader and writer, and
+ * return errors in the form that KurrentDB clients expect.
  */
 @NullMarked
 package dev.trimaran.events.node.api;
