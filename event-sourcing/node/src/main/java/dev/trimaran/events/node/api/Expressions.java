@@ -20,13 +20,16 @@ final class Expressions {
   static NameExpression check(String expression) {
     if (expression.length() > LONGEST) {
       throw Failures.invalid(
-          "a regular expression has up to " + LONGEST + " characters, not " + expression.length());
+          "a regular expression can have at most "
+              + LONGEST
+              + " characters, but this one has "
+              + expression.length());
     }
     try {
       return NameExpression.of(expression);
     } catch (IllegalArgumentException e) {
       throw Failures.invalid(
-          "the regular expression " + expression + " cannot be searched for: " + e.getMessage());
+          "the regular expression " + expression + " is invalid or unsupported: " + e.getMessage());
     }
   }
 }

@@ -116,7 +116,10 @@ public final class Failures {
     return failure(
         Status.NOT_FOUND,
         "index-not-found",
-        "there is no index " + index + "; there are $idx-all, $idx-ce-<category>, $idx-et-<type>",
+        "the index "
+            + index
+            + " does not exist; the available indexes are $idx-all, $idx-ce-<category> and"
+            + " $idx-et-<type>",
         "index-name",
         index);
   }
@@ -176,7 +179,7 @@ public final class Failures {
     return failure(
         Status.FAILED_PRECONDITION,
         "user-conflict",
-        "Conflict. The user " + login + " exists already, or was changed at the same time.",
+        "Conflict. The user " + login + " already exists, or was modified concurrently.",
         "login-name",
         login);
   }
@@ -283,7 +286,7 @@ public final class Failures {
         .withDescription(
             "Server Is Too Busy: this node is too busy because its memory for "
                 + held
-                + " is used up; try again in a moment, or another node")
+                + " is used up; try again in a moment or use another node")
         .asRuntimeException();
   }
 
@@ -299,11 +302,11 @@ public final class Failures {
       case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case RaftException raft -> of(raft);
       case UncheckedIOException unreadable ->
-          notReady("this node cannot read: " + unreadable.getMessage());
+          notReady("a read failed on this node: " + unreadable.getMessage());
       case IllegalArgumentException refused -> invalid(String.valueOf(refused.getMessage()));
       default ->
           Status.INTERNAL
-              .withDescription("the node failed: " + failure)
+              .withDescription("internal error on this node: " + failure)
               .withCause(failure)
               .asRuntimeException();
     };

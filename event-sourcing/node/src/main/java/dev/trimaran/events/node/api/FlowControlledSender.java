@@ -68,7 +68,7 @@ public final class FlowControlledSender<T> {
       bytes += event.event().data().length + event.event().metadata().length;
     }
     if (!mine.take(bytes)) {
-      throw Failures.busy("events that readers have not taken");
+      throw Failures.busy("events waiting to be sent to readers");
     }
     if (isCancelled()) {
       mine.giveBackAll();
@@ -97,7 +97,7 @@ public final class FlowControlledSender<T> {
       awaitReady();
     }
     if (isCancelled()) {
-      throw Status.CANCELLED.withDescription("the client has gone").asRuntimeException();
+      throw Status.CANCELLED.withDescription("the client has disconnected").asRuntimeException();
     }
     observer.onNext(message);
   }

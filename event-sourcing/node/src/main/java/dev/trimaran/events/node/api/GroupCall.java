@@ -69,7 +69,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
         case OPTIONS -> options(request.getOptions());
         case ACK -> connected().ack(ids(request.getAck().getIdsList()), this::more);
         case NACK -> nack(request.getNack());
-        case CONTENT_NOT_SET -> throw Failures.invalid("a message is empty");
+        case CONTENT_NOT_SET -> throw Failures.invalid("the message is empty");
       }
     } catch (StatusRuntimeException e) {
       refuse(e);
@@ -88,7 +88,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   private void options(ReadReq.Options options) {
     if (!key.name().isEmpty()) {
-      throw Failures.invalid("options come once");
+      throw Failures.invalid("options must be sent only once");
     }
     key =
         switch (options.getStreamOptionCase()) {
@@ -96,17 +96,18 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
               GroupOptions.key(
                   options.getStreamIdentifier(), options.getGroupName(), services.limits());
           case ALL -> GroupOptions.all(options.getGroupName());
-          case STREAMOPTION_NOT_SET -> throw Failures.invalid("options name a stream, or all");
+          case STREAMOPTION_NOT_SET ->
+              throw Failures.invalid("the options must specify a stream or $all");
         };
     structured =
         switch (options.getUuidOption().getContentCase()) {
           case STRUCTURED -> true;
           case STRING -> false;
-          case CONTENT_NOT_SET -> throw Failures.invalid("options need a format of ids");
+          case CONTENT_NOT_SET -> throw Failures.invalid("the options must specify a UUID format");
         };
     int buffer = options.getBufferSize();
     if (buffer <= 0) {
-      throw Failures.invalid("a buffer has room for one message or more");
+      throw Failures.invalid("the buffer size must be at least 1");
     }
     // This waits for a node that has just begun to lead.
     Thread.ofVirtual().start(() -> connect(buffer));
@@ -143,7 +144,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   private GroupConnection connected() {
     GroupConnection connected = connection;
     if (connected == null) {
-      throw Failures.invalid("options come first");
+      throw Failures.invalid("options must be sent first");
     }
     return connected;
   }

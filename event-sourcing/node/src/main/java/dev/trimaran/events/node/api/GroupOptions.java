@@ -36,7 +36,7 @@ final class GroupOptions {
 
   private static String name(String group) {
     if (group.isEmpty() || group.length() > LONGEST_NAME) {
-      throw Failures.invalid("a group's name has 1 to " + LONGEST_NAME + " characters");
+      throw Failures.invalid("a group name must have 1 to " + LONGEST_NAME + " characters");
     }
     return group;
   }
@@ -48,7 +48,7 @@ final class GroupOptions {
     try {
       return CreateReq.Options.parseFrom(options.toByteArray());
     } catch (InvalidProtocolBufferException e) {
-      throw Failures.invalid("the options are not sound: " + e.getMessage());
+      throw Failures.invalid("the options are malformed: " + e.getMessage());
     }
   }
 
@@ -136,13 +136,13 @@ final class GroupOptions {
     String text = settings.getConsumerStrategy();
     if (!text.isEmpty()) {
       return ConsumerStrategy.of(text)
-          .orElseThrow(() -> new IllegalArgumentException("there is no consumer strategy " + text));
+          .orElseThrow(() -> new IllegalArgumentException("unknown consumer strategy " + text));
     }
     return switch (settings.getNamedConsumerStrategy()) {
       case DispatchToSingle -> ConsumerStrategy.DISPATCH_TO_SINGLE;
       case RoundRobin -> ConsumerStrategy.ROUND_ROBIN;
       case Pinned -> ConsumerStrategy.PINNED;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("there is no such strategy");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown consumer strategy");
     };
   }
 
@@ -156,7 +156,7 @@ final class GroupOptions {
       case EVENT_TYPE -> filter(EventFilter.Subject.TYPE, filter.getEventType());
       case FILTER_NOT_SET ->
           throw new IllegalArgumentException(
-              "a filter needs a stream name or an event type to compare");
+              "a filter must apply to either the stream name or the event type");
     };
   }
 

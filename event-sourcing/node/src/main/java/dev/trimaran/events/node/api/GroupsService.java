@@ -74,7 +74,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
           } catch (TimeoutException e) {
             observer.onError(
                 Failures.notReady(
-                    "the group did not answer in time, perhaps because the leader changed; try again"));
+                    "the group did not respond in time, possibly because the leader changed; try"
+                        + " again"));
             return;
           } catch (InterruptedException | IOException | RuntimeException e) {
             observer.onError(Failures.of(e));

@@ -35,7 +35,7 @@ final class Ids {
     } catch (IllegalArgumentException e) {
       // refused below
     }
-    throw Failures.invalid("an id is a UUID, not " + text);
+    throw Failures.invalid("an id must be a UUID, but got " + text);
   }
 
   static UUID write(EventId id, boolean structured) {

@@ -28,7 +28,7 @@ final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
     long millis = request.getRefreshTimePeriodInMs();
     if (millis < LEAST.toMillis()) {
       observer.onError(
-          Failures.invalid("statistics are sent every " + LEAST.toMillis() + " ms or less often"));
+          Failures.invalid("the refresh period must be at least " + LEAST.toMillis() + " ms"));
       return;
     }
     Thread.ofVirtual().start(() -> run(out, millis));

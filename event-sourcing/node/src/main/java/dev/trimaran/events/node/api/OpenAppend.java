@@ -58,7 +58,7 @@ final class OpenAppend {
       }
     } catch (IOException e) {
       throw Status.UNAVAILABLE
-          .withDescription("the rights cannot be read: " + e.getMessage())
+          .withDescription("cannot read the permissions: " + e.getMessage())
           .asRuntimeException();
     }
   }

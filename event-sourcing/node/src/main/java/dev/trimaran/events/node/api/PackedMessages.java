@@ -33,7 +33,8 @@ record PackedMessages(byte[] bytes, int from, int to) {
 
     @Override
     public PackedMessages parse(InputStream stream) {
-      throw new UnsupportedOperationException("packs are sent, and arrive as messages");
+      throw new UnsupportedOperationException(
+          "packed messages can only be sent; the client receives them as individual messages");
     }
   }
 

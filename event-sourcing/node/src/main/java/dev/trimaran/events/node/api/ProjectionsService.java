@@ -82,8 +82,8 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
   private static StatusRuntimeException none() {
     return unimplemented(
-        "this server runs no projections; streams $ce-CATEGORY and $et-TYPE are there without"
-            + " them, others are made by a subscriber");
+        "this server does not run projections; the streams $ce-CATEGORY and $et-TYPE are always"
+            + " available, and you can build other streams with a subscriber");
   }
 
   /** The error for a name that is not that of a built-in projection. */

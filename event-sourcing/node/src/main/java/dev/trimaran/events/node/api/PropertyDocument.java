@@ -57,7 +57,7 @@ final class PropertyDocument {
   /** Numbers arrive as doubles. Whole ones are written without a fraction. */
   private static JsonNode number(double number) {
     if (!Double.isFinite(number)) {
-      throw Failures.invalid("a number of a property is finite, not " + number);
+      throw Failures.invalid("a numeric property must be finite, but got " + number);
     }
     return number == Math.rint(number) && Math.abs(number) <= EXACT
         ? NODES.numberNode((long) number)

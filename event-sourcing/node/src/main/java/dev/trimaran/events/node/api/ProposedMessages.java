@@ -34,7 +34,7 @@ final class ProposedMessages {
     ByteString name = identifier.getStreamName();
     if (name.isEmpty() || name.size() > limits.streamNameBytes() || !name.isValidUtf8()) {
       throw Failures.invalid(
-          "a stream's name is 1 to " + limits.streamNameBytes() + " bytes of UTF-8");
+          "a stream name must be 1 to " + limits.streamNameBytes() + " bytes of UTF-8");
     }
     return name.toStringUtf8();
   }

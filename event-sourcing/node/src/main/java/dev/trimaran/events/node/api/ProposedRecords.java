@@ -47,7 +47,7 @@ final class ProposedRecords {
             || ByteString.copyFromUtf8(name).size() <= limits.streamNameBytes();
     if (name.isEmpty() || !fits) {
       throw Failures.invalid(
-          "a stream's name is 1 to " + limits.streamNameBytes() + " bytes of UTF-8");
+          "a stream name must be 1 to " + limits.streamNameBytes() + " bytes of UTF-8");
     }
     return name;
   }
@@ -55,7 +55,8 @@ final class ProposedRecords {
   /** The expectation of a write. */
   static ExpectedRevision expected(long number) {
     if (number == Revisions.SOFT_DELETED || number == Revisions.TOMBSTONED) {
-      throw Failures.invalid("a deleted stream is expected by a check, not by a write");
+      throw Failures.invalid(
+          "a write cannot expect a deleted stream; only a consistency check can");
     }
     return checked(number);
   }
@@ -73,8 +74,8 @@ final class ProposedRecords {
       case (int) Revisions.TOMBSTONED -> ExpectedRevision.TOMBSTONED;
       default ->
           throw Failures.invalid(
-              "an expected state is a revision, -1 (no stream), -2 (any), -4 (exists),"
-                  + " -5 (deleted) or -6 (deleted for ever), not "
+              "the expected state must be a revision, -1 (no stream), -2 (any), -4 (exists), -5"
+                  + " (deleted) or -6 (tombstoned), but got "
                   + number);
     };
   }
@@ -87,7 +88,7 @@ final class ProposedRecords {
       String stream, AppendRecord record, EventLimits limits, Randomness randomness) {
     SchemaInfo schema = record.getSchema();
     if (schema.getName().isEmpty()) {
-      throw Failures.invalid("a record has a schema with a name");
+      throw Failures.invalid("a record must have a schema name");
     }
     ContentType contentType =
         switch (schema.getFormat()) {
@@ -95,7 +96,7 @@ final class ProposedRecords {
           case SCHEMA_FORMAT_PROTOBUF, SCHEMA_FORMAT_AVRO, SCHEMA_FORMAT_BYTES ->
               ContentType.BINARY;
           case SCHEMA_FORMAT_UNSPECIFIED, UNRECOGNIZED ->
-              throw Failures.invalid("the format of a schema is JSON, PROTOBUF, AVRO or BYTES");
+              throw Failures.invalid("the schema format must be JSON, PROTOBUF, AVRO or BYTES");
         };
     EventId id =
         record.hasRecordId()
@@ -114,7 +115,7 @@ final class ProposedRecords {
     Map<String, Value> properties = new HashMap<>(record.getPropertiesMap());
     for (String name : properties.keySet()) {
       if (name.startsWith("$schema.") || name.startsWith("$record.")) {
-        throw Failures.invalid("the property " + name + " is the system's; choose another name");
+        throw Failures.invalid("the property name " + name + " is reserved; choose another name");
       }
     }
     SchemaInfo schema = record.getSchema();
