@@ -13,9 +13,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events as {@code ReadResp} messages, byte for byte as protobuf's classes would, but
- * without creating their objects. Fields that consecutive events share (stream, type, content type,
- * time) are encoded once. For one thread.
+ * Encodes events as {@code ReadResp} messages. The output is byte for byte what the generated
+ * protobuf classes produce, but no message objects are allocated. Fields that consecutive events
+ * share (stream, type, content type and time) are encoded only once. Not thread-safe.
  *
  * <pre>
  * ReadResp       event 1: ReadEvent
@@ -40,17 +40,19 @@ final class EventEncoder {
   private byte[] createdField = {};
 
   /**
-   * @param structured how ids are written: as two numbers, or as text
+   * Creates an encoder.
+   *
+   * @param structured true to write ids as two numbers, false to write them as text
    */
   EventEncoder(boolean structured) {
     this.structured = structured;
   }
 
   /**
-   * Writes a message about an event.
+   * Writes the message for one event.
    *
-   * @param event null when a link points to an event that does not exist
-   * @param link that pointed to the event; null when the event itself was read
+   * @param event the event, or null if a link points to an event that does not exist
+   * @param link the link that pointed to the event, or null if the event was read directly
    */
   void write(@Nullable RecordedEvent event, @Nullable RecordedEvent link, ReplyBuffer out) {
     RecordedEvent read = link == null ? event : link;
@@ -77,7 +79,7 @@ final class EventEncoder {
     out.varint(position);
   }
 
-  /** The size of a field of so many bytes, with its tag and length. */
+  /** Returns the size of a length-delimited field, including its tag and length prefix. */
   private static int counted(int bytes) {
     return 1 + varintBytes(bytes) + bytes;
   }

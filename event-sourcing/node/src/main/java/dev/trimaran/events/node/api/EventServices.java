@@ -27,10 +27,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * The dependencies of the services, and their list.
+ * Holds the dependencies that the gRPC services share, and creates the services.
  *
- * @param clock that gives events their time
- * @param randomness for ids of events that the node itself writes
+ * @param clock the source of event timestamps
+ * @param randomness the source of ids for events that the node itself writes
  * @param callers the threads that deliver calls
  */
 public record EventServices(
@@ -45,13 +45,17 @@ public record EventServices(
     CallThreads callers,
     ApiConfig config) {
 
-  /** Writes a command of KurrentDB's protocol, where metadata alone makes a stream exist. */
+  /**
+   * Writes a command with KurrentDB's semantics, under which a stream exists even if it has only
+   * metadata.
+   */
   CompletableFuture<CommandResult> write(EventCommand command) {
     return new MetadataOnlyWriter(writer, reader).write(command);
   }
 
   /**
-   * Blocks until this node has applied all that was committed; fails when no leader confirms it.
+   * Blocks until this node has applied all committed entries. Fails if no leader confirms the
+   * commit index.
    */
   void awaitLatest() {
     try {
@@ -66,24 +70,26 @@ public record EventServices(
     }
   }
 
-  /** The service of persistent subscriptions. */
+  /** Returns the persistent subscriptions service. */
   public BindableService persistentSubscriptions(PersistentGroups groups) {
     return new GroupsService(this, groups);
   }
 
   /**
-   * All services of this package, and others. The headers of a call are in its context.
+   * Returns the services of this package together with additional services. Each call's headers are
+   * made available in its context.
    *
-   * @param others services whose methods {@code ServerFeatures} lists too
+   * @param others additional services, whose methods {@code ServerFeatures} also lists
    */
   public List<ServerServiceDefinition> definitions(List<BindableService> others) {
     return definitions(others, Map::of);
   }
 
   /**
-   * With further statistics.
+   * Same as {@link #definitions(List)}, with additional statistics.
    *
-   * @param figures by name, which {@code Monitoring.Stats} returns besides the store's own
+   * @param figures supplies named statistics that {@code Monitoring.Stats} returns in addition to
+   *     the store's own
    */
   public List<ServerServiceDefinition> definitions(
       List<BindableService> others, Supplier<Map<String, String>> figures) {
@@ -99,7 +105,7 @@ public record EventServices(
     definitions.add(new FeaturesService(config.version(), definitions).bindService());
     definitions.add(
         new ProjectionsService()
-            .bindService()); // not among the features, because it runs no projections of clients
+            .bindService()); // not advertised, because user-defined projections are unsupported
     return definitions.stream()
         .map(definition -> ServerInterceptors.intercept(definition, new CallHeaders()))
         .toList();

@@ -6,17 +6,19 @@ import dev.trimaran.events.node.filter.NameExpression;
 /** Checks the regular expressions in clients' filters. */
 final class Expressions {
 
-  /** The most characters of an expression. */
+  /** The maximum length of an expression, in characters. */
   static final int LONGEST = 4_096;
 
   private Expressions() {}
 
-  /** A filter that accepts texts in which an expression is found. */
+  /**
+   * Returns a filter that matches when the expression is found anywhere in the stream name or type.
+   */
   static EventFilter filter(EventFilter.Subject subject, String expression) {
     return new EventFilter.Matching(subject, check(expression));
   }
 
-  /** Parses an expression; refuses one that is malformed or could block a node. */
+  /** Parses an expression, rejecting it if it is malformed or could stall a node. */
   static NameExpression check(String expression) {
     if (expression.length() > LONGEST) {
       throw Failures.invalid(

@@ -14,9 +14,10 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Errors as KurrentDB's clients expect them: a status, and trailers, of which {@code exception} has
- * the kind. The Python client and many applications recognize a kind by the status's description,
- * so each description begins with KurrentDB's text. An explanation may follow it.
+ * Creates errors in the form that KurrentDB clients expect: a gRPC status with trailers, where the
+ * {@code exception} trailer names the kind of error. The Python client and many applications
+ * identify an error by its status description, so each description starts with KurrentDB's exact
+ * text. An explanation may follow that text.
  */
 public final class Failures {
 
@@ -30,7 +31,7 @@ public final class Failures {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 
-  /** An error with trailers: names and values alternate. */
+  /** Creates an error with trailers, which are given as alternating names and values. */
   private static StatusRuntimeException failure(
       Status status, String kind, String text, String... trailers) {
     var metadata = new Metadata();
@@ -41,14 +42,17 @@ public final class Failures {
     return status.withDescription(text).asRuntimeException(metadata);
   }
 
-  /** Replaces all but printable ASCII by question marks, since trailers allow nothing else. */
+  /** Replaces characters other than printable ASCII with question marks, as trailers require. */
   private static String ascii(String text) {
     var out = new StringBuilder(text.length());
     text.chars().forEach(c -> out.append(c >= ' ' && c < 0x7f ? (char) c : '?'));
     return out.toString();
   }
 
-  /** Another node leads. Clients connect to the address in the trailers. */
+  /**
+   * Returns the error for a node that is not the leader. Clients reconnect to the address in the
+   * trailers.
+   */
   public static StatusRuntimeException notLeader(ClusterView.@Nullable Member leader) {
     if (leader == null) {
       return notReady("no leader is known yet; try again in a moment");
@@ -63,15 +67,16 @@ public final class Failures {
         Integer.toString(leader.port()));
   }
 
-  /** This node cannot serve the call now, but it or another node may soon. */
+  /** Returns the error for a call that this node cannot serve at present. A retry may succeed. */
   static StatusRuntimeException notReady(String why) {
     return Status.UNAVAILABLE.withDescription(NOT_READY + ": " + why).asRuntimeException();
   }
 
   /**
-   * This node cannot report on groups now. The status must not be NOT_FOUND as for other calls at a
-   * follower, because the Python client takes that for an empty list. The Java client follows the
-   * leader's address in the trailers; the other clients discover the leader again.
+   * Returns the error for a node that cannot report on consumer groups at present. Unlike other
+   * calls to a follower, this one must not return NOT_FOUND, because the Python client interprets
+   * that status as an empty list. The Java client follows the leader address in the trailers, and
+   * the other clients rediscover the leader.
    */
   static StatusRuntimeException groupsUnknown(String why, ClusterView.@Nullable Member leader) {
     var trailers = new Metadata();
@@ -83,7 +88,7 @@ public final class Failures {
     return Status.UNAVAILABLE.withDescription(NOT_READY).asRuntimeException(trailers);
   }
 
-  /** A reader begins at a position or revision beyond the end of what it reads. */
+  /** Returns the error for a read that starts beyond the end of the log or stream. */
   static StatusRuntimeException invalidPosition(String start, String source) {
     return invalid(
         "Trying to read from an invalid position. The "
@@ -125,15 +130,18 @@ public final class Failures {
   }
 
   /**
-   * A delete found another revision. Expectations are numbers for clients: -2 any, -1 no stream, -4
-   * exists.
+   * Returns the error for a delete with a wrong expected revision. Clients see special expectations
+   * as numbers: -2 for any, -1 for no stream, and -4 for stream exists.
    */
   static StatusRuntimeException wrongRevision(
       String stream, ExpectedRevision expected, StreamState actual) {
     return wrongRevision(stream, expected, actual, "");
   }
 
-  /** A delete found no stream. The revisions alone would not explain the error. */
+  /**
+   * Returns the error for deleting a nonexistent stream. It adds an explanation, because the
+   * revisions alone would be confusing.
+   */
   static StatusRuntimeException nothingToDelete(String stream, ExpectedRevision expected) {
     return wrongRevision(
         stream,
@@ -226,7 +234,7 @@ public final class Failures {
         "type,content-type");
   }
 
-  /** A request to a persistent subscription was refused. */
+  /** Converts a rejected persistent subscription request to a client error. */
   public static StatusRuntimeException of(
       GroupRefusal refusal, ClusterView.@Nullable Member leader) {
     String text = String.valueOf(refusal.getMessage());
@@ -280,7 +288,7 @@ public final class Failures {
     return "group " + key.name() + " on stream " + key.stream();
   }
 
-  /** Slow clients use up all memory that is reserved for them. */
+  /** Returns the error for an exhausted memory budget, which slow clients can cause. */
   static StatusRuntimeException busy(String held) {
     return Status.UNAVAILABLE
         .withDescription(
@@ -290,12 +298,12 @@ public final class Failures {
         .asRuntimeException();
   }
 
-  /** The request is malformed. */
+  /** Returns the error for a malformed request. */
   public static StatusRuntimeException invalid(String text) {
     return Status.INVALID_ARGUMENT.withDescription(text).asRuntimeException();
   }
 
-  /** Converts a failure of the log or of a thread to an error for clients. */
+  /** Converts an internal failure to a client error. */
   public static StatusRuntimeException of(Throwable failure) {
     return switch (failure) {
       case StatusRuntimeException known -> known;
@@ -312,14 +320,14 @@ public final class Failures {
     };
   }
 
-  /** The value of the trailer {@code exception}; empty when the failure has none. */
+  /** Returns the value of the {@code exception} trailer, or an empty string if there is none. */
   static String kind(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     String kind = trailers == null ? null : trailers.get(EXCEPTION);
     return kind == null ? "" : kind;
   }
 
-  /** Whether the failure concerns the node and not the request. */
+  /** Returns whether the failure affects the whole node rather than one request. */
   static boolean isGone(Throwable failure) {
     return failure instanceof RaftException raft
         && switch (raft.reason()) {

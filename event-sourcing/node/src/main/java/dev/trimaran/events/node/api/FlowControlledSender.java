@@ -11,8 +11,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Sends messages no faster than the client takes them: the writing thread waits while the call is
- * not ready. For one writing thread.
+ * Sends messages no faster than the client reads them, by blocking the sending thread while the
+ * call is not ready. Only one thread may send.
  */
 public final class FlowControlledSender<T> {
 
@@ -22,15 +22,15 @@ public final class FlowControlledSender<T> {
   private final MemoryBudget held;
   private final MemoryBudget.Reservation mine;
 
-  /** To be made before the method of the service returns. */
+  /** Creates a sender. Must be called before the service method returns. */
   public FlowControlledSender(ServerCallStreamObserver<T> observer) {
     this(observer, new MemoryBudget(Long.MAX_VALUE / 2));
   }
 
   /**
-   * Sends within a budget of memory.
+   * Creates a sender with a memory budget.
    *
-   * @param held the budget for events that are read and not taken yet
+   * @param held the budget for events that have been read but not yet consumed by the client
    */
   FlowControlledSender(ServerCallStreamObserver<T> observer, MemoryBudget held) {
     this.observer = observer;
@@ -41,15 +41,15 @@ public final class FlowControlledSender<T> {
     observer.setOnCloseHandler(mine::giveBackAll);
   }
 
-  /** Waits until the client takes more, and returns how many bytes to read next. */
+  /** Waits until the client can accept more data, and returns the number of bytes to read next. */
   int nextPage(int usual) throws InterruptedException {
-    // Virtual threads are not preempted; this one may read much and send little.
+    // Yield, because virtual threads are not preempted and a filtered read may rarely block.
     Thread.yield();
     awaitTaken();
     return held.page(usual);
   }
 
-  /** Waits until the client has taken everything, and releases its memory. */
+  /** Waits until the client has consumed the pending messages, and releases their memory. */
   void awaitTaken() throws InterruptedException {
     if (!observer.isReady()) {
       awaitReady();
@@ -58,9 +58,9 @@ public final class FlowControlledSender<T> {
   }
 
   /**
-   * Reserves memory for a page until the client takes it.
+   * Reserves memory for a page until the client has consumed it.
    *
-   * @throws StatusRuntimeException when the budget is used up
+   * @throws StatusRuntimeException if the budget is exhausted
    */
   void holds(List<RecordedEvent> page) {
     long bytes = 0;
@@ -88,9 +88,9 @@ public final class FlowControlledSender<T> {
   }
 
   /**
-   * Sends a message once the client can take it.
+   * Sends a message, waiting first until the client can accept it.
    *
-   * @throws StatusRuntimeException when the client has gone
+   * @throws StatusRuntimeException if the client has canceled the call
    */
   public void send(T message) throws InterruptedException {
     if (!observer.isReady()) {
@@ -102,7 +102,7 @@ public final class FlowControlledSender<T> {
     observer.onNext(message);
   }
 
-  /** Whether a message can be sent without waiting. */
+  /** Returns whether a message can be sent without waiting. */
   boolean isReady() {
     return observer.isReady();
   }
@@ -118,7 +118,7 @@ public final class FlowControlledSender<T> {
     }
   }
 
-  /** Waits for a time, or until the client goes. */
+  /** Waits for the given time, or until the client cancels the call. */
   void pause(Duration time) throws InterruptedException {
     lock.lock();
     try {

@@ -9,7 +9,7 @@ import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.events.node.model.Ticks;
 import io.grpc.stub.StreamObserver;
 
-/** Returns the nodes of the cluster and which of them leads, so that clients connect to it. */
+/** Reports the cluster members and their roles, so that clients can find the leader. */
 final class GossipService extends GossipGrpc.GossipImplBase {
 
   private final EventServices services;

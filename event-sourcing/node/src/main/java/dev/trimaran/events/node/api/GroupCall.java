@@ -22,15 +22,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The call of one consumer of a group: its options, then its acknowledgements. The group never
- * sends more than fits into the consumer's buffer, so a slow consumer does not block the group.
+ * Handles the call of one consumer in a group. The client sends its options, followed by
+ * acknowledgments. The group never sends more messages than fit in the consumer's buffer, so a slow
+ * consumer does not block the group.
  */
 final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
-  /** The most acknowledgements that wait for the group. */
+  /** The maximum number of acknowledgment messages queued for the group. */
   private static final int WINDOW = 64;
 
-  /** The most characters of a reason that are kept with a parked message. */
+  /** The maximum length, in characters, of the reason stored with a parked message. */
   private static final int LONGEST_REASON = 1_000;
 
   private final EventServices services;
@@ -45,7 +46,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   private volatile boolean structured;
   private volatile @Nullable GroupConnection connection;
 
-  /** To be made before the method of the service returns. */
+  /** Creates the handler. Must be called before the service method returns. */
   GroupCall(
       EventServices services,
       PersistentGroups groups,
@@ -76,7 +77,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     }
   }
 
-  /** Ends the call once the group sends nothing more. */
+  /** Fails the call after the group has stopped sending to it. */
   private void refuse(StatusRuntimeException failure) {
     GroupConnection connected = connection;
     if (connected == null) {
@@ -109,7 +110,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     if (buffer <= 0) {
       throw Failures.invalid("the buffer size must be at least 1");
     }
-    // This waits for a node that has just begun to lead.
+    // Connect on another thread, because connecting blocks while a new leader gets ready.
     Thread.ofVirtual().start(() -> connect(buffer));
   }
 
@@ -212,13 +213,13 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
       send(GroupMessages.event(shown, retries, structured));
     } catch (IOException e) {
       fail(Failures.of(e));
-      gone(); // else the group would keep messages for it
+      gone(); // otherwise the group would keep holding messages for this consumer
     }
   }
 
   /**
-   * Whether this consumer may read the target of a link. A consumer of {@code $all} may read every
-   * target but users' passwords.
+   * Returns whether this consumer may read the target of a link. A consumer of {@code $all} may
+   * read any target except streams that contain user passwords.
    */
   private boolean readable(GroupEvent event) throws IOException {
     RecordedEvent target = event.event();
@@ -233,7 +234,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     try {
       out.onNext(response);
     } catch (IllegalStateException e) {
-      gone(); // the access interceptor has closed the call meanwhile
+      gone(); // the access interceptor closed the call concurrently
     }
   }
 

@@ -15,7 +15,7 @@ import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.model.Ticks;
 import java.util.Map;
 
-/** Groups and their events as messages of the protocol. */
+/** Converts consumer groups and their events to protocol messages. */
 final class GroupMessages {
 
   private static final GroupConsumer.Identity NOBODY = new GroupConsumer.Identity("", "", "");
@@ -114,7 +114,7 @@ final class GroupMessages {
         .setMaxSubscriberCount(settings.maxSubscriberCount());
   }
 
-  /** A place as text; empty when there is none. */
+  /** Formats a revision or position, or returns an empty string if there is none. */
   private static String place(GroupKey key, long place) {
     if (place < 0) {
       return "";

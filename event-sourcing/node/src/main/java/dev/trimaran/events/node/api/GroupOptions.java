@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** Reads the options of a group from requests. */
 final class GroupOptions {
 
-  /** The longest name of a group, in characters. */
+  /** The maximum length of a group name, in characters. */
   private static final int LONGEST_NAME = 1_000;
 
   private GroupOptions() {}
@@ -41,9 +41,7 @@ final class GroupOptions {
     return group;
   }
 
-  /**
-   * Converts the options of an update into those of a creation; their fields have the same numbers.
-   */
+  /** Converts update options to create options. The two messages use the same field numbers. */
   static CreateReq.Options asCreation(UpdateReq.Options options) {
     try {
       return CreateReq.Options.parseFrom(options.toByteArray());
@@ -53,9 +51,9 @@ final class GroupOptions {
   }
 
   /**
-   * The group that a request defines.
+   * Returns the group definition in a request.
    *
-   * @param end finds the revision or position that the next event will get
+   * @param end returns the revision or position that the next event will be assigned
    */
   static GroupDefinition definition(
       CreateReq.Options options, EventLimits limits, Function<GroupKey, Long> end)
@@ -80,7 +78,7 @@ final class GroupOptions {
     }
   }
 
-  /** The place where the group begins; -1: the end. */
+  /** Returns the revision or position at which the group starts, or -1 for the end. */
   private static long from(CreateReq.Options options) {
     return switch (options.getStreamOptionCase()) {
       case STREAM ->
@@ -173,7 +171,7 @@ final class GroupOptions {
     return new GroupFilter.Regex(subject, regex);
   }
 
-  /** An ordinary filter that selects the events of an index, so that every release can run it. */
+  /** Translates an index name to an equivalent ordinary filter, which every release can run. */
   private static GroupFilter index(String index) {
     IndexedName name = IndexedName.parse(index);
     if (name == null) {

@@ -38,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The service of persistent subscriptions. Only the leader serves them. */
+/** The persistent subscriptions service. Only the leader serves its calls. */
 final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscriptionsImplBase {
 
   private final EventServices services;
@@ -49,7 +49,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
     this.groups = groups;
   }
 
-  /** The work of a call, on a thread of its own. */
+  /** The work of a call, which runs on its own thread. */
   private interface Work<R> {
     R done()
         throws GroupRefusal,
@@ -107,9 +107,12 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         });
   }
 
-  /** The group that a request defines, if its start and its source exist in this store. */
+  /**
+   * Returns the group definition in a request, after checking that its source and start exist in
+   * this store.
+   */
   private GroupDefinition definition(CreateReq.Options options) throws GroupRefusal {
-    groups.awaitReady(); // before that, this node's end may be behind the real one
+    groups.awaitReady(); // until then, this node may not know the true end of the log
     GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
     var views = new ReadableStreams(services);
     long start = definition.settings().start();
@@ -121,7 +124,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
     return definition;
   }
 
-  /** Answers a question about groups, which only a node that still leads can do. */
+  /** Responds to a query about groups, after confirming that this node is still the leader. */
   private <R> void report(StreamObserver<R> observer, Work<R> work) {
     answer(
         observer,

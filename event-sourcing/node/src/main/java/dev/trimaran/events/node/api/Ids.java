@@ -20,7 +20,7 @@ final class Ids {
     };
   }
 
-  /** Parses a UUID with dashes, or without, as Emmett writes them. */
+  /** Parses a UUID with or without dashes. The Emmett library writes UUIDs without dashes. */
   private static EventId parse(String text) {
     try {
       if (text.length() == 32) {
@@ -33,7 +33,7 @@ final class Ids {
         return new EventId(parsed.getMostSignificantBits(), parsed.getLeastSignificantBits());
       }
     } catch (IllegalArgumentException e) {
-      // refused below
+      // rejected below
     }
     throw Failures.invalid("an id must be a UUID, but got " + text);
   }

@@ -3,14 +3,14 @@ package dev.trimaran.events.node.api;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory that calls hold for slow clients: pages that are not taken, appends that are
- * not complete. Without a limit they could exhaust the heap and end the whole process. Above the
- * limit only small reservations succeed, and above twice the limit none. So readers of small events
- * continue while another one is stuck with large events.
+ * Limits the memory that calls hold on behalf of slow clients, namely unsent pages and incomplete
+ * appends. Without a limit, these could exhaust the heap and crash the process. Above the limit,
+ * only small reservations succeed, and above twice the limit, none do. Readers of small events can
+ * therefore continue while another reader is stalled on large events.
  */
 final class MemoryBudget {
 
-  /** The most bytes of a small reservation. */
+  /** The maximum size of a small reservation, in bytes. */
   static final int LITTLE = 64 << 10;
 
   private final long most;
@@ -20,7 +20,7 @@ final class MemoryBudget {
     this.most = most;
   }
 
-  /** Reserves bytes; returns false, and reserves none, when there is no room. */
+  /** Reserves bytes. Returns false and reserves nothing if the budget is exhausted. */
   private boolean take(long bytes) {
     long room = (bytes <= LITTLE ? 2 * most : most) - bytes;
     return held.getAndUpdate(now -> now <= room ? now + bytes : now) <= room;
@@ -36,7 +36,7 @@ final class MemoryBudget {
 
     private final AtomicLong mine = new AtomicLong();
 
-    /** Reserves bytes; returns false, and reserves none, when there is no room. */
+    /** Reserves bytes. Returns false and reserves nothing if the budget is exhausted. */
     boolean take(long bytes) {
       if (!MemoryBudget.this.take(bytes)) {
         return false;
@@ -45,7 +45,7 @@ final class MemoryBudget {
       return true;
     }
 
-    /** Releases bytes, at most as many as are reserved. */
+    /** Releases the given number of bytes, up to the reserved amount. */
     void giveBack(long bytes) {
       long before = mine.getAndUpdate(now -> Math.max(0, now - bytes));
       held.addAndGet(-Math.min(before, bytes));
@@ -56,7 +56,7 @@ final class MemoryBudget {
     }
   }
 
-  /** How many bytes to read next for a client: fewer when memory is scarce. */
+  /** Returns the size of the next page in bytes, which is reduced when memory is scarce. */
   int page(int usual) {
     return held.get() > most / 2 ? Math.min(usual, LITTLE) : usual;
   }

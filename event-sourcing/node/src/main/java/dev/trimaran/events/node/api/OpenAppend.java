@@ -32,7 +32,7 @@ final class OpenAppend {
   private ExpectedRevision expected = ExpectedRevision.ANY;
   private @Nullable StatusRuntimeException failure;
 
-  /** Create it in the context of the call. */
+  /** Creates the append. Must be called in the gRPC context of the call. */
   OpenAppend(EventServices services, UUID correlation, BatchAppendReq.Options options) {
     this.services = services;
     this.correlation = correlation;
@@ -63,7 +63,7 @@ final class OpenAppend {
     }
   }
 
-  /** How long the client waits, limited by the node's own timeout. */
+  /** Returns the client's timeout, capped at the node's write timeout. */
   private static Duration timeout(EventServices services, BatchAppendReq.Options options) {
     Duration most = services.config().writeTimeout();
     Duration wanted =
@@ -106,28 +106,28 @@ final class OpenAppend {
     }
   }
 
-  /** Drops the append's events; it will not be written. */
+  /** Rejects the append and discards its events. */
   void refuse(StatusRuntimeException why) {
     failure = why;
     batch.clear();
   }
 
-  /** The error of this append, if there is one. */
+  /** Returns the error that rejected this append, or null. */
   @Nullable StatusRuntimeException failure() {
     return failure;
   }
 
-  /** About how many bytes it holds. */
+  /** Returns the estimated size of the buffered events in bytes. */
   long bytes() {
     return batch.bytes();
   }
 
-  /** The deadline on the node's monotonic clock. */
+  /** Returns the deadline on the node's monotonic clock. */
   long deadlineNanos() {
     return deadlineNanos;
   }
 
-  /** Milliseconds until the deadline; 0 after it. */
+  /** Returns the milliseconds left until the deadline, or 0 if it has passed. */
   long millisLeft() {
     return Math.max(0, (deadlineNanos - services.clock().nanoTime()) / NANOS_OF_A_MILLISECOND);
   }

@@ -1,12 +1,13 @@
 package dev.trimaran.events.node.api;
 
 /**
- * The first sixteen bytes of packed messages, by which the transport recognizes them. They begin
- * with a zero, as no protobuf message does, and the rest is secret, so no client can forge them.
+ * The 16-byte prefix by which the transport recognizes {@link PackedMessages}. The first byte is
+ * zero, which cannot start a protobuf message. The rest is secret, so clients cannot forge the
+ * marker.
  */
 public record PackMark(long first, long second) {
 
-  /** For a transport that does not unpack: messages are sent one by one. */
+  /** Disables packing, for transports that do not support it. Messages are sent individually. */
   public static final PackMark NONE = new PackMark(0, 0);
 
   boolean isKnown() {

@@ -9,18 +9,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * One or several messages of a call in wire form. gRPC frames each message and passes it to the
- * event loop, which with small events costs more than everything else. So where the transport knows
- * a {@link PackMark}, gRPC receives many messages as one: the mark, then messages that already have
- * their prefixes.
+ * One or more response messages in wire format. gRPC frames each message separately and hands it to
+ * the event loop, and for small events that overhead dominates. If the transport supports a {@link
+ * PackMark}, many messages are therefore passed to gRPC as one: the marker, followed by messages
+ * that are already framed.
  *
- * @param bytes the array, which can be reused once the pack is sent
+ * @param bytes the backing array, which can be reused after the pack has been sent
  */
 record PackedMessages(byte[] bytes, int from, int to) {
 
-  /**
-   * The length of the prefix of each message: whether it is compressed, u8, and its length, u32.
-   */
+  /** The length of each message's gRPC frame prefix: a compression flag (u8) and a length (u32). */
   static final int PREFIX = 5;
 
   static final MethodDescriptor.Marshaller<PackedMessages> MARSHALLER = new Marshaller();

@@ -28,9 +28,10 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 
 /**
- * The server runs no projections, but its index provides the streams of three of KurrentDB's system
- * projections. Those are reported as running, and requests that leave them so succeed. Every other
- * request returns an error that names the alternatives.
+ * A minimal implementation of KurrentDB's Projections service. The server runs no projections, but
+ * its index provides the output streams of three system projections. These three are reported as
+ * running, and requests that would leave them unchanged succeed. All other requests return an error
+ * that names the alternatives.
  */
 final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
@@ -39,7 +40,7 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
   /** The system projections whose streams the index provides. */
   private static final List<String> BUILT_IN = List.of(BY_CATEGORY, "$by_event_type", "$streams");
 
-  /** The configuration of {@code $by_category} that the index implements, word by word. */
+  /** The lines of the only {@code $by_category} configuration that the index implements. */
   private static final List<String> CATEGORY_RULE = List.of("first", "-");
 
   private static final Value NO_STATE =
@@ -86,7 +87,7 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
             + " available, and you can build other streams with a subscriber");
   }
 
-  /** The error for a name that is not that of a built-in projection. */
+  /** Returns the error for a projection that is not built in. */
   private static StatusRuntimeException unknown(String name) {
     for (Unsupported projection : UNSUPPORTED) {
       if (projection.name.equals(name)) {
@@ -161,7 +162,10 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
     }
   }
 
-  /** The index is updated with each event, so a built-in projection is never behind. */
+  /**
+   * Returns the status of a built-in projection. It never lags, because the index is updated with
+   * each event.
+   */
   private static StatisticsResp running(String name) {
     return StatisticsResp.newBuilder()
         .setDetails(
@@ -184,7 +188,10 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
     succeed(request.getOptions().getName(), EnableResp.getDefaultInstance(), observer);
   }
 
-  /** A reset rebuilds the streams from the log, and they always equal that result. */
+  /**
+   * Succeeds without doing anything, because the streams already equal what a rebuild from the log
+   * would produce.
+   */
   @Override
   public void reset(ResetReq request, StreamObserver<ResetResp> observer) {
     succeed(request.getOptions().getName(), ResetResp.getDefaultInstance(), observer);

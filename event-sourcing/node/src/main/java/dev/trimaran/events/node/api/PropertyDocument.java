@@ -12,20 +12,20 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes a record's properties as JSON, which readers receive as the event's metadata. Equal
- * properties give equal bytes. The decoder of the message limits how deep they are nested.
+ * Serializes a record's properties as JSON, which readers receive as the event's metadata. Equal
+ * properties produce identical bytes. The protobuf decoder limits the nesting depth.
  */
 final class PropertyDocument {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** Up to here a double represents every whole number exactly. */
+  /** The magnitude up to which a double represents every integer exactly. */
   private static final double EXACT = 0x1p53;
 
   private PropertyDocument() {}
 
-  /** The properties as JSON; empty when there are none. */
+  /** Returns the properties as JSON, or an empty array if there are none. */
   static byte[] of(Map<String, Value> properties) {
     if (properties.isEmpty()) {
       return new byte[0];
@@ -54,7 +54,7 @@ final class PropertyDocument {
     };
   }
 
-  /** Numbers arrive as doubles. Whole ones are written without a fraction. */
+  /** Converts a number. Numbers arrive as doubles, and integers are written without a fraction. */
   private static JsonNode number(double number) {
     if (!Double.isFinite(number)) {
       throw Failures.invalid("a numeric property must be finite, but got " + number);

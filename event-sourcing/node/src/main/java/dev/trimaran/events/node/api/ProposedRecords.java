@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts records to events: the schema's name becomes the type, and the properties become the
- * metadata. As in KurrentDB the properties also have the schema.
+ * Converts records to events. The schema name becomes the event type, and the properties become the
+ * metadata. As in KurrentDB, the schema is also added to the properties.
  */
 final class ProposedRecords {
 
@@ -41,7 +41,7 @@ final class ProposedRecords {
 
   /** Checks the name of a stream for a consistency check. */
   static String checkName(String name, EventLimits limits) {
-    // A character takes three bytes of UTF-8 at most.
+    // A char takes at most three bytes in UTF-8.
     boolean fits =
         name.length() * 3L <= limits.streamNameBytes()
             || ByteString.copyFromUtf8(name).size() <= limits.streamNameBytes();
@@ -52,7 +52,7 @@ final class ProposedRecords {
     return name;
   }
 
-  /** The expectation of a write. */
+  /** Decodes the expected state of a write. */
   static ExpectedRevision expected(long number) {
     if (number == Revisions.SOFT_DELETED || number == Revisions.TOMBSTONED) {
       throw Failures.invalid(
@@ -61,7 +61,7 @@ final class ProposedRecords {
     return checked(number);
   }
 
-  /** The expectation of a consistency check. */
+  /** Decodes the expected state of a consistency check. */
   static ExpectedRevision checked(long number) {
     if (number >= 0) {
       return ExpectedRevision.exactly(number);
@@ -81,8 +81,8 @@ final class ProposedRecords {
   }
 
   /**
-   * The event of a record. A record without an id gets a random one, so the client cannot safely
-   * send it again.
+   * Converts a record to an event. A record without an id is assigned a random id, so the client
+   * cannot safely retry it.
    */
   static ProposedEvent event(
       String stream, AppendRecord record, EventLimits limits, Randomness randomness) {
