@@ -102,7 +102,7 @@ final class ReadCall implements ReadThreads.ReadTask {
       return part.serve();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      out.fail(Status.UNAVAILABLE.withDescription("the node stops").asRuntimeException());
+      out.fail(Status.UNAVAILABLE.withDescription("the node is stopping").asRuntimeException());
     } catch (TimeoutException e) {
       out.fail(Failures.notLeader(null));
     } catch (ExecutionException e) {
@@ -111,7 +111,7 @@ final class ReadCall implements ReadThreads.ReadTask {
       // This node may be rebuilding a part of its index; another node may have it.
       out.fail(
           Status.UNAVAILABLE
-              .withDescription("this node cannot read: " + e.getMessage())
+              .withDescription("a read failed on this node: " + e.getMessage())
               .asRuntimeException());
     } catch (RuntimeException e) {
       out.fail(Failures.of(e));
@@ -194,7 +194,7 @@ final class ReadCall implements ReadThreads.ReadTask {
    */
   static StatusRuntimeException leaderChanged() {
     return Status.UNAVAILABLE
-        .withDescription("this node does not lead; subscribe again at the leader")
+        .withDescription("this node is not the leader; subscribe again on the leader")
         .asRuntimeException();
   }
 }

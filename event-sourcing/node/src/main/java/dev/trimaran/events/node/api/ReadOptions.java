@@ -48,16 +48,17 @@ record ReadOptions(
           case COUNT -> false;
           case SUBSCRIPTION -> true;
           case COUNTOPTION_NOT_SET ->
-              throw Failures.invalid("a read needs a count of events, or the option to subscribe");
+              throw Failures.invalid("a read must specify either an event count or a subscription");
         };
     Direction direction =
         switch (options.getReadDirection()) {
           case Forwards -> Direction.FORWARDS;
           case Backwards -> Direction.BACKWARDS;
-          case UNRECOGNIZED -> throw Failures.invalid("a direction is forwards or backwards");
+          case UNRECOGNIZED ->
+              throw Failures.invalid("the read direction must be forwards or backwards");
         };
     if (subscription && direction == Direction.BACKWARDS) {
-      throw Failures.invalid("a subscription goes forwards");
+      throw Failures.invalid("a subscription cannot read backwards");
     }
     return new ReadOptions(
         stream(options, limits),
@@ -76,7 +77,7 @@ record ReadOptions(
     return switch (options.getStreamOptionCase()) {
       case STREAM -> ProposedMessages.name(options.getStream().getStreamIdentifier(), limits);
       case ALL -> "";
-      case STREAMOPTION_NOT_SET -> throw Failures.invalid("a read names a stream, or all");
+      case STREAMOPTION_NOT_SET -> throw Failures.invalid("a read must specify a stream or $all");
     };
   }
 
@@ -86,14 +87,14 @@ record ReadOptions(
         case POSITION -> Positions.fromClient(options.getAll().getPosition().getCommitPosition());
         case START -> -1;
         case END -> Long.MAX_VALUE;
-        case ALLOPTION_NOT_SET -> throw Failures.invalid("a read needs a start");
+        case ALLOPTION_NOT_SET -> throw Failures.invalid("a read must specify where to start");
       };
     }
     return switch (options.getStream().getRevisionOptionCase()) {
       case REVISION -> revision(options.getStream().getRevision());
       case START -> -1;
       case END -> Long.MAX_VALUE;
-      case REVISIONOPTION_NOT_SET -> throw Failures.invalid("a read needs a start");
+      case REVISIONOPTION_NOT_SET -> throw Failures.invalid("a read must specify where to start");
     };
   }
 
@@ -111,8 +112,7 @@ record ReadOptions(
     return switch (options.getUuidOption().getContentCase()) {
       case STRUCTURED -> true;
       case STRING -> false;
-      case CONTENT_NOT_SET ->
-          throw Failures.invalid("a read needs an option for the format of ids");
+      case CONTENT_NOT_SET -> throw Failures.invalid("a read must specify a UUID format");
     };
   }
 
@@ -124,13 +124,13 @@ record ReadOptions(
     long multiplier = Integer.toUnsignedLong(filter.getCheckpointIntervalMultiplier());
     if (options.getCountOptionCase() == ReadReq.Options.CountOptionCase.SUBSCRIPTION
         && multiplier == 0) {
-      throw Failures.invalid("a checkpoint interval multiplier is 1 or more");
+      throw Failures.invalid("the checkpoint interval multiplier must be at least 1");
     }
     long window =
         switch (filter.getWindowCase()) {
           case MAX -> Math.max(1, Integer.toUnsignedLong(filter.getMax()));
           case COUNT -> WINDOW;
-          case WINDOW_NOT_SET -> throw Failures.invalid("a filter needs a window");
+          case WINDOW_NOT_SET -> throw Failures.invalid("a filter must specify a window");
         };
     return Math.max(1, multiplier) * window;
   }
@@ -140,20 +140,20 @@ record ReadOptions(
       case FILTER -> filter(options.getFilter(), options.hasStream());
       case NO_FILTER -> EventFilter.ALL;
       case FILTEROPTION_NOT_SET ->
-          throw Failures.invalid("a read needs a filter, or the option for none");
+          throw Failures.invalid("a read must specify either a filter or no_filter");
     };
   }
 
   private static EventFilter filter(ReadReq.Options.FilterOptions filter, boolean stream) {
     if (stream) {
-      throw Failures.invalid("only a read of all has a filter");
+      throw Failures.invalid("filters are supported only on $all");
     }
     return switch (filter.getFilterCase()) {
       case STREAM_IDENTIFIER ->
           expression(EventFilter.Subject.STREAM, filter.getStreamIdentifier());
       case EVENT_TYPE -> expression(EventFilter.Subject.TYPE, filter.getEventType());
       case FILTER_NOT_SET ->
-          throw Failures.invalid("a filter needs a stream name or an event type to compare");
+          throw Failures.invalid("a filter must apply to either the stream name or the event type");
     };
   }
 

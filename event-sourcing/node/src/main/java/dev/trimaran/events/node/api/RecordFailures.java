@@ -71,7 +71,7 @@ final class RecordFailures {
   static StatusRuntimeException recordTooLarge(String stream, String id, int bytes, int limit) {
     return failure(
         Code.INVALID_ARGUMENT,
-        "the record " + id + " has " + bytes + " bytes, a record has up to " + limit,
+        "the record " + id + " has " + bytes + " bytes, but the maximum is " + limit,
         AppendRecordSizeExceededErrorDetails.newBuilder()
             .setStream(stream)
             .setRecordId(id)
@@ -83,7 +83,11 @@ final class RecordFailures {
   static StatusRuntimeException appendTooLarge(long bytes, int limit) {
     return failure(
         Code.ABORTED,
-        "the append has " + bytes + " bytes, an append has up to " + limit + "; append in parts",
+        "the append has "
+            + bytes
+            + " bytes, but the maximum is "
+            + limit
+            + "; split it into smaller appends",
         AppendTransactionSizeExceededErrorDetails.newBuilder()
             .setSize((int) Math.min(bytes, Integer.MAX_VALUE))
             .setMaxSize(limit)
@@ -93,13 +97,15 @@ final class RecordFailures {
   static StatusRuntimeException streamTwice(String stream) {
     return failure(
         Code.ABORTED,
-        "the stream " + stream + " is in this append already; put all its records in one request",
+        "the stream "
+            + stream
+            + " is already part of this append; put all its records in one request",
         StreamAlreadyInAppendSessionErrorDetails.newBuilder().setStream(stream).build());
   }
 
   static StatusRuntimeException noRequests() {
     return io.grpc.Status.FAILED_PRECONDITION
-        .withDescription("an append has a request or more")
+        .withDescription("an append session must contain at least one request")
         .asRuntimeException();
   }
 
@@ -108,7 +114,7 @@ final class RecordFailures {
     if (violation.actual().kind() == StreamState.Kind.TOMBSTONED) {
       return failure(
           Code.FAILED_PRECONDITION,
-          "the stream " + stream + " was deleted for ever",
+          "the stream " + stream + " is permanently deleted",
           StreamTombstonedErrorDetails.newBuilder().setStream(stream).build());
     }
     if (Revisions.isDeleted(violation.expected(), violation.actual())) {
@@ -119,7 +125,11 @@ final class RecordFailures {
     }
     return failure(
         Code.FAILED_PRECONDITION,
-        "the stream " + stream + " is at " + violation.actual().revision() + ", not as expected",
+        "the stream "
+            + stream
+            + " is at revision "
+            + violation.actual().revision()
+            + ", which is not the expected revision",
         StreamRevisionConflictErrorDetails.newBuilder()
             .setStream(stream)
             .setExpectedRevision(Revisions.number(violation.expected()))

@@ -29,7 +29,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
 
   static RecordsAppend of(AppendRecordsRequest request, EventServices services) {
     if (request.getRecordsCount() == 0) {
-      throw Failures.invalid("an append has a record or more");
+      throw Failures.invalid("an append must contain at least one record");
     }
     List<StreamAppend> writes = new ArrayList<>();
     for (ConsistencyCheck check : request.getChecksList()) {
@@ -38,7 +38,10 @@ record RecordsAppend(EventCommand.Append command, int checks) {
     int checks = writes.size();
     if (checks > services.limits().appendEvents()) {
       throw Failures.invalid(
-          checks + " checks: an append has up to " + services.limits().appendEvents());
+          "the append has "
+              + checks
+              + " checks, but the maximum is "
+              + services.limits().appendEvents());
     }
     var batch = new RecordBatch(services);
     String stream = "";
@@ -86,7 +89,8 @@ record RecordsAppend(EventCommand.Append command, int checks) {
         yield response.build();
       }
       case CommandResult.Refused refused -> throw refusal(refused.violations());
-      case CommandResult.ConditionFailed _ -> throw Failures.invalid("this call has no condition");
+      case CommandResult.ConditionFailed _ ->
+          throw Failures.invalid("this call does not support append conditions");
     };
   }
 

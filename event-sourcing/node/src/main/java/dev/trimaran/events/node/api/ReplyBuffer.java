@@ -85,14 +85,14 @@ final class ReplyBuffer {
       message.writeTo(out);
       out.checkNoSpaceLeft();
     } catch (IOException e) {
-      throw new UncheckedIOException("an array takes what it has room for", e);
+      throw new UncheckedIOException("unexpected failure while writing a message to an array", e);
     }
     size += length;
   }
 
   /** Begins a message. The caller writes its {@code length} bytes next. */
   void begin(int length) {
-    Checks.that(length >= 0, "a message fits a buffer");
+    Checks.that(length >= 0, "the message length must not overflow");
     reserve(Math.addExact(length, PackedMessages.PREFIX));
     bytes[size] = 0;
     ByteBuffer.wrap(bytes).putInt(size + 1, length);

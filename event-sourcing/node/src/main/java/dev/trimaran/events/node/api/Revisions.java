@@ -68,7 +68,8 @@ final class Revisions {
    */
   private static ExpectedRevision exactly(long revision) {
     if (revision < 0) {
-      throw Failures.invalid("a revision is 0 to 2^63 - 1, not " + Long.toUnsignedString(revision));
+      throw Failures.invalid(
+          "a revision must be between 0 and 2^63 - 1, but got " + Long.toUnsignedString(revision));
     }
     return ExpectedRevision.exactly(revision);
   }

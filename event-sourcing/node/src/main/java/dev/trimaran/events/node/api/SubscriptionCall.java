@@ -135,7 +135,7 @@ final class SubscriptionCall implements SubscriptionSink {
       throw ReadCall.leaderChanged();
     }
     if (out.isCancelled()) {
-      throw Status.CANCELLED.withDescription("the client has gone").asRuntimeException();
+      throw Status.CANCELLED.withDescription("the client has disconnected").asRuntimeException();
     }
     return true;
   }
@@ -213,6 +213,6 @@ final class SubscriptionCall implements SubscriptionSink {
 
   private static StatusRuntimeException stopped() {
     Thread.currentThread().interrupt();
-    return Status.UNAVAILABLE.withDescription("the node stops").asRuntimeException();
+    return Status.UNAVAILABLE.withDescription("the node is stopping").asRuntimeException();
   }
 }

@@ -36,7 +36,7 @@ public record NodeAddress(String host, int port, int priority) {
     long priority = in.i64();
     in.end();
     if (version != VERSION || port < 0 || port > 65_535) {
-      throw new DecodeException("an address of version " + version + " and port " + port, 0);
+      throw new DecodeException("invalid address: format version " + version + ", port " + port, 0);
     }
     return new NodeAddress(host, (int) port, Math.toIntExact(priority));
   }

@@ -63,7 +63,7 @@ public final class VersionNegotiation implements Poller {
     raft.onAsk(
         answering((_, _) ->
             CompletableFuture.failedFuture(
-                new IllegalStateException("this node answers no other requests"))));
+                new IllegalStateException("this node does not support the request"))));
     Loops.Loop loop = world.loops().start("command versions", versions, raft::fail);
     raft.stopped().whenComplete((_, _) -> loop.stop());
     return versions;
@@ -107,8 +107,8 @@ public final class VersionNegotiation implements Poller {
     if (written.getAsInt() == CommandVersion.LATEST) {
       if (!answers.isEmpty()) {
         LOG.info(
-            "the event store's log has commands of version {} from now on: a node that goes back to"
-                + " an earlier release will stop",
+            "the event log now contains commands of version {}; a node that is downgraded to an"
+                + " earlier release will stop",
             CommandVersion.LATEST);
       }
       return IDLE;

@@ -91,7 +91,7 @@ final class ExpressionReader {
     var out = new Output();
     alternatives(out, new GroupState(false, "", false));
     if (at < text.length()) {
-      throw new IllegalArgumentException("a ) has no ( before it");
+      throw new IllegalArgumentException("it has a ) without a matching (");
     }
     checkSteps(out);
     return new NameExpression(out.text.toString(), out.conditions);
@@ -100,7 +100,9 @@ final class ExpressionReader {
   private static void checkSteps(Output out) {
     if (out.steps > MOST_STEPS) {
       throw new IllegalArgumentException(
-          "its repetitions make more than " + MOST_STEPS + " steps of it; repeat less");
+          "its quantifiers expand to more than "
+              + MOST_STEPS
+              + " steps; use smaller repetition counts");
     }
   }
 
@@ -167,7 +169,7 @@ final class ExpressionReader {
 
   private void repetition(Output out, GroupState place) {
     if (place.nothing) {
-      throw new IllegalArgumentException("it repeats nothing");
+      throw new IllegalArgumentException("it has a quantifier with nothing to repeat");
     }
     long times = 1;
     Matcher counted = next(TIMES);
@@ -209,7 +211,7 @@ final class ExpressionReader {
             && !place.multiline
             && next(END).lookingAt();
     if (!contains) {
-      throw elsewhere("a group that is repeated");
+      throw elsewhere("a repeated group");
     }
     out.conditions.removeLast();
     out.conditions.add(new Condition(last.at(), Kind.CONTAINS, false, last.of()));
@@ -217,10 +219,10 @@ final class ExpressionReader {
 
   private static IllegalArgumentException elsewhere(String where) {
     return new IllegalArgumentException(
-        "it looks ahead or behind in "
+        "it has a look-around in "
             + where
-            + "; a look-ahead can be at the beginning, as in ^(?!x), a look-behind at the end, as in"
-            + " (?<!x)$");
+            + "; a look-ahead is supported only at the start, as in ^(?!x), and a look-behind only"
+            + " at the end, as in (?<!x)$");
   }
 
   // ---- groups
@@ -228,7 +230,8 @@ final class ExpressionReader {
   private void group(Output out, GroupState place) {
     at++;
     if (++depth > DEEPEST) {
-      throw new IllegalArgumentException("it has more than " + DEEPEST + " groups in one another");
+      throw new IllegalArgumentException(
+          "its groups are nested more than " + DEEPEST + " levels deep");
     }
     Matcher name = next(NAME);
     if (name.lookingAt()) {
@@ -268,7 +271,7 @@ final class ExpressionReader {
 
   private void close() {
     if (at == text.length()) {
-      throw new IllegalArgumentException("a ( has no ) after it");
+      throw new IllegalArgumentException("it has a ( without a matching )");
     }
     at++;
   }
@@ -285,7 +288,7 @@ final class ExpressionReader {
     checkSteps(out);
     if (out.conditions.size() == NameExpression.MOST_CONDITIONS) {
       throw new IllegalArgumentException(
-          "it looks ahead or behind more than " + NameExpression.MOST_CONDITIONS + " times");
+          "it has more than " + NameExpression.MOST_CONDITIONS + " look-arounds");
     }
     var of = new NameExpression(asked.text.toString(), asked.conditions);
     out.conditions.add(new Condition(out.text.length(), kind, wanted, of));
@@ -295,9 +298,8 @@ final class ExpressionReader {
     Matcher flags = next(FLAGS);
     if (!flags.lookingAt() || flags.group(1).contains("x")) {
       throw new IllegalArgumentException(
-          "it has a group ("
-              + text.substring(at, Math.min(text.length(), at + 3))
-              + " that is unknown");
+          "it has an unknown group construct ("
+              + text.substring(at, Math.min(text.length(), at + 3)));
     }
     at = flags.end();
     String on = known(flags.group(1));
@@ -340,7 +342,7 @@ final class ExpressionReader {
       }
       case 'k', '1', '2', '3', '4', '5', '6', '7', '8', '9' ->
           throw new IllegalArgumentException(
-              "it refers back to a group by \\" + c + ", which is not supported");
+              "it has the backreference \\" + c + ", which is not supported");
       default -> {
         character(out, false);
         place.first = false;
@@ -384,7 +386,7 @@ final class ExpressionReader {
         copyThrough(out, ":]");
       } else if (text.startsWith("-[", at)) {
         throw new IllegalArgumentException(
-            "it takes characters away by -[, which is not supported");
+            "it uses character class subtraction with -[, which is not supported");
       } else {
         copy(out, 1);
       }
