@@ -15,10 +15,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A call of {@code Streams.Read}. */
+/** Handles one {@code Streams.Read} call. */
 final class ReadCall implements ReadThreads.ReadTask {
 
-  /** The most events of a page that is sent without waiting for the client. */
+  /**
+   * The maximum number of events in a read that is served inline, without waiting for the client.
+   */
   private static final int FEW_EVENTS = 128;
 
   private static final int FEW_BYTES = 64 << 10;
@@ -30,9 +32,9 @@ final class ReadCall implements ReadThreads.ReadTask {
   private final boolean barrier;
 
   /**
-   * Create it in the context of the call.
+   * Creates the handler. Must be called in the gRPC context of the call.
    *
-   * @param barrier whether the read must see everything that was committed
+   * @param barrier whether the read must see all committed events
    */
   ReadCall(
       EventServices services,
@@ -46,10 +48,10 @@ final class ReadCall implements ReadThreads.ReadTask {
     this.barrier = barrier;
   }
 
-  /** A part of the work of a call. */
+  /** A step in serving a call. */
   private interface Part {
 
-    /** Serves the call; returns whether it is over. */
+    /** Runs the step and returns whether the call is finished. */
     boolean serve() throws IOException, InterruptedException, ExecutionException, TimeoutException;
   }
 
@@ -67,8 +69,8 @@ final class ReadCall implements ReadThreads.ReadTask {
   }
 
   /**
-   * Serves a read of a few events of a stream, which fit into one message. Not a read of links,
-   * because those are counted in the whole index.
+   * Serves a small stream read whose result fits in one message. Link streams are excluded, because
+   * numbering their links requires a pass over the whole index.
    */
   @Override
   public boolean tryInline() {
@@ -96,7 +98,7 @@ final class ReadCall implements ReadThreads.ReadTask {
         });
   }
 
-  /** Runs a part and returns whether the call is over. A failure ends the call. */
+  /** Runs a step and returns whether the call is finished. A failure closes the call. */
   private boolean serve(Part part) {
     try {
       return part.serve();
@@ -108,7 +110,7 @@ final class ReadCall implements ReadThreads.ReadTask {
     } catch (ExecutionException e) {
       out.fail(Failures.of(e.getCause() == null ? e : e.getCause()));
     } catch (IOException | UncheckedIOException e) {
-      // This node may be rebuilding a part of its index; another node may have it.
+      // This node may be rebuilding part of its index, so let the client try another node.
       out.fail(
           Status.UNAVAILABLE
               .withDescription("a read failed on this node: " + e.getMessage())
@@ -151,7 +153,7 @@ final class ReadCall implements ReadThreads.ReadTask {
   private void readAll(ReadReplies replies) throws IOException, InterruptedException {
     boolean forwards = options.direction() == Direction.FORWARDS;
     if (forwards) {
-      views.checkPosition(options.from(), 1); // a reader goes on at the position after its last
+      views.checkPosition(options.from(), 1); // a reader may resume one past the last position
     }
     long from = forwards ? Math.max(0, options.from()) : below(options.from());
     long left = options.count();
@@ -182,15 +184,15 @@ final class ReadCall implements ReadThreads.ReadTask {
     }
   }
 
-  /** A backwards read begins before the event at the given position, as in KurrentDB. */
+  /** Returns the start of a backwards read, which excludes the given position, as in KurrentDB. */
   private static long below(long position) {
     return position == Long.MAX_VALUE ? position : position - 1;
   }
 
   /**
-   * The error that ends or refuses a subscription that needs the leader. It has no trailers with
-   * the leader's address: KurrentDB's Java client fails on them and never reports the end to its
-   * caller.
+   * Returns the error that closes or rejects a subscription that requires the leader. It omits the
+   * trailers with the leader's address, because KurrentDB's Java client fails on them and never
+   * tells its caller that the subscription ended.
    */
   static StatusRuntimeException leaderChanged() {
     return Status.UNAVAILABLE

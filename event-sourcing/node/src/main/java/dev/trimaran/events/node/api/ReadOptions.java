@@ -8,17 +8,17 @@ import dev.trimaran.events.core.model.IndexedName;
 import java.util.List;
 
 /**
- * The checked options of a read.
+ * The validated options of a read.
  *
- * @param stream empty for {@code $all}
- * @param from inclusive to a read, exclusive to a subscription and to a read of all backwards; -1:
- *     from the start; {@link Long#MAX_VALUE}: from the end
- * @param count the most events; {@link Long#MAX_VALUE} for all
+ * @param stream the stream name, or an empty string for {@code $all}
+ * @param from where to start: -1 for the beginning, {@link Long#MAX_VALUE} for the end. It is
+ *     exclusive for subscriptions and for backwards reads of {@code $all}, and otherwise inclusive
+ * @param count the maximum number of events, or {@link Long#MAX_VALUE} for no limit
  * @param subscription whether the call continues after the last event
- * @param interval events between two checkpoints of a filtered subscription
- * @param structured whether ids are two numbers, or text
- * @param compatibility the level of the protocol that the client supports; from 1 on it receives
- *     the first and last revision of a stream
+ * @param interval the number of events between checkpoints of a filtered subscription
+ * @param structured true to send ids as two numbers, false to send them as text
+ * @param compatibility the protocol level that the client supports; at level 1 and above, the
+ *     client also receives the first and last revision of a stream
  */
 record ReadOptions(
     String stream,
@@ -98,7 +98,7 @@ record ReadOptions(
     };
   }
 
-  /** The largest unsigned number means the end. */
+  /** Converts an unsigned revision. Values beyond the range of long mean the end of the stream. */
   private static long revision(long unsigned) {
     return unsigned < 0 ? Long.MAX_VALUE : unsigned;
   }
@@ -163,14 +163,17 @@ record ReadOptions(
       return Expressions.filter(subject, expression.getRegex());
     }
     List<String> prefixes = expression.getPrefixList();
-    // Without this check a subscriber to an unknown index would wait for ever.
+    // Without this check, a subscriber to an unknown index would wait forever.
     if (namesIndex(subject, prefixes) && IndexedName.parse(prefixes.getFirst()) == null) {
       throw Failures.indexNotFound(prefixes.getFirst());
     }
     return new EventFilter.Prefix(subject, prefixes);
   }
 
-  /** Whether a filter asks for an index, which it does by a single stream prefix. */
+  /**
+   * Returns whether a filter selects an index, which it does by giving the index name as its only
+   * stream prefix.
+   */
   static boolean namesIndex(EventFilter.Subject subject, List<String> prefixes) {
     return subject == EventFilter.Subject.STREAM
         && prefixes.size() == 1

@@ -11,16 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the messages for a reader and sends many at a time. It resolves links if the reader asks
- * for that and may read the target. Call {@link #send} after the last message. Create it in the
- * context of the call.
+ * Encodes the messages for a reader and sends them in batches. Links are resolved if the reader
+ * requests it and may read the target. Create the instance in the gRPC context of the call, and
+ * call {@link #send} after adding the last message.
  */
 final class ReadReplies {
 
-  /** Messages are sent when they have so many bytes, so that a slow reader holds little memory. */
+  /**
+   * The buffer size that triggers a send. It is small so that a slow reader holds little memory.
+   */
   private static final int HELD_BYTES = 64 << 10;
 
-  /** The usual size of an event's message without data and metadata. */
+  /** The typical size of an event message, excluding data and metadata. */
   private static final int AROUND_BYTES = 256;
 
   private final EventReader reader;
@@ -38,9 +40,9 @@ final class ReadReplies {
   }
 
   /**
-   * With another size of the buffer.
+   * Creates an instance with a custom flush threshold.
    *
-   * @param heldBytes the size from which messages are sent without a call of {@link #send}
+   * @param heldBytes the buffer size at which messages are sent without a call to {@link #send}
    */
   ReadReplies(
       EventServices services,
@@ -56,7 +58,7 @@ final class ReadReplies {
     this.encoder = new EventEncoder(options.structured());
   }
 
-  /** Makes room for the next events, so that the buffer does not grow step by step. */
+  /** Reserves buffer space for the given events, to avoid repeated resizing. */
   void expect(List<RecordedEvent> events) {
     long bytes = 0;
     for (RecordedEvent event : events) {
@@ -68,7 +70,8 @@ final class ReadReplies {
   /**
    * Adds an event.
    *
-   * @return whether it was added: readers of {@code $all} do not receive users' passwords
+   * @return false if the event was skipped because it contains user passwords that the reader may
+   *     not see
    */
   boolean event(RecordedEvent event) throws IOException, InterruptedException {
     if (StreamNames.isOfUsers(event.stream()) && !readRight.sees(event.stream())) {

@@ -9,21 +9,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs reads. Each has a virtual thread, which may wait for the disk and the client. But when there
- * is only one read, and it is small, the thread that delivered the call tries it first: passing the
- * call to another thread and the answer back can take longer than the read.
+ * Schedules reads. Each read normally runs on its own virtual thread, where it can wait for the
+ * disk and the client. If a small read is the only one in progress, the thread that delivered the
+ * call first tries to serve it inline, because the handoff to another thread and back can take
+ * longer than the read itself.
  */
 final class ReadThreads {
 
-  /** How long no read is tried inline after slow ones, which probably waited for the disk. */
+  /**
+   * How long inline reads are suspended after they turn slow, which probably means that they waited
+   * for the disk.
+   */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A read in the context of its call. */
   interface ReadTask {
 
     /**
-     * Serves a small read without waiting for the client; returns false, and does nothing, for a
-     * larger one.
+     * Serves a small read without waiting for the client. For a larger read, does nothing and
+     * returns false.
      */
     boolean tryInline();
 
@@ -37,7 +41,8 @@ final class ReadThreads {
   private volatile long pausedUntil;
 
   /**
-   * The average latency of recent inline reads. Only the thread that serves the only read uses it.
+   * Tracks the average latency of recent inline reads. Accessed only by the thread that serves the
+   * inline read.
    */
   private Quickness quickness = new Quickness();
 
@@ -52,7 +57,7 @@ final class ReadThreads {
     Thread.ofVirtual().start(Context.current().wrap(read::run));
   }
 
-  /** Serves a read that ends, in the current context: inline or on a thread of its own. */
+  /** Serves a finite read in the current context, either inline or on its own thread. */
   void serve(ReadTask read) {
     Context context = Context.current();
     boolean only = served.getAndIncrement() == 0;

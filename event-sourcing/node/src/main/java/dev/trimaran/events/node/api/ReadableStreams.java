@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Reads what clients can name: ordinary streams, the system's streams of links, which exist only in
- * the index, and indexes, which a filter with one prefix names.
+ * Provides uniform access to everything that clients can read by name: ordinary streams, system
+ * link streams (which exist only in the index), and indexes (selected by a filter with a single
+ * prefix).
  */
 final class ReadableStreams {
 
@@ -28,16 +29,17 @@ final class ReadableStreams {
     this.services = services;
   }
 
-  /** The present state of a stream. */
+  /** Returns the current state of a stream. */
   StreamState state(String stream) throws IOException {
     return links.isLinkStream(stream) ? links.linkState(stream) : reader.state(stream);
   }
 
   /**
-   * Rejects a position that no node has reached. Such a position comes from another store, or from
-   * this store before it was restored from a backup; its reader would silently miss new events.
+   * Rejects a position that no node has reached. Such a position must come from another store, or
+   * from this store before it was restored from a backup. A reader that started there would
+   * silently miss new events.
    *
-   * @param position as the client named it, converted
+   * @param position the client's position, converted to an internal position
    * @param slack how far beyond the last event the position may be
    */
   void checkPosition(long position, int slack) {
@@ -49,9 +51,9 @@ final class ReadableStreams {
   }
 
   /**
-   * Rejects a subscription or group that would wait for ever or skip events without notice.
+   * Rejects a subscription or group that would wait forever or silently skip events.
    *
-   * @param revision of the last event that the subscriber does not want; -1 for none
+   * @param revision the revision after which the subscriber starts, or -1 for the beginning
    */
   void checkSubscribable(String stream, long revision) {
     if (links.isIndex(stream)) {
@@ -84,7 +86,10 @@ final class ReadableStreams {
     }
   }
 
-  /** The client may come from a node that has applied more, so this node catches up first. */
+  /**
+   * Returns whether a revision or position is past the end. The client may have used a node that is
+   * further ahead, so this node catches up before it concludes that it is.
+   */
   private boolean isBeyond(long place, LongSupplier last) {
     if (place <= last.getAsLong()) {
       return false;
@@ -93,7 +98,7 @@ final class ReadableStreams {
     return place > last.getAsLong();
   }
 
-  /** A page of a stream; links are not resolved. */
+  /** Reads a page of a stream without resolving links. */
   EventReader.StreamPage stream(
       String stream, long from, Direction direction, int most, int maxBytes) throws IOException {
     if (!links.isLinkStream(stream)) {
@@ -104,7 +109,7 @@ final class ReadableStreams {
     return new EventReader.StreamPage(page.state(), events, page.next(), page.first(), page.end());
   }
 
-  /** A page of {@code $all}, or of the index that a filter names. */
+  /** Reads a page of {@code $all}, or of the index that the filter names. */
   EventReader.AllPage all(
       EventFilter filter, long from, Direction direction, int most, int maxBytes)
       throws IOException {
@@ -115,8 +120,8 @@ final class ReadableStreams {
   }
 
   /**
-   * The filter for the events that {@link #all} returned. It accepts all when an index has chosen
-   * them.
+   * Returns the filter that must still be applied to the result of {@link #all}. If an index
+   * selected the events, the returned filter matches everything.
    */
   EventFilter rest(EventFilter filter) {
     return index(filter).isEmpty()

@@ -24,7 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Errors of KurrentDB's second protocol (v2): a status with one message of details in {@code
+ * Creates errors for version 2 of KurrentDB's protocol: a status with one details message in {@code
  * grpc-status-details-bin}.
  */
 final class RecordFailures {
@@ -47,8 +47,8 @@ final class RecordFailures {
   }
 
   /**
-   * Another node leads. The error has the details of both protocols, because some clients
-   * understand only the old one.
+   * Returns the error for a node that is not the leader. It carries the details of both protocol
+   * versions, because some clients understand only the older version.
    */
   static StatusRuntimeException notLeader(ClusterView.@Nullable Member leader) {
     StatusRuntimeException old = Failures.notLeader(leader);
@@ -138,9 +138,9 @@ final class RecordFailures {
   }
 
   /**
-   * The details of a failed check.
+   * Returns the details of a failed consistency check.
    *
-   * @param index of the check in its request
+   * @param index the index of the check in its request
    */
   static ConsistencyViolation violation(
       int index, String stream, ExpectedRevision expected, StreamState actual) {

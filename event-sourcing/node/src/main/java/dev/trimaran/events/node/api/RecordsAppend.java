@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A call of {@code AppendRecords}: records for streams in any order, and consistency checks of any
- * streams. The response lists all checks that fail.
+ * An {@code AppendRecords} request, translated to a command. The request contains records for any
+ * streams in any order, and consistency checks on any streams. If checks fail, the error lists all
+ * of them.
  *
- * <p>The command has a guard for each check, in their order, then the records in theirs.
- * Consecutive records of one stream are one write.
+ * <p>The command starts with one guard per check, followed by the records, both in request order.
+ * Consecutive records for the same stream form one write.
  *
- * @param checks how many guards the command begins with
+ * @param checks the number of guards at the start of the command
  */
 record RecordsAppend(EventCommand.Append command, int checks) {
 
@@ -95,8 +96,8 @@ record RecordsAppend(EventCommand.Append command, int checks) {
   }
 
   /**
-   * Converts violations to an error. A write can fail without a check, when its stream is
-   * tombstoned or some of its records were written before.
+   * Converts violations to an error. A write can fail even without a check, if its stream is
+   * tombstoned or only some of its records were already written.
    */
   private RuntimeException refusal(List<CommandResult.Violation> violations) {
     List<ConsistencyViolation> failed = new ArrayList<>();

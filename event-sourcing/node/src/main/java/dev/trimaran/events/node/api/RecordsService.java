@@ -9,8 +9,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 
 /**
- * KurrentDB's second protocol (v2): appends to several streams that take effect together. Only the
- * leader serves them.
+ * Version 2 of KurrentDB's streams protocol, which provides atomic appends to multiple streams.
+ * Only the leader serves these calls.
  */
 final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
 

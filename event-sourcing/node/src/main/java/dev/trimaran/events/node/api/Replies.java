@@ -3,7 +3,7 @@ package dev.trimaran.events.node.api;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers calls from futures. */
+/** Completes unary calls from futures. */
 final class Replies {
 
   private Replies() {}

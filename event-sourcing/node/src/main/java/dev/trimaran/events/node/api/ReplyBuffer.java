@@ -8,14 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A buffer of messages in wire form, each with its prefix. */
+/** A buffer of response messages in wire format, each with its gRPC frame prefix. */
 final class ReplyBuffer {
 
   private static final int FIRST_BYTES = 1 << 10;
 
   /**
-   * An array that is so many times too large is released, since ten thousand subscribers may keep
-   * one each.
+   * The array is released when it is this many times larger than needed, because ten thousand
+   * subscribers may each hold one.
    */
   private static final int TOO_LARGE = 8;
 
@@ -28,14 +28,16 @@ final class ReplyBuffer {
   private int begin;
 
   /**
-   * @param mark that packed messages begin with
+   * Creates an empty buffer.
+   *
+   * @param mark the marker that packed messages start with
    */
   ReplyBuffer(PackMark mark) {
     this.mark = mark;
     begin();
   }
 
-  /** The number of bytes, including the mark. */
+  /** Returns the number of bytes in the buffer, including the marker. */
   int size() {
     return size;
   }
@@ -45,9 +47,10 @@ final class ReplyBuffer {
   }
 
   /**
-   * The next messages to send, from an offset on. {@link PackedMessages#to} is the next offset.
+   * Returns the next messages to send. {@link PackedMessages#to} is the offset for the following
+   * call.
    *
-   * @param from 0 at first
+   * @param from the offset at which to start, initially 0
    */
   PackedMessages pack(int from) {
     if (mark.isKnown()) {
@@ -90,7 +93,7 @@ final class ReplyBuffer {
     size += length;
   }
 
-  /** Begins a message. The caller writes its {@code length} bytes next. */
+  /** Starts a message. The caller must write exactly {@code length} bytes next. */
   void begin(int length) {
     Checks.that(length >= 0, "the message length must not overflow");
     reserve(Math.addExact(length, PackedMessages.PREFIX));
@@ -99,7 +102,7 @@ final class ReplyBuffer {
     size += PackedMessages.PREFIX;
   }
 
-  /** Makes room for more bytes, prefixes included. */
+  /** Ensures capacity for {@code length} more bytes, which must include frame prefixes. */
   void reserve(int length) {
     if (bytes.length - size < length) {
       int needed = Math.addExact(size, length);
@@ -127,7 +130,7 @@ final class ReplyBuffer {
     size += value.length;
   }
 
-  /** How many bytes {@link #varint} writes for a value. */
+  /** Returns the number of bytes that {@link #varint} writes for a value. */
   static int varintBytes(long value) {
     return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
   }

@@ -25,7 +25,7 @@ final class Revisions {
     };
   }
 
-  /** The state of a stream as a number of the second protocol. */
+  /** Encodes the state of a stream as a number for version 2 of the protocol. */
   static long number(StreamState state) {
     return switch (state.kind()) {
       case ABSENT -> NO_STREAM;
@@ -36,8 +36,8 @@ final class Revisions {
   }
 
   /**
-   * Whether a write failed because the stream is deleted: it is tombstoned, or it is soft-deleted
-   * and the client expected it to exist.
+   * Returns whether a write failed because the stream is deleted: either it is tombstoned, or it is
+   * soft-deleted and the client expected it to exist.
    */
   static boolean isDeleted(ExpectedRevision expected, StreamState actual) {
     return actual.kind() == StreamState.Kind.TOMBSTONED
@@ -46,11 +46,11 @@ final class Revisions {
   }
 
   /**
-   * The expectation of a write. All messages have the same choice with the same field numbers:
-   * {@code revision 2, no_stream 3, any 4, stream_exists 5}.
+   * Decodes the expected revision of a write. All request messages use the same field numbers for
+   * this oneof: {@code revision 2, no_stream 3, any 4, stream_exists 5}.
    *
-   * @param field that is set, 0 when none is
-   * @param revision of field 2
+   * @param field the number of the field that is set, or 0 if none is set
+   * @param revision the value of field 2
    */
   static ExpectedRevision expected(int field, long revision) {
     return switch (field) {
@@ -63,8 +63,8 @@ final class Revisions {
   }
 
   /**
-   * An exact revision. It is unsigned in the protocol, and no stream can have one beyond the range
-   * of long.
+   * Decodes an exact revision. The protocol uses unsigned numbers, but no stream can have a
+   * revision beyond the range of long.
    */
   private static ExpectedRevision exactly(long revision) {
     if (revision < 0) {

@@ -32,7 +32,7 @@ final class StreamRead {
     return views.stream(options.stream(), from, options.direction(), most, pageBytes);
   }
 
-  /** Whether a page is the last one. */
+  /** Returns whether a page is the last page of this read. */
   boolean isLast(StreamPage page) {
     return page.end() || page.events().size() >= remaining;
   }
@@ -62,7 +62,10 @@ final class StreamRead {
     from = page.next();
   }
 
-  /** Whether the stream exists. If it does not, the client receives a message that says so. */
+  /**
+   * Returns whether the stream exists. If it does not, sends a stream-not-found message to the
+   * client.
+   */
   private boolean exists(StreamState state) throws InterruptedException {
     return switch (state.kind()) {
       case LIVE -> true;

@@ -22,20 +22,22 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The service of streams: append, read, subscribe, delete. */
+/** KurrentDB's Streams service, which appends to, reads, subscribes to and deletes streams. */
 final class StreamsService extends StreamsGrpc.StreamsImplBase {
 
   private final EventServices services;
   private final Deletes deletes;
   private final ReadThreads reads;
 
-  /** The memory of pages that readers have not taken. */
+  /** The memory budget for pages that readers have not consumed yet. */
   private final MemoryBudget pages;
 
   private final MemoryBudget appends;
 
   /**
-   * @param appends the memory of appends that are not written yet
+   * Creates the service.
+   *
+   * @param appends the memory budget for appends that have not been written yet
    */
   StreamsService(EventServices services, MemoryBudget appends) {
     this.services = services;
@@ -45,7 +47,10 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
     this.deletes = new Deletes(services);
   }
 
-  /** Ends a call that this node must not serve, and returns whether it did. */
+  /**
+   * Fails the call if it requires the leader and this node is not the leader. Returns whether it
+   * failed the call.
+   */
   private boolean refused(StreamObserver<?> observer) {
     if (!CallHeaders.requireLeader() || services.cluster().leads()) {
       return false;
@@ -74,7 +79,9 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
     return call;
   }
 
-  /** The service with a {@code Read} that answers with packs of messages. */
+  /**
+   * Returns the service definition, with a {@code Read} method that responds with packed messages.
+   */
   ServerServiceDefinition definition() {
     ServerServiceDefinition generated = bindService();
     MethodDescriptor<ReadReq, ?> described = StreamsGrpc.getReadMethod();
@@ -111,7 +118,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
     boolean barrier = CallHeaders.requireLeader();
     try {
       ReadOptions options = ReadOptions.of(request, services.limits());
-      // The wrapped task sees the headers and rights in the call's context.
+      // The wrapped task sees the headers and permissions in the call's context.
       var call = new ReadCall(services, options, out, barrier);
       if (options.subscription()) {
         reads.follow(call);

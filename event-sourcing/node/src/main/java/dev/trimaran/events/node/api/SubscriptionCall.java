@@ -18,12 +18,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A subscription: a confirmation, then events without end. It ends when the client leaves, when the
- * stream is tombstoned, or when it asked for the leader and this node no longer leads.
+ * Serves a catch-up subscription, which consists of a confirmation followed by an unbounded
+ * sequence of events. It ends when the client disconnects, when the stream is tombstoned, or when
+ * the client required the leader and this node loses leadership.
  */
 final class SubscriptionCall implements SubscriptionSink {
 
-  /** How long the node may need to notice that a client has gone. */
+  /** How often an idle subscription checks whether its client has disconnected. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private final EventServices services;
@@ -46,7 +47,7 @@ final class SubscriptionCall implements SubscriptionSink {
   }
 
   void run() throws IOException, InterruptedException {
-    // The end is found before the confirmation: the client may append as soon as it has that.
+    // Determine the end before confirming, because the client may append right after that.
     long after = after();
     send(
         ReadResp.newBuilder()
@@ -62,7 +63,7 @@ final class SubscriptionCall implements SubscriptionSink {
     }
   }
 
-  /** The position or revision after which the subscription begins. */
+  /** Returns the position or revision after which the subscription starts. */
   private long after() throws IOException {
     boolean fromEnd = options.from() == Long.MAX_VALUE;
     if (options.all()) {

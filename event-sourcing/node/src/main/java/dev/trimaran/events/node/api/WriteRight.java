@@ -4,15 +4,15 @@ import io.grpc.Context;
 import java.io.IOException;
 
 /**
- * Which streams the caller may write to. Calls with many appends check it for each of them, so that
- * one refused append does not end the others.
+ * Determines which streams the caller may write to. Calls that carry many appends check each append
+ * separately, so that one denied append does not fail the others.
  */
 @FunctionalInterface
 public interface WriteRight {
 
-  /** The right in the context of a call; the default allows everything. */
+  /** The gRPC context key for the caller's write permission. The default allows everything. */
   Context.Key<WriteRight> KEY = Context.keyWithDefault("write-right", _ -> "");
 
-  /** Why a stream may not be written to; empty when it may. */
+  /** Returns the reason why the caller may not write to a stream, or an empty string if it may. */
   String refusal(String stream) throws IOException;
 }

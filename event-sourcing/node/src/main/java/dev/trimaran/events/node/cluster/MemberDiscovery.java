@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other nodes every second where they serve clients, over Raft's connections. So no node
- * needs the client addresses of all others in its configuration. A node that answers is alive.
+ * Polls the other nodes once per second for their client addresses, using the Raft connections. No
+ * node therefore needs the client addresses of the others in its configuration. A node that
+ * responds is considered alive.
  */
 public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
@@ -33,8 +34,10 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private final Thread asker;
 
   /**
-   * @param own the address where this node serves clients
-   * @param nodes all nodes, this one included
+   * Starts polling.
+   *
+   * @param own the address at which this node serves clients
+   * @param nodes all nodes, including this one
    */
   public MemberDiscovery(RaftNode raft, NodeAddress own, List<NodeId> nodes) {
     this.raft = raft;
@@ -46,7 +49,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     this.asker = Thread.ofVirtual().name("event store members").start(this::run);
   }
 
-  /** Gives this node a priority, until it stops. */
+  /** Sets this node's priority. The setting is lost when the node stops. */
   public void prioritize(int priority) {
     own = new NodeAddress(own.host(), own.port(), priority);
   }
@@ -65,7 +68,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private void ask(NodeId node) {
     raft.ask(node, WHERE, PERIOD)
         .whenComplete((answer, failure) -> {
-          // A node that does not answer counts as dead; the reason does not matter.
+          // A node that does not respond is treated as down, whatever the reason.
           if (failure == null) {
             lastAnswers(node, answer);
           }

@@ -6,16 +6,17 @@ import dev.trimaran.base.codec.Encoder;
 import java.nio.ByteBuffer;
 
 /**
- * The address where a node serves clients of the event store.
+ * The address at which a node serves event store clients.
  *
- * @param host that clients connect to
- * @param priority when a leader resigns, the node with the highest priority follows
+ * @param host the host that clients connect to
+ * @param priority the node's priority; a resigning leader hands over to the node with the highest
+ *     priority
  */
 public record NodeAddress(String host, int port, int priority) {
 
   private static final int VERSION = 2;
 
-  /** With priority 0. */
+  /** Creates an address with priority 0. */
   public NodeAddress(String host, int port) {
     this(host, port, 0);
   }

@@ -4,7 +4,10 @@ import dev.trimaran.events.node.model.ReadBarrier;
 import dev.trimaran.raft.node.RaftNode;
 import java.util.concurrent.CompletableFuture;
 
-/** A read barrier over a Raft group: its node has applied what the group has committed. */
+/**
+ * A read barrier that waits until the local node has applied everything its Raft group has
+ * committed.
+ */
 public record RaftBarrier(RaftNode raft) implements ReadBarrier {
 
   @Override

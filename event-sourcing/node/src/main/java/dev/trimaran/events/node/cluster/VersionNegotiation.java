@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the {@link CommandVersion} that this node writes: the highest that every member reads,
- * voters and learners. It asks the members repeatedly until the log has a command of the latest
- * version, which all must read from then on. A member that has not answered lately counts as one of
- * the first release. So a cluster can be upgraded node by node, and downgraded until the first
- * command of the new version.
+ * Determines the {@link CommandVersion} that this node writes: the highest version that every
+ * member, voter or learner, can read. The node polls the members until the log contains a command
+ * of the latest version, which every member must be able to read from then on. A member that has
+ * not responded recently is assumed to run the first release. A cluster can therefore be upgraded
+ * one node at a time, and can be downgraded until the first command of the new version is written.
  */
 public final class VersionNegotiation implements Poller {
 
@@ -30,13 +30,14 @@ public final class VersionNegotiation implements Poller {
 
   private static final Duration PERIOD = Duration.ofMillis(250);
 
-  /** How long an answer may take, and how long it is valid. */
+  /** The timeout for a response, and also how long a response remains valid. */
   private static final Duration FRESH = Duration.ofSeconds(1);
 
   private static final byte[] QUESTION = {2};
 
   /**
-   * The first byte of an answer. The first release answers any request with a {@link NodeAddress}.
+   * The first byte of a version response. It is needed because the first release responds to every
+   * request with a {@link NodeAddress}.
    */
   private static final byte ANSWER = 'v';
 
@@ -54,9 +55,9 @@ public final class VersionNegotiation implements Poller {
   }
 
   /**
-   * Starts to ask the members, until the node stops.
+   * Starts polling the members. Polling ends when the node stops.
    *
-   * @param written the highest version in the log
+   * @param written supplies the highest version in the log
    */
   public static VersionNegotiation start(RaftNode raft, World world, IntSupplier written) {
     var versions = new VersionNegotiation(raft, world.clock(), written);
@@ -69,7 +70,7 @@ public final class VersionNegotiation implements Poller {
     return versions;
   }
 
-  /** Answers requests for the version, and passes all others on. */
+  /** Returns a handler that responds to version requests and delegates all other requests. */
   static RaftNode.AskHandler answering(RaftNode.AskHandler others) {
     return (from, request) ->
         request.length == 1 && request[0] == QUESTION[0]
@@ -77,7 +78,7 @@ public final class VersionNegotiation implements Poller {
             : others.answer(from, request);
   }
 
-  /** The version in which to write a command now; for any thread. */
+  /** Returns the version in which commands should currently be written. Thread-safe. */
   public int version() {
     int version = written.getAsInt();
     return version == CommandVersion.LATEST ? version : Math.max(version, readByAll());

@@ -1,6 +1,6 @@
 /**
- * The other nodes: where they serve clients, which one leads, and which versions of commands they
- * read.
+ * Information about the other cluster members: their client addresses, which member is the leader,
+ * and which command versions they can read.
  */
 @NullMarked
 package dev.trimaran.events.node.cluster;

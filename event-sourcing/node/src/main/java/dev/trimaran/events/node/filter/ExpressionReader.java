@@ -8,20 +8,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates a regular expression of .NET into one of RE2, character by character, and extracts the
- * conditions on the whole text. It does not check what RE2 itself refuses.
+ * Translates a .NET regular expression to RE2 syntax, one character at a time, and extracts
+ * look-arounds as conditions on the whole input. Errors that RE2 detects itself are not checked
+ * here.
  */
 final class ExpressionReader {
 
-  /** The deepest nesting of groups. RE2 handles them by recursion. */
+  /**
+   * The maximum nesting depth of groups. It is limited because RE2 processes groups recursively.
+   */
   static final int DEEPEST = 100;
 
   /**
-   * The most instructions of the compiled expression. Each character may have to pass all of them.
+   * The maximum number of instructions in the compiled expression. In the worst case, every input
+   * character executes all of them.
    */
   static final int MOST_STEPS = 10_000;
 
-  /** The characters of .NET's {@code \w} and {@code \s}; those of RE2 are ASCII only. */
+  /**
+   * The characters that .NET's {@code \w} and {@code \s} match. RE2's versions match only ASCII.
+   */
   private static final String WORD = "\\p{L}\\p{Mn}\\p{Nd}\\p{Pc}";
 
   private static final String SPACE = "\\f\\n\\r\\t\\v\\x{85}\\p{Z}";
@@ -54,18 +60,20 @@ final class ExpressionReader {
 
   /** The state of the reader within one group. */
   private static final class GroupState {
-    /** Whether the present place can only match at the beginning of the text. */
+    /** Whether the current point in the expression can match only at the start of the input. */
     boolean first;
 
-    /** Flags in effect, as RE2 writes them. */
+    /** The flags in effect, in RE2 syntax. */
     String flags;
 
     boolean multiline;
 
-    /** The value of {@link #first} before the latest item, which a repetition would repeat. */
+    /**
+     * The value of {@link #first} before the most recent item, to which a quantifier would apply.
+     */
     boolean firstBefore;
 
-    /** Whether the latest item cannot be repeated, because it is flags or a comment. */
+    /** Whether the most recent item is a flag group or a comment, and so cannot be quantified. */
     boolean nothing;
 
     int textBefore;
@@ -106,7 +114,10 @@ final class ExpressionReader {
     }
   }
 
-  /** Reads a group to its end; returns whether all its alternatives match only the empty text. */
+  /**
+   * Reads to the end of a group, and returns whether every alternative ends at the start of the
+   * input.
+   */
   private boolean alternatives(Output out, GroupState place) {
     boolean begin = place.first;
     boolean all = true;
@@ -128,7 +139,7 @@ final class ExpressionReader {
     return all && place.first;
   }
 
-  /** Matches a pattern at the present place. */
+  /** Returns a matcher that starts at the current offset. */
   private Matcher next(Pattern pattern) {
     return pattern.matcher(text).region(at, text.length());
   }
@@ -159,7 +170,7 @@ final class ExpressionReader {
     at = to;
   }
 
-  /** Copies up to and including a mark, or the rest if there is none. */
+  /** Copies up to and including a delimiter, or to the end if the delimiter is missing. */
   private void copyThrough(Output out, String mark) {
     int end = text.indexOf(mark, at);
     copy(out, end < 0 ? text.length() - at : end + mark.length() - at);
@@ -185,7 +196,7 @@ final class ExpressionReader {
       repeatedCondition(out, place, c);
     }
     if (at < text.length() && text.charAt(at) == '?') {
-      out.text.append('?'); // a lazy repetition
+      out.text.append('?'); // a lazy quantifier
       at++;
     }
     out.steps += Math.max(0, times - 1) * (out.steps - place.stepsBefore);
@@ -317,7 +328,7 @@ final class ExpressionReader {
     }
   }
 
-  /** Checks flags, and drops those that do not affect whether a text matches. */
+  /** Removes the flags that do not affect whether an input matches. */
   private static String known(String flags) {
     return flags.replaceAll("[nUx]", "");
   }
@@ -350,7 +361,7 @@ final class ExpressionReader {
     }
   }
 
-  /** An escaped character or a class of characters, outside or inside of brackets. */
+  /** Translates an escaped character or a shorthand class, inside or outside brackets. */
   private void character(Output out, boolean bracketed) {
     char c = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
     Matcher hex = next(HEX);

@@ -7,19 +7,19 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 
 /**
- * A regular expression of .NET that is searched for in names of streams and types.
+ * A .NET regular expression that is matched against stream names and event types.
  *
- * <p>RE2 does the search in time proportional to the text, and therefore has no look-around. But a
- * look-ahead at the beginning of a text, as in {@code ^(?!\$)}, is a condition on the whole text,
- * and so is a look-behind at its end. These conditions are checked first, each by itself. Then the
- * expression is searched for with the results in their places: nothing for a condition that holds,
- * a character that does not exist for one that does not.
+ * <p>Matching uses RE2, which runs in linear time and therefore does not support look-around.
+ * However, a look-ahead at the start of the input, as in {@code ^(?!\$)}, is simply a condition on
+ * the whole input, and so is a look-behind at the end. These conditions are evaluated first, one by
+ * one. Each is then replaced in the expression by the empty pattern if it holds, or by a pattern
+ * that never matches if it does not, and the resulting expression is run.
  */
 public final class NameExpression implements Predicate<String> {
 
   /**
-   * The most conditions of an expression. Each doubles the number of compiled forms, which are made
-   * when they are needed.
+   * The maximum number of conditions in an expression. Each condition doubles the number of
+   * compiled variants, which are created on demand.
    */
   static final int MOST_CONDITIONS = 8;
 
@@ -34,19 +34,19 @@ public final class NameExpression implements Predicate<String> {
 
   /** What a condition checks. */
   enum Kind {
-    /** Whether the text begins with something. */
+    /** Whether the input starts with a match. */
     BEGINS,
-    /** Whether something begins anywhere before the text's end. */
+    /** Whether a match starts anywhere before the end of the input. */
     CONTAINS,
-    /** Whether the text ends with something. */
+    /** Whether the input ends with a match. */
     ENDS
   }
 
   /**
-   * A look-ahead or look-behind that is a condition on the whole text.
+   * A look-ahead or look-behind that is evaluated as a condition on the whole input.
    *
-   * @param at its place in the translated expression
-   * @param wanted false for a negative one
+   * @param at the offset of the look-around in the translated expression
+   * @param wanted true for a positive look-around, false for a negative look-around
    */
   record Condition(int at, Kind kind, boolean wanted, NameExpression of) {
 
@@ -77,14 +77,14 @@ public final class NameExpression implements Predicate<String> {
   /**
    * Parses an expression.
    *
-   * @throws IllegalArgumentException when it is malformed, or cannot be searched for in time
-   *     proportional to the text; the message names the reason
+   * @throws IllegalArgumentException if the expression is malformed or cannot be matched in linear
+   *     time; the message gives the reason
    */
   public static NameExpression of(String expression) {
     return new ExpressionReader(expression).read();
   }
 
-  /** Whether the expression is found in a text. */
+  /** Returns whether the expression matches anywhere in the text. */
   @Override
   public boolean test(String text) {
     return pattern(text).matcher(text).find();

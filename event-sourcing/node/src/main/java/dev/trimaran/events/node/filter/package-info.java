@@ -1,7 +1,6 @@
 /**
- * Regular expressions of filters. Clients write them for .NET, as KurrentDB expects. This package
- * searches for them in time proportional to the length of a name, so that no expression can block a
- * node.
+ * Regular expressions for filters. Clients use .NET syntax, as KurrentDB expects. Matching takes
+ * time linear in the length of the name, so no expression can stall a node.
  */
 @NullMarked
 package dev.trimaran.events.node.filter;

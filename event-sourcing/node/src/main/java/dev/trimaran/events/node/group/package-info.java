@@ -1,8 +1,8 @@
 /**
- * Persistent subscriptions, which run on the leader. Their durable state is in streams of the
- * system, so the log replicates it: the settings of all groups are in {@code
- * $persistentSubscriptionConfig}, and each group has a stream of checkpoints and one of parked
- * messages.
+ * Persistent subscriptions (consumer groups), which run on the leader. Their durable state is
+ * stored in system streams and is therefore replicated through the log. {@code
+ * $persistentSubscriptionConfig} holds the settings of all groups, and each group has one stream
+ * for checkpoints and one for parked messages.
  *
  * <pre>
  *   reader thread --pages--> +--------+ --deliver--> consumers' calls
@@ -10,9 +10,11 @@
  *   writer --done----------> +--------+
  * </pre>
  *
- * <p>Each group has a thread that passes inputs to it. When a node loses the leadership, it ends
- * all groups and their consumers' calls. A former leader that has not noticed yet does no harm,
- * because a checkpoint is written only if the one before it is still the last.
+ * Each group has a thread that feeds it inputs. A node that loses leadership stops all groups and
+ * closes their consumers' calls. A deposed leader that has not noticed yet cannot do harm, because
+ * each checkpoint write succeeds only if the previous checkpoint is still the latest.
+ *
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node.group;
