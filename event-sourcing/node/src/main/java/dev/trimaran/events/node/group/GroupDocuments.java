@@ -109,7 +109,8 @@ final class GroupDocuments {
         definitions.add(definition(entry));
       }
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("the settings of groups are no JSON: " + e.getMessage());
+      throw new IllegalArgumentException(
+          "the group settings are not valid JSON: " + e.getMessage());
     }
     return definitions;
   }

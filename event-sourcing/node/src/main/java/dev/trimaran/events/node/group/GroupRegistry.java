@@ -138,9 +138,10 @@ final class GroupRegistry {
       throw new GroupRefusal(
           GroupRefusal.Reason.NOT_READY,
           key,
-          "release 0.1.0 cannot evaluate the regular expression of this group's filter, and a"
-              + " member still runs that release or does not answer; create the group when all"
-              + " members are upgraded and running, or use prefixes or an expression in RE2's syntax");
+          "release 0.1.0 cannot evaluate the regular expression in this group's filter, and a"
+              + " member either still runs that release or is not responding; create the group when"
+              + " all members are upgraded and running, or use prefixes or an expression in RE2's"
+              + " syntax");
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       inDoubt = cause instanceof RaftException raft && !raft.definite();

@@ -240,7 +240,7 @@ final class GroupRunner {
         logAtLast = log;
       }
     } catch (IOException e) {
-      LOG.debug("the end of what group {} reads is not known", definition.key().id(), e);
+      LOG.debug("cannot determine the end of the source of group {}", definition.key().id(), e);
     }
     figures =
         new GroupFigures(
@@ -277,13 +277,14 @@ final class GroupRunner {
 
   private void fault(String what, Throwable why) {
     if (going()) {
-      LOG.warn("group {} restarts: {}", definition.key().id(), what, why);
+      LOG.warn("restarting group {}: {}", definition.key().id(), what, why);
       end(GroupConsumer.End.LEADER_GONE);
     }
   }
 
   private void broken(RuntimeException bug) {
-    LOG.error("group {} has failed with a bug: the node stops", definition.key().id(), bug);
+    LOG.error(
+        "group {} failed with an internal error; stopping the node", definition.key().id(), bug);
     context.stop().accept(bug);
   }
 
@@ -304,7 +305,7 @@ final class GroupRunner {
       }
       case GroupEffect.Park(GroupEvent event, String reason) ->
           after(
-              "parking",
+              "a message could not be parked",
               writes.park(event, reason),
               place ->
                   step(
@@ -312,11 +313,17 @@ final class GroupRunner {
                           ? new GroupInput.Parked(event.id(), place.get())
                           : new GroupInput.ParkFailed(event.id())));
       case GroupEffect.WriteCheckpoint(var checkpoint) ->
-          after("checkpoint", writes.checkpoint(checkpoint), this::checkpointDone);
+          after(
+              "a checkpoint could not be written",
+              writes.checkpoint(checkpoint),
+              this::checkpointDone);
       case GroupEffect.Read read -> reads.add(read);
       case GroupEffect.ReadParked(long from, int most) -> inbox.add(() -> readParked(from, most));
       case GroupEffect.TruncateParked(long before) ->
-          after("replayed", writes.truncateParked(before), this::truncateDone);
+          after(
+              "parked messages could not be removed",
+              writes.truncateParked(before),
+              this::truncateDone);
     }
   }
 
@@ -341,7 +348,7 @@ final class GroupRunner {
   private void checkpointDone(boolean written) {
     step(new GroupInput.CheckpointDone(written));
     if (!written) {
-      fault("another node wrote a checkpoint", new IllegalStateException("overtaken"));
+      fault("another node wrote a checkpoint", new IllegalStateException("checkpoint conflict"));
     }
   }
 

@@ -134,7 +134,7 @@ public final class PersistentGroups implements AutoCloseable {
       registry = read;
       term = leading;
       changed.signalAll();
-      LOG.info("this node leads: {} persistent subscriptions", runners.size());
+      LOG.info("this node is the leader and started {} persistent subscriptions", runners.size());
     } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
       LOG.warn(
           "the persistent subscriptions could not be read: {}; trying again soon", e.toString());
@@ -188,11 +188,11 @@ public final class PersistentGroups implements AutoCloseable {
     }
     GroupRegistry loaded = current(leading);
     if (leading == 0 || closed) {
-      throw new GroupRefusal(GroupRefusal.Reason.NOT_LEADER, key, "this node does not lead");
+      throw new GroupRefusal(GroupRefusal.Reason.NOT_LEADER, key, "this node is not the leader");
     }
     if (loaded == null) {
       throw new GroupRefusal(
-          GroupRefusal.Reason.NOT_READY, key, "this node has just begun to lead; try again");
+          GroupRefusal.Reason.NOT_READY, key, "this node has just become the leader; try again");
     }
     return loaded;
   }
@@ -263,13 +263,11 @@ public final class PersistentGroups implements AutoCloseable {
         throw new GroupRefusal(
             GroupRefusal.Reason.EXISTS,
             key,
-            "there is a group " + key.name() + " on " + key.stream());
+            "the group " + key.name() + " already exists on " + key.stream());
       }
       if (loaded.all().size() >= MOST) {
         throw new GroupRefusal(
-            GroupRefusal.Reason.FAILED,
-            key,
-            "there are " + MOST + " groups, the most that are allowed");
+            GroupRefusal.Reason.FAILED, key, "the maximum of " + MOST + " groups has been reached");
       }
       change(loaded, () -> loaded.create(definition));
       begin(definition);
@@ -320,8 +318,8 @@ public final class PersistentGroups implements AutoCloseable {
     GroupRunner before = runners.remove(key.id());
     if (before != null) {
       before.end(GroupConsumer.End.DROPPED);
-      before
-          .awaitOver(); // or its last checkpoint could become that of a new group of the same name
+      // Wait, or a new group with the same name could inherit this group's final checkpoint.
+      before.awaitOver();
     }
   }
 

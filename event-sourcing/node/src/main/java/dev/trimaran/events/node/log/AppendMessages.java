@@ -39,7 +39,7 @@ final class AppendMessages {
 
   /** A write that only checks its expectation. */
   static dev.trimaran.events.core.model.StreamAppend guard(StreamAppend message) {
-    Checks.argument(message.getEventsCount() == 0, "a delete has no events");
+    Checks.argument(message.getEventsCount() == 0, "a delete request must not contain events");
     return write(message);
   }
 
@@ -54,7 +54,7 @@ final class AppendMessages {
             case STREAM_EXISTS -> ExpectedRevision.STREAM_EXISTS;
             case UNRECOGNIZED ->
                 throw new IllegalArgumentException(
-                    "a stream is expected to be ANY, NO_STREAM, STREAM_EXISTS, or at a revision");
+                    "the expected state must be ANY, NO_STREAM, STREAM_EXISTS or a revision");
           };
     };
   }

@@ -39,7 +39,7 @@ final class EventLogFailures {
   static StatusRuntimeException ofRead(Throwable failure) {
     Throwable cause = unwrapped(failure);
     return cause instanceof IOException
-        ? unavailable("this node cannot read: " + cause.getMessage())
+        ? unavailable("a read failed on this node: " + cause.getMessage())
         : Failures.of(cause);
   }
 

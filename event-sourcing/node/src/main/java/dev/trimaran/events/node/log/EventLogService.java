@@ -152,7 +152,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     try {
       context.barrier().reached().get(CONSISTENCY_WAIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException _) {
-      throw EventLogFailures.unavailable("no leader has confirmed the read in time; ask again");
+      throw EventLogFailures.unavailable("no leader confirmed the read in time; try again");
     }
   }
 
@@ -161,7 +161,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     EventReader reader = context.reader();
     if (reader.nextPosition() < events && !reader.awaitBeyond(events - 1, CONSISTENCY_WAIT)) {
       throw EventLogFailures.unavailable(
-          "this node has applied fewer than " + events + " events; ask another");
+          "this node has applied fewer than " + events + " events; try another node");
     }
   }
 
@@ -180,7 +180,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
                     response = task.call();
                   } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    answer.onError(EventLogFailures.unavailable("this node stops"));
+                    answer.onError(EventLogFailures.unavailable("this node is stopping"));
                     return;
                   } catch (Exception e) {
                     answer.onError(failure.apply(e));

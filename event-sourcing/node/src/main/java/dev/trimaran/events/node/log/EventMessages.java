@@ -18,8 +18,7 @@ final class EventMessages {
   private EventMessages() {}
 
   static dev.trimaran.events.core.model.ProposedEvent proposed(ProposedEvent message) {
-    Checks.argument(
-        message.getId().size() == ID_BYTES, "an event's id is a UUID, the 16 bytes of it");
+    Checks.argument(message.getId().size() == ID_BYTES, "an event id must be a UUID of 16 bytes");
     ByteBuffer id = message.getId().asReadOnlyByteBuffer();
     return new dev.trimaran.events.core.model.ProposedEvent(
         new EventId(id.getLong(), id.getLong()),
@@ -28,7 +27,7 @@ final class EventMessages {
           case JSON -> ContentType.JSON;
           case BINARY -> ContentType.BINARY;
           case UNRECOGNIZED ->
-              throw new IllegalArgumentException("an event's data is JSON or BINARY");
+              throw new IllegalArgumentException("the content type must be JSON or BINARY");
         },
         message.getData().toByteArray(),
         message.getMetadata().toByteArray(),

@@ -32,15 +32,16 @@ final class PageReads {
   }
 
   ReadEventsResponse read(ReadEventsRequest request) throws IOException {
-    Checks.argument(request.getFrom() >= 0, "events are counted from 0");
+    Checks.argument(request.getFrom() >= 0, "the start of a read must not be negative");
     int events = request.getMaxEvents() == 0 ? MAX_EVENTS : request.getMaxEvents();
-    Checks.argument(events > 0 && events <= MAX_EVENTS, "a page has 1 to 4,096 events");
+    Checks.argument(
+        events > 0 && events <= MAX_EVENTS, "the page size must be between 1 and 4,096 events");
     ReadEventsResponse.Builder page =
         switch (request.getSelectionCase()) {
           case STREAM -> stream(request, events);
           case MATCHING -> matching(request, events);
           case SELECTION_NOT_SET ->
-              throw new IllegalArgumentException("a read names a stream or a query");
+              throw new IllegalArgumentException("a read must specify a stream or a query");
         };
     return page.setApplied(context.reader().nextPosition()).build();
   }

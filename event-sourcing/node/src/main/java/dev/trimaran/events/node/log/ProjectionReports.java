@@ -61,7 +61,10 @@ public final class ProjectionReports {
       forgetOld();
       if (latest.size() >= MOST) {
         throw Status.RESOURCE_EXHAUSTED
-            .withDescription(MOST + " projections report to this node, the most; ask another")
+            .withDescription(
+                "the maximum of "
+                    + MOST
+                    + " projections already report to this node; try another node")
             .asRuntimeException();
       }
     }
@@ -78,13 +81,14 @@ public final class ProjectionReports {
   private static void check(ReportProjectionRequest request) {
     require(
         NAME.matcher(request.getName()).matches(),
-        "a projection is named by a letter and up to 99 letters, digits, '_', '.' and '-'");
+        "a projection name must be a letter followed by up to 99 letters, digits, '_', '.' or '-'");
     require(
         request.getState() != ReportProjectionRequest.State.UNRECOGNIZED,
-        "a projection is running, failing or stopped");
+        "the projection state must be running, failing or stopped");
     require(
         request.getPosition() >= -1 && request.getQuarantined() >= 0,
-        "a position is at least -1, and a number of streams at least 0");
+        "the position must be -1 or greater, and the number of quarantined streams must not be"
+            + " negative");
   }
 
   private static void require(boolean holds, String rule) {
