@@ -17,9 +17,10 @@ public final class GroupConnection {
   }
 
   /**
-   * Acknowledges messages that were handled.
+   * Acknowledges messages that the consumer has handled.
    *
-   * @param taken runs when the group has processed it; the client may then send more
+   * @param taken runs when the group has processed the acknowledgment, after which the client may
+   *     send more
    */
   public void ack(List<EventId> ids, Runnable taken) {
     runner.submit(new GroupInput.Ack(number, ids), taken);
@@ -31,9 +32,10 @@ public final class GroupConnection {
   }
 
   /**
-   * Ends the connection.
+   * Disconnects the consumer.
    *
-   * @param gone runs once the consumer receives nothing more, unless its call has ended by then
+   * @param gone runs when no more events will be sent to the consumer, unless its call was already
+   *     closed
    */
   public void disconnect(Runnable gone) {
     runner.disconnect(number, gone);

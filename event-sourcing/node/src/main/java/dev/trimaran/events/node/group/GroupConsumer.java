@@ -2,36 +2,39 @@ package dev.trimaran.events.node.group;
 
 import dev.trimaran.events.core.group.GroupEvent;
 
-/** A consumer's call. One thread at a time calls its methods, which must not block. */
+/**
+ * The callbacks through which a group talks to a consumer. They are called by one thread at a time
+ * and must not block.
+ */
 public interface GroupConsumer {
 
   /** Identifies the consumer in statistics. */
   Identity identity();
 
-  /** The group has accepted the consumer. Events follow. */
+  /** Called when the group has accepted the consumer. Events follow. */
   void accepted();
 
   /** Sends an event to the consumer. */
   void event(GroupEvent event, int retries);
 
-  /** The consumer does not belong to the group, or no longer. */
+  /** Called when the consumer is rejected or removed from the group. */
   void ended(End end);
 
-  /** Why a consumer's call ends. */
+  /** The reason why a consumer's call is closed. */
   enum End {
-    /** The group has its maximum of consumers. */
+    /** The group has reached its maximum number of consumers. */
     REFUSED,
-    /** The group was deleted or changed, or the consumer asked for the end of its call. */
+    /** The group was deleted or updated, or the consumer asked to stop. */
     DROPPED,
-    /** This node no longer leads, or has to restart the group. The client connects again. */
+    /** This node lost leadership or must restart the group. The client should reconnect. */
     LEADER_GONE
   }
 
   /**
-   * A consumer in statistics.
+   * Identifies a consumer in statistics.
    *
    * @param from the client's address
-   * @param connection the name it gave its connection
+   * @param connection the name that the client gave its connection
    */
   record Identity(String from, String user, String connection) {}
 }

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The dependencies of groups.
+ * The dependencies of consumer groups.
  *
- * @param eventBytes the most bytes of an event
- * @param stop stops the node because of a bug in a group
+ * @param eventBytes the maximum size of an event
+ * @param stop stops the node if a group fails with a bug
  */
 public record GroupContext(
     EventReader reader,
@@ -34,8 +34,8 @@ public record GroupContext(
     Consumer<Throwable> stop) {
 
   /**
-   * The expectation that a stream stays as it is now, so that a write does not overwrite another
-   * node's.
+   * Returns the stream's current revision as an expected revision, so that a write fails instead of
+   * overwriting another node's write.
    */
   ExpectedRevision expected(String stream) {
     long revision = reader.state(stream).revision();
@@ -51,7 +51,7 @@ public record GroupContext(
     return new EventCommand.Append(clock.currentTimeMillis(), writes, null);
   }
 
-  /** Milliseconds of a clock that never goes back. */
+  /** Returns the time on a monotonic clock, in milliseconds. */
   long now() {
     return clock.nanoTime() / 1_000_000;
   }

@@ -3,11 +3,12 @@ package dev.trimaran.events.node.group;
 import dev.trimaran.events.core.group.GroupSettings;
 
 /**
- * The definition of a group.
+ * The definition of a consumer group.
  *
- * @param settings {@code start} is the place where the group begins
- * @param startFrom the same as clients wrote it: {@code -1} or {@code C:-1/P:-1} for the end
- * @param filter for a group on {@code $all}
+ * @param settings the settings, in which {@code start} is the resolved start revision or position
+ * @param startFrom the start as the client specified it; {@code -1} or {@code C:-1/P:-1} means the
+ *     end
+ * @param filter the event filter, used only by groups on {@code $all}
  */
 public record GroupDefinition(
     GroupKey key, GroupSettings settings, String startFrom, GroupFilter filter) {}

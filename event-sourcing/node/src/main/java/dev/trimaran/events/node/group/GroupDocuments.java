@@ -24,18 +24,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON documents that groups write into their streams. Any release may lead next and must read
- * them: one definition that it rejects stops all its groups. So a value that an earlier release
- * would reject is either stored in an equivalent form, or reported by {@link #minVersion}.
+ * The JSON documents that groups write to their streams. The next leader may run any release and
+ * must be able to read them, because a single definition that it rejects stops all groups. A value
+ * that an earlier release would reject is therefore either stored in an equivalent form, or flagged
+ * through {@link #minVersion}.
  */
 final class GroupDocuments {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /** The length of a checkpoint document without counts. */
+  /** The length of a retries document with no entries. */
   private static final int AROUND_COUNTS = 14;
 
-  /** The length of a count besides its place: quotes, a colon, a comma and the longest number. */
+  /** The maximum length of an entry apart from its key: the quotes, colon, comma and count. */
   private static final int BESIDE_PLACE = 14;
 
   private GroupDocuments() {}
@@ -51,7 +52,7 @@ final class GroupDocuments {
     return bytes(document);
   }
 
-  /** The {@link CommandVersion} of the first release that can run a group. */
+  /** Returns the {@link CommandVersion} of the first release that can run a group. */
   static int minVersion(GroupDefinition definition) {
     if (definition.filter() instanceof GroupFilter.Regex regex) {
       try {
@@ -98,9 +99,9 @@ final class GroupDocuments {
   }
 
   /**
-   * Reads the definitions of all groups.
+   * Parses the definitions of all groups.
    *
-   * @throws IllegalArgumentException when the document is not one
+   * @throws IllegalArgumentException if the document is invalid
    */
   static List<GroupDefinition> definitions(byte[] configuration) {
     List<GroupDefinition> definitions = new ArrayList<>();
@@ -154,7 +155,7 @@ final class GroupDocuments {
 
   // ---- checkpoints
 
-  /** A place as documents have it. */
+  /** Formats a revision or position for use in a document. */
   static String place(GroupKey key, long place) {
     return key.all() ? "C:" + place + "/P:" + place : Long.toString(place);
   }
@@ -164,10 +165,10 @@ final class GroupDocuments {
   }
 
   /**
-   * The retries in a checkpoint: how often messages beyond its place were retried. When they do not
-   * all fit, the highest counts stay, because they belong to messages that no consumer can handle.
+   * Serializes the retry counts of the messages beyond a checkpoint. If they do not all fit, the
+   * highest counts are kept, because they identify messages that no consumer can handle.
    *
-   * @param room in bytes
+   * @param room the maximum size of the document in bytes
    */
   static byte[] retries(Map<Long, Integer> retries, int room) {
     ObjectNode document = JSON.createObjectNode();
@@ -188,7 +189,7 @@ final class GroupDocuments {
     return bytes(document);
   }
 
-  /** Reads a checkpoint; empty when the event is not a group's. */
+  /** Parses a checkpoint event. Returns empty if the event is not a valid checkpoint. */
   static Optional<GroupCheckpoint> checkpoint(RecordedEvent event) {
     try {
       String text = JSON.readTree(event.event().data()).asString();
@@ -217,20 +218,20 @@ final class GroupDocuments {
             .put("subscriptionEventNumber", place));
   }
 
-  /** Metadata that hides the events before {@code revision}. */
+  /** Returns stream metadata that hides the events before {@code revision}. */
   static byte[] truncatedBefore(long revision) {
     return bytes(JSON.createObjectNode().put("$tb", revision));
   }
 
   /**
-   * The metadata of a group's checkpoint stream. It shows only the latest checkpoints, and none of
-   * an earlier group of the same name.
+   * Returns the metadata for a group's checkpoint stream. It keeps only the latest checkpoints
+   * visible, and hides the checkpoints of any earlier group with the same name.
    */
   static byte[] latest(int count, long truncateBefore) {
     return bytes(JSON.createObjectNode().put("$maxCount", count).put("$tb", truncateBefore));
   }
 
-  /** The {@code $correlationId} in an event's metadata, if there is one. */
+  /** Returns the {@code $correlationId} from an event's metadata, if present. */
   static Optional<String> correlation(byte[] metadata) {
     if (metadata.length == 0) {
       return Optional.empty();

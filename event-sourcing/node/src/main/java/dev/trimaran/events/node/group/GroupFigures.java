@@ -1,12 +1,13 @@
 package dev.trimaran.events.node.group;
 
 /**
- * What monitoring shows of a group. Places are revisions, or positions for a group on {@code $all}.
+ * The monitoring metrics of a consumer group. Progress is measured in revisions, or in positions
+ * for a group on {@code $all}.
  *
- * @param inFlight messages that consumers have
- * @param delivered messages since this node began to run the group, repeated ones too
- * @param checkpoint the place of the last checkpoint; -1: none
- * @param last the last place that exists in what the group reads; -1: none
+ * @param inFlight the number of messages that are delivered but not acknowledged
+ * @param delivered the number of deliveries, including retries, since this node started the group
+ * @param checkpoint the revision or position of the last checkpoint, or -1 if there is none
+ * @param last the last revision or position in the group's source, or -1 if the source is empty
  */
 public record GroupFigures(
     GroupKey key,

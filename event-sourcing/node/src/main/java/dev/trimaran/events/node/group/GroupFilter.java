@@ -12,10 +12,10 @@ public sealed interface GroupFilter {
   /** Accepts every event. */
   GroupFilter ALL = new All();
 
-  /** The filter in executable form. */
+  /** Returns the filter in executable form. */
   EventFilter compiled();
 
-  /** Every event. */
+  /** Matches every event. */
   record All() implements GroupFilter {
     @Override
     public EventFilter compiled() {
@@ -23,7 +23,7 @@ public sealed interface GroupFilter {
     }
   }
 
-  /** Events whose text begins with one of these prefixes. */
+  /** Matches events whose stream name or type starts with one of the prefixes. */
   record Prefix(EventFilter.Subject subject, List<String> prefixes) implements GroupFilter {
     public Prefix {
       prefixes = List.copyOf(prefixes);
@@ -36,9 +36,9 @@ public sealed interface GroupFilter {
   }
 
   /**
-   * Events in whose text a regular expression is found.
+   * Matches events whose stream name or type contains a match for a regular expression.
    *
-   * @param expression which was checked before
+   * @param expression the expression, which has already been validated
    */
   record Regex(EventFilter.Subject subject, String expression) implements GroupFilter {
     @Override
@@ -50,7 +50,7 @@ public sealed interface GroupFilter {
       try {
         return NameExpression.of(expression);
       } catch (IllegalArgumentException e) {
-        // An older release stored expressions of RE2's own syntax.
+        // Fall back to RE2 syntax, which an older release may have stored.
         Pattern pattern = Pattern.compile(expression);
         return text -> pattern.matcher(text).find();
       }

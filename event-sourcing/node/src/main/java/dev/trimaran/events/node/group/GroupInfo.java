@@ -4,12 +4,12 @@ import dev.trimaran.events.core.group.GroupStatistics;
 import java.util.Map;
 
 /**
- * The state of a group at one moment.
+ * A snapshot of a consumer group's state.
  *
- * @param hasCheckpoint whether the group has stored one; until then the statistics name the place
- *     before its start
- * @param last the last place that exists in what the group reads; -1: none
- * @param consumers their identities, by the numbers in the statistics
+ * @param hasCheckpoint whether the group has stored a checkpoint; until it has, the statistics
+ *     report the revision or position just before its start
+ * @param last the last revision or position in the group's source, or -1 if the source is empty
+ * @param consumers the consumers' identities, keyed by the consumer numbers in the statistics
  */
 public record GroupInfo(
     GroupDefinition definition,

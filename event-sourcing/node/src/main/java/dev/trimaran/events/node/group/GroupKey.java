@@ -3,16 +3,16 @@ package dev.trimaran.events.node.group;
 import dev.trimaran.events.core.model.StreamNames;
 
 /**
- * A group's name.
+ * Identifies a consumer group.
  *
- * @param stream that it reads; {@code $all} for all
- * @param name unique for the stream
+ * @param stream the stream that the group reads, or {@code $all}
+ * @param name the group name, which is unique per stream
  */
 public record GroupKey(String stream, String name) {
 
   private static final String PREFIX = "$persistentsubscription-";
 
-  /** Whether a stream belongs to a group. */
+  /** Returns whether a stream is one of the system streams that store a group's state. */
   static boolean isOfGroup(String stream) {
     return stream.startsWith(PREFIX);
   }
@@ -21,7 +21,7 @@ public record GroupKey(String stream, String name) {
     return stream.equals(StreamNames.ALL);
   }
 
-  /** The id that clients see. */
+  /** Returns the subscription id that clients see. */
   public String id() {
     return stream + "::" + name;
   }

@@ -1,19 +1,19 @@
 package dev.trimaran.events.node.group;
 
-/** A request to a group was refused. */
+/** Thrown when a request for a consumer group is rejected. */
 public final class GroupRefusal extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** The reason of a refusal. */
+  /** The reason for the rejection. */
   public enum Reason {
-    /** This node does not lead. */
+    /** This node is not the leader. */
     NOT_LEADER,
-    /** This node leads but has not read the groups yet; try again. */
+    /** This node is the leader but has not loaded the groups yet. The client should retry. */
     NOT_READY,
     DOES_NOT_EXIST,
     EXISTS,
-    /** The message has the reason. */
+    /** Any other failure, which the exception message describes. */
     FAILED
   }
 

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 
 /**
- * The definitions of all groups. The last event of {@code $persistentSubscriptionConfig} has all of
- * them, and a change is written only if that event is still the last.
+ * The definitions of all groups. They are stored together in the last event of {@code
+ * $persistentSubscriptionConfig}. A change succeeds only if that event is still the last one in the
+ * stream.
  */
 final class GroupRegistry {
 
@@ -56,7 +57,7 @@ final class GroupRegistry {
     return definitions.containsKey(key.id());
   }
 
-  /** The definition of a group that exists. */
+  /** Returns the definition of a group, which must exist. */
   GroupDefinition get(GroupKey key) throws GroupRefusal {
     GroupDefinition definition = definitions.get(key.id());
     if (definition == null) {
@@ -68,12 +69,18 @@ final class GroupRegistry {
     return definition;
   }
 
-  /** Whether the outcome of the last write is unknown, so the registry has to be read again. */
+  /**
+   * Returns whether the outcome of the last write is unknown, in which case the registry must be
+   * reloaded.
+   */
   boolean isInDoubt() {
     return inDoubt;
   }
 
-  /** Whether the log still has the same definitions. A former leader may have written late. */
+  /**
+   * Returns whether these definitions are still the latest in the log. A delayed write from a
+   * former leader can supersede them.
+   */
   boolean isCurrent() {
     return over.equals(context.expected(STREAM));
   }
@@ -83,7 +90,7 @@ final class GroupRegistry {
     GroupKey key = definition.key();
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(key.id(), definition);
-    // A deleted group of the same name has left its streams behind. Their old events are hidden.
+    // Hide any events that a deleted group with the same name left in these streams.
     long checkpoints = context.reader().state(key.checkpoints()).revision() + 1;
     long parked = context.reader().state(key.parked()).revision() + 1;
     write(
@@ -145,7 +152,7 @@ final class GroupRegistry {
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       inDoubt = cause instanceof RaftException raft && !raft.definite();
-      // A change of leader or a full disk says nothing about the group: the client may try again.
+      // A leader change or a full disk is unrelated to the group, so the client may retry.
       boolean transitory =
           cause instanceof RaftException raft
               && raft.definite()

@@ -22,15 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one group with two threads: one passes inputs to the group and carries out its effects, the
- * other reads events for it and waits at the end of the stream. When the disk or a write fails,
- * both end, and so do the consumers' calls. The group can then start again from its durable state.
+ * Runs one group on two threads. The stepping thread feeds inputs to the group and carries out its
+ * effects. The reading thread reads events and waits at the end of the stream. If a read or write
+ * fails, both threads stop and the consumers' calls are closed. The group can then be restarted
+ * from its durable state.
  */
 final class GroupRunner {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupRunner.class);
 
-  /** Longest time without a tick. */
+  /** The maximum interval between ticks. */
   private static final long TICK_MS = 250;
 
   private static final long AGAIN_MS = 1_000;
@@ -42,15 +43,17 @@ final class GroupRunner {
   private final Group group;
 
   /**
-   * Tasks of the stepping thread. Its size is bounded, because each caller waits until its task is
-   * taken.
+   * Tasks for the stepping thread. The queue stays bounded in practice, because each caller waits
+   * until its task has been processed.
    */
   private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
 
   private final LinkedBlockingQueue<GroupEffect.Read> reads = new LinkedBlockingQueue<>();
   private final Map<Long, GroupConsumer> consumers = new ConcurrentHashMap<>();
 
-  /** Calls that wait until parked messages are removed. Only the stepping thread uses it. */
+  /**
+   * Calls that are waiting for parked messages to be removed. Accessed only by the stepping thread.
+   */
   private final List<CompletableFuture<Void>> forgetting = new ArrayList<>();
 
   private final Thread stepping;
@@ -62,13 +65,14 @@ final class GroupRunner {
 
   private volatile boolean over;
 
-  /** As of the last tick: {@link Group#oldestCreated}. */
+  /** The value of {@link Group#oldestCreated} at the last tick. */
   private volatile long oldest = -1;
 
-  /** As of the last tick; null before the first. */
+  /** The metrics as of the last tick, or null before the first tick. */
   private volatile @Nullable GroupFigures figures;
 
-  // Only the stepping thread uses these: the source's last place when the log had that length.
+  // The cached end of the source, and the log length at which it was computed. Stepping thread
+  // only.
   private long last = -1;
   private long logAtLast = -1;
   private long delivered;
@@ -98,23 +102,23 @@ final class GroupRunner {
     return ending == null;
   }
 
-  /** Whether the group has ended and writes nothing more. */
+  /** Returns whether the group has stopped and will write nothing more. */
   boolean over() {
     return over;
   }
 
-  /** The age of the oldest message that is not settled, in milliseconds; 0 without any. */
+  /** Returns the age of the oldest unsettled message in milliseconds, or 0 if there is none. */
   long oldestMs() {
     long created = oldest;
     return created < 0 ? 0 : Math.max(0, context.clock().currentTimeMillis() - created);
   }
 
-  /** What monitoring shows; null before the first tick. */
+  /** Returns the group's metrics, or null before the first tick. */
   @Nullable GroupFigures figures() {
     return figures;
   }
 
-  /** Waits until the group has ended. Call {@link #end} before. */
+  /** Waits up to five seconds for the group to stop. Call {@link #end} first. */
   void awaitOver() {
     try {
       stepping.join(Duration.ofSeconds(5));
@@ -123,7 +127,7 @@ final class GroupRunner {
     }
   }
 
-  /** Asks the group to end. When it is called several times, the first reason counts. */
+  /** Requests that the group stop. If this is called more than once, the first reason applies. */
   void end(GroupConsumer.End why) {
     inbox.add(() -> ending = ending == null ? why : ending);
   }
@@ -141,7 +145,7 @@ final class GroupRunner {
   /**
    * Removes a consumer.
    *
-   * @param gone runs once the consumer receives nothing more
+   * @param gone runs when no more events will be sent to the consumer
    */
   void disconnect(long number, Runnable gone) {
     inbox.add(() -> {
@@ -154,9 +158,9 @@ final class GroupRunner {
   }
 
   /**
-   * Passes an input to the group.
+   * Queues an input for the group.
    *
-   * @param taken runs when the group has processed it
+   * @param taken runs when the group has processed the input
    */
   void submit(GroupInput input, Runnable taken) {
     inbox.add(() -> {
@@ -168,8 +172,9 @@ final class GroupRunner {
   /**
    * Removes parked messages.
    *
-   * @param stop revision in the stream of parked messages, exclusive
-   * @return completes when they are durably removed; never if the group ends before
+   * @param stop the exclusive end revision in the stream of parked messages
+   * @return a future that completes when the messages are durably removed; it never completes if
+   *     the group stops first
    */
   CompletableFuture<Void> forget(long stop) {
     CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -188,7 +193,7 @@ final class GroupRunner {
     }
   }
 
-  /** The group's present state; never completes if the group ends before. */
+  /** Returns the group's current state. The future never completes if the group stops first. */
   CompletableFuture<GroupInfo> info() {
     CompletableFuture<GroupInfo> info = new CompletableFuture<>();
     inbox.add(() -> {

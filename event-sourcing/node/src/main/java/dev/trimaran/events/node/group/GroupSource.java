@@ -19,9 +19,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events of a group from a stream, a stream of links, or {@code $all}. A group on {@code
- * $all} does not receive the events that groups write, or it would never come to rest. It does not
- * receive users' passwords either, since its consumers need not be administrators.
+ * Reads the events for a group from a stream, a link stream or {@code $all}. A group on {@code
+ * $all} does not receive the events that groups themselves write, because each checkpoint would
+ * then trigger another. It also does not receive events that contain user passwords, because its
+ * consumers need not be administrators.
  */
 final class GroupSource {
 
@@ -41,7 +42,7 @@ final class GroupSource {
     this.links = context.links();
   }
 
-  /** The last place that exists; -1: none. */
+  /** Returns the last revision or position in the source, or -1 if the source is empty. */
   long last() throws IOException {
     return last(definition.key(), reader, links);
   }
@@ -56,9 +57,9 @@ final class GroupSource {
   }
 
   /**
-   * Reads the next page, or waits at the end until there is one.
+   * Reads the next page, waiting at the end of the source until one is available.
    *
-   * @return null when the group has ended
+   * @return the page, or null if the group has stopped
    */
   GroupInput.@Nullable Page read(long from, int most, BooleanSupplier going)
       throws IOException, InterruptedException {
@@ -79,7 +80,7 @@ final class GroupSource {
   }
 
   private GroupInput.Page all(long from, int most) throws IOException {
-    // With a sparse filter it reads more events at a time than it returns.
+    // Scan more events than requested, because a selective filter drops most of them.
     EventReader.AllPage page = reader.readAll(from, Direction.FORWARDS, SCANNED, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>();
     for (RecordedEvent event : page.events()) {
@@ -113,7 +114,7 @@ final class GroupSource {
         links.readLinks(definition.key().stream(), from, Direction.FORWARDS, most, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.links().size());
     for (LinkReader.Link link : page.links()) {
-      // The event is read by its stream and revision, as for any link, so hidden events stay
+      // Resolve the target by stream and revision, like any other link, so that hidden events stay
       // hidden.
       events.add(resolved(link.record(), link.revision()));
     }
@@ -134,9 +135,9 @@ final class GroupSource {
   }
 
   /**
-   * Parked messages, with the events that they point at.
+   * Reads parked messages together with the events that they link to.
    *
-   * @param from revision in the stream of parked messages
+   * @param from the start revision in the stream of parked messages
    */
   GroupInput.ParkedPage parked(long from, int most) throws IOException {
     EventReader.StreamPage page =
@@ -154,7 +155,7 @@ final class GroupSource {
     return new GroupInput.ParkedPage(events, Math.max(asked, page.next()));
   }
 
-  /** The target of a link; null when it does not exist any more. */
+  /** Returns the target of a link, or null if the target no longer exists. */
   private @Nullable RecordedEvent target(RecordedEvent link) throws IOException {
     LinkTarget target = LinkTarget.parse(link.event().data());
     return target == null ? null : target.read(reader, links);

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes a group's checkpoints and parked messages. When the outcome of a write is unknown, it is
- * sent again with the same ids, so the store does not write it twice.
+ * Writes a group's checkpoints and parked messages. A write with an unknown outcome is retried with
+ * the same event ids, so the store records it only once.
  */
 final class GroupWrites {
 
@@ -36,8 +36,8 @@ final class GroupWrites {
   private static final long PATIENCE_MS = 2_000;
 
   /**
-   * Derives the id of a parked message from the original's, so that parking it again gives the same
-   * id.
+   * A constant used to derive a parked message's id from the original id, so that parking the same
+   * message again produces the same id.
    */
   private static final long PARKED = 0x7061726b65640000L;
 
@@ -49,8 +49,8 @@ final class GroupWrites {
   private final Executor later = CompletableFuture.delayedExecutor(AGAIN_MS, TimeUnit.MILLISECONDS);
 
   /**
-   * Distinguishes the group from deleted ones of the same name, whose parked messages have other
-   * ids.
+   * Distinguishes this group from deleted groups with the same name, so that their parked messages
+   * have different ids.
    */
   private final long incarnation;
 
@@ -63,15 +63,17 @@ final class GroupWrites {
     this.key = key;
     this.context = context;
     this.going = going;
-    // This metadata is written when a group is created and deleted, and not in between.
+    // This metadata changes only when a group is created or deleted.
     this.incarnation = context.reader().state(StreamNames.metadataOf(key.checkpoints())).revision();
     this.over = context.expected(key.checkpoints());
   }
 
   /**
-   * Writes a checkpoint, if the last known one is still the last. One at a time.
+   * Writes a checkpoint, provided that the last known checkpoint is still the latest. Only one
+   * write may be outstanding.
    *
-   * @return whether it is durable; false when another node wrote one
+   * @return a future that yields true when the checkpoint is durable, or false if another node
+   *     wrote a checkpoint first
    */
   CompletableFuture<Boolean> checkpoint(GroupCheckpoint checkpoint) {
     ProposedEvent event =
@@ -89,21 +91,21 @@ final class GroupWrites {
     return done;
   }
 
-  /** Waits a while for the outcome of the latest checkpoint. */
+  /** Waits briefly for the latest checkpoint write to complete. */
   void awaitCheckpoint() {
     try {
       latest.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      // The next runner of the group finds out, because a checkpoint is written only over the last
-      // known one.
+      // Safe to ignore. If the write succeeds later, the group's next runner detects it, because
+      // each checkpoint write expects the last known revision.
     }
   }
 
   /**
-   * Parks a message; returns its revision in the stream of parked messages, or nothing when that
-   * failed.
+   * Parks a message. The future yields its revision in the stream of parked messages, or empty if
+   * parking failed.
    */
   CompletableFuture<Optional<Long>> park(GroupEvent message, String reason) {
     RecordedEvent at = message.event() == null ? message.link() : message.event();
@@ -137,7 +139,7 @@ final class GroupWrites {
         .thenApply(Optional::isPresent);
   }
 
-  /** Returns the revision of the written event; nothing when the write was refused. */
+  /** Writes an event. The future yields its revision, or empty if the write was rejected. */
   private CompletableFuture<Optional<Long>> write(StreamAppend append) {
     return write(context.append(List.of(append)));
   }

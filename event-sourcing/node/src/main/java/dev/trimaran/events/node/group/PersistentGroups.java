@@ -21,23 +21,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The groups of this node. It runs all of them while it leads and none while it follows. They
- * restart from the log in each term in which this node leads, because another node may have led in
- * between, noticed or not. For any thread that may block.
+ * Manages the consumer groups on this node. The leader runs all groups, and followers run none.
+ * Groups are reloaded from the log in every term in which this node is the leader, because another
+ * node may have been the leader in between without this node noticing. Methods are thread-safe and
+ * may block.
  */
 public final class PersistentGroups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(PersistentGroups.class);
 
-  /** How long this node may need to notice a change of leader. */
+  /** How often this node checks for a leader change. */
   private static final long LOOK_MS = 100;
 
   private static final long BARRIER_MS = 5_000;
 
-  /** How long a call waits for a node that has just begun to lead. */
+  /** How long a call waits for a new leader to load the groups. */
   private static final long READY_MS = 5_000;
 
-  /** The most groups. */
+  /** The maximum number of groups. */
   public static final int MOST = 10_000;
 
   private final GroupContext context;
@@ -49,7 +50,7 @@ public final class PersistentGroups implements AutoCloseable {
   // The lock guards these fields; runners are also read without it.
   private final Map<String, GroupRunner> runners = new ConcurrentHashMap<>();
 
-  /** Groups that are ending and may still write their last checkpoints. */
+  /** Groups that are stopping and may still write a final checkpoint. */
   private final List<GroupRunner> leaving = new ArrayList<>();
 
   private @Nullable GroupRegistry registry;
@@ -64,14 +65,14 @@ public final class PersistentGroups implements AutoCloseable {
     this.watching = Thread.ofVirtual().name("groups").unstarted(this::watch);
   }
 
-  /** Starts to watch whether this node leads. */
+  /** Creates the manager and starts monitoring this node's leadership. */
   public static PersistentGroups start(GroupContext context) {
     PersistentGroups groups = new PersistentGroups(context);
     groups.watching.start();
     return groups;
   }
 
-  // ---- leading
+  // ---- leadership
 
   private void watch() {
     try {
@@ -110,22 +111,22 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  /** The loaded registry; null when it is of another term or outdated. */
+  /** Returns the loaded registry, or null if it is outdated or was loaded in another term. */
   private @Nullable GroupRegistry current(long leading) {
     GroupRegistry loaded = registry;
     return loaded != null && term == leading && loaded.isCurrent() ? loaded : null;
   }
 
   /**
-   * Starts all groups.
+   * Loads the registry and starts all groups.
    *
-   * @param leading the term, determined before the first read, so that the node has what others
-   *     wrote in earlier terms
+   * @param leading the current term. It must be determined before the first read, so that the node
+   *     sees everything that other leaders wrote in earlier terms
    */
   private void load(long leading) throws InterruptedException {
     try {
-      // Otherwise a group would start before its last checkpoint is written, and would conflict
-      // with it.
+      // Wait for the old runners. Otherwise a group could start before its final checkpoint is
+      // written and then conflict with that checkpoint.
       leaving.forEach(GroupRunner::awaitOver);
       leaving.clear();
       context.barrier().reached().get(BARRIER_MS, TimeUnit.MILLISECONDS);
@@ -138,13 +139,13 @@ public final class PersistentGroups implements AutoCloseable {
     } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
       LOG.warn(
           "the persistent subscriptions could not be read: {}; trying again soon", e.toString());
-      unload(GroupConsumer.End.LEADER_GONE); // already running
+      unload(GroupConsumer.End.LEADER_GONE); // stop any groups that were already started
     }
   }
 
   /**
-   * Starts a group that does not run. If this node cannot read its checkpoint, it tries again at
-   * the next look; the definition stays valid.
+   * Starts a group unless it is already running. If the checkpoint cannot be read, the definition
+   * stays valid and the start is retried at the next leadership check.
    */
   private void begin(GroupDefinition definition) {
     GroupRunner before = runners.get(definition.key().id());
@@ -173,7 +174,7 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  /** The registry. Call it with the lock. */
+  /** Returns the registry, waiting for it to load if necessary. The caller must hold the lock. */
   private GroupRegistry registry(GroupKey key) throws GroupRefusal {
     long left = TimeUnit.MILLISECONDS.toNanos(READY_MS);
     long leading = context.cluster().leadingTerm();
@@ -206,7 +207,7 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  /** The runner of a group that exists. Call it with the lock. */
+  /** Returns the runner of an existing group. The caller must hold the lock. */
   private GroupRunner running(GroupDefinition definition) throws GroupRefusal {
     begin(definition);
     GroupKey key = definition.key();
@@ -236,9 +237,11 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  // ---- requests of clients
+  // ---- client requests
 
-  /** Returns once this node leads and has applied all that earlier leaders committed. */
+  /**
+   * Blocks until this node, as the leader, has applied everything that earlier leaders committed.
+   */
   public void awaitReady() throws GroupRefusal {
     lock.lock();
     try {
@@ -248,7 +251,9 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  /** The place that the next event of the group's stream will get. */
+  /**
+   * Returns the revision or position that the next event in the group's source will be assigned.
+   */
   public long end(GroupKey key) throws IOException {
     return GroupSource.last(key, context.reader(), context.links()) + 1;
   }
@@ -277,9 +282,10 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Changes a group's settings. Its consumers' calls end, and it continues from its checkpoint.
+   * Updates a group's settings. Its consumers are disconnected, and it resumes from its checkpoint.
    *
-   * @param definition its filter is ignored, since the filter of a group never changes
+   * @param definition the new definition; its filter is ignored, because a group's filter cannot be
+   *     changed
    */
   public void update(GroupDefinition definition) throws GroupRefusal {
     GroupKey key = definition.key();
@@ -287,7 +293,8 @@ public final class PersistentGroups implements AutoCloseable {
     try {
       GroupRegistry loaded = registry(key);
       GroupDefinition before = loaded.get(key);
-      // "The end" stays where it was, or a group without a checkpoint would skip its messages.
+      // Keep the originally resolved start. Resolving "the end" again would make a group without a
+      // checkpoint skip messages.
       GroupSettings settings =
           definition.startFrom().equals(before.startFrom())
               ? definition.settings().withStart(before.settings().start())
@@ -324,9 +331,9 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * Connects a consumer. The group calls the consumer with the outcome.
+   * Connects a consumer. The outcome is reported through the consumer's callbacks.
    *
-   * @param buffer the most messages that it takes before it acknowledges one
+   * @param buffer the maximum number of unacknowledged messages that the consumer accepts
    */
   public GroupConnection connect(GroupKey key, int buffer, GroupConsumer consumer)
       throws GroupRefusal {
@@ -336,15 +343,15 @@ public final class PersistentGroups implements AutoCloseable {
     return new GroupConnection(runner, number);
   }
 
-  /** The present state of a group. */
+  /** Returns the current state of a group. */
   public CompletableFuture<GroupInfo> info(GroupKey key) throws GroupRefusal {
     return runner(key).info();
   }
 
   /**
-   * All groups, or those on a stream, ordered by id. Fails rather than leave out a group.
+   * Lists groups, ordered by id. Fails rather than returning an incomplete list.
    *
-   * @param stream null: all
+   * @param stream the stream whose groups to list, or null for all groups
    */
   public List<CompletableFuture<GroupInfo>> list(@Nullable String stream) throws GroupRefusal {
     lock.lock();
@@ -363,8 +370,8 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /**
-   * The age of each group's oldest unsettled message in milliseconds, 0 without any. Empty when
-   * this node does not lead. Never waits.
+   * Returns the age of each group's oldest unsettled message in milliseconds, or 0 if it has none.
+   * The map is empty if this node is not the leader. Never blocks.
    */
   public Map<GroupKey, Long> oldestMs() {
     Map<GroupKey, Long> ages = new HashMap<>();
@@ -372,7 +379,10 @@ public final class PersistentGroups implements AutoCloseable {
     return ages;
   }
 
-  /** The figures of the groups, a moment old. Empty when this node does not lead. Never waits. */
+  /**
+   * Returns the metrics of all groups as of their last tick. The list is empty if this node is not
+   * the leader. Never blocks.
+   */
   public List<GroupFigures> figures() {
     return runners.values().stream().map(GroupRunner::figures).filter(Objects::nonNull).toList();
   }
@@ -380,8 +390,10 @@ public final class PersistentGroups implements AutoCloseable {
   /**
    * Replays parked messages.
    *
-   * @param stop revision in the stream of parked messages, exclusive; {@link Long#MAX_VALUE}: all
-   * @return completes when the replay has begun; never if the group ends before
+   * @param stop the exclusive end revision in the stream of parked messages, or {@link
+   *     Long#MAX_VALUE} for all
+   * @return a future that completes when the replay has started; it never completes if the group
+   *     stops first
    */
   public CompletableFuture<Void> replayParked(GroupKey key, long stop) throws GroupRefusal {
     var begun = new CompletableFuture<Void>();
@@ -393,13 +405,14 @@ public final class PersistentGroups implements AutoCloseable {
    * Removes parked messages.
    *
    * @param stop as in {@link #replayParked}
-   * @return completes when they are durably removed; never if this node loses the leadership before
+   * @return a future that completes when the messages are durably removed; it never completes if
+   *     this node loses leadership first
    */
   public CompletableFuture<Void> truncateParked(GroupKey key, long stop) throws GroupRefusal {
     return runner(key).forget(stop);
   }
 
-  /** Restarts all groups from their checkpoints. Their consumers' calls end. */
+  /** Restarts all groups from their checkpoints and disconnects their consumers. */
   public void restart() throws GroupRefusal {
     lock.lock();
     try {

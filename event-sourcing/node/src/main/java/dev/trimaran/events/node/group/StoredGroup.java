@@ -32,7 +32,10 @@ final class StoredGroup {
     return new GroupStart(checkpoint, first, end);
   }
 
-  /** Whether a group has a checkpoint. Those of a deleted group of the same name are hidden. */
+  /**
+   * Returns whether a group has a checkpoint, ignoring checkpoints of a deleted group with the same
+   * name.
+   */
   static boolean hasCheckpoint(GroupKey key, EventReader reader) {
     return reader.state(key.checkpoints()).revision()
         >= reader.metadata(key.checkpoints()).truncateBefore();

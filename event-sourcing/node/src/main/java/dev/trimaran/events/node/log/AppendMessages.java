@@ -15,9 +15,9 @@ final class AppendMessages {
   private AppendMessages() {}
 
   /**
-   * The command of a request.
+   * Converts a request to a command.
    *
-   * @param created milliseconds since 1970
+   * @param created the creation time, in milliseconds since 1970
    */
   static EventCommand command(AppendEventsRequest request, long created) {
     AppendCondition condition =
@@ -37,7 +37,7 @@ final class AppendMessages {
         message.getEventsList().stream().map(EventMessages::proposed).toList());
   }
 
-  /** A write that only checks its expectation. */
+  /** Converts a guard, which is a write that only checks its expected revision. */
   static dev.trimaran.events.core.model.StreamAppend guard(StreamAppend message) {
     Checks.argument(message.getEventsCount() == 0, "a delete request must not contain events");
     return write(message);

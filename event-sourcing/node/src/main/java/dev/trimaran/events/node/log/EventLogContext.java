@@ -8,9 +8,9 @@ import dev.trimaran.events.node.model.ReadBarrier;
 import dev.trimaran.events.node.write.Truncation;
 
 /**
- * The dependencies of the service.
+ * The dependencies of {@link EventLogService}.
  *
- * @param clock that gives events their time
+ * @param clock the source of event timestamps
  */
 public record EventLogContext(
     EventReader reader,

@@ -10,11 +10,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Converts failures to gRPC statuses. A trailer says whether an append can still take effect. */
+/**
+ * Converts failures to gRPC statuses. A trailer indicates whether a failed append can still take
+ * effect.
+ */
 final class EventLogFailures {
 
   /**
-   * The trailer has the value {@code none} when the append certainly had no effect and never will.
+   * The trailer that is set to {@code none} if the append definitely had no effect and never will.
    */
   private static final Metadata.Key<String> WRITTEN =
       Metadata.Key.of("trimaran-written", Metadata.ASCII_STRING_MARSHALLER);
@@ -43,7 +46,7 @@ final class EventLogFailures {
         : Failures.of(cause);
   }
 
-  /** The status of a node that cannot answer while another one may. */
+  /** Returns the status for a call that this node cannot serve but another node might. */
   static StatusRuntimeException unavailable(String why) {
     return Status.UNAVAILABLE.withDescription(why).asRuntimeException();
   }

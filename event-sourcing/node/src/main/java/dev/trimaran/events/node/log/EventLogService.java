@@ -26,15 +26,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Appends, reads, waits, deletes and truncates. A call that may block runs on a virtual thread of
- * its own.
+ * Implements Trimaran's own event log service: append, read, wait, delete and truncate. Each call
+ * that may block runs on its own virtual thread.
  */
 public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
-  /** The longest time that a call may wait for events. */
+  /** The maximum time that a call may wait for events. */
   public static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  /** How long a read waits for this node to catch up; after that the client asks another one. */
+  /** How long a read waits for this node to catch up before the client must try another node. */
   private static final Duration CONSISTENCY_WAIT = Duration.ofSeconds(10);
 
   private final EventLogContext context;
@@ -42,7 +42,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   private final Truncations truncations;
   private final ProjectionReports reports;
 
-  /** For a node where nobody looks at the reports of projections. */
+  /** Creates the service for a node that does not expose projection reports. */
   public EventLogService(EventLogContext context) {
     this(context, new ProjectionReports(context.clock()));
   }
@@ -147,7 +147,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     answer.onCompleted();
   }
 
-  /** Waits until this node has applied every event that any client was acknowledged. */
+  /** Waits until this node has applied every event that has been acknowledged to any client. */
   private void awaitLatest() throws InterruptedException, ExecutionException {
     try {
       context.barrier().reached().get(CONSISTENCY_WAIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -166,8 +166,8 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   }
 
   /**
-   * Runs a task on a virtual thread and sends its result. The task sees the rights that the access
-   * interceptor has put into the gRPC context.
+   * Runs a task on a virtual thread and sends its result. The task sees the permissions that the
+   * access interceptor stored in the gRPC context.
    */
   private static <R> void onThread(
       StreamObserver<R> answer, Function<Throwable, Throwable> failure, Callable<R> task) {

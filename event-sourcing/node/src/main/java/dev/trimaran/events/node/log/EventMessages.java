@@ -34,7 +34,10 @@ final class EventMessages {
         message.getTagsList());
   }
 
-  /** Wraps the arrays without copying: nobody else uses those of an event that was read. */
+  /**
+   * Converts an event to a message. The arrays are wrapped without copying, because no other code
+   * uses the arrays of an event that was just read.
+   */
   static RecordedEvent recorded(dev.trimaran.events.core.model.RecordedEvent event) {
     dev.trimaran.events.core.model.ProposedEvent proposed = event.event();
     ByteBuffer id = ByteBuffer.allocate(ID_BYTES);

@@ -13,13 +13,13 @@ import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.QueryReader;
 import java.io.IOException;
 
-/** Reads pages of streams and queries. Blocks. */
+/** Reads pages of streams and of query results. Methods block. */
 final class PageReads {
 
   private static final int MAX_EVENTS = 4096;
 
   /**
-   * The most bytes of data and metadata in a page. A page has at least one event, however large.
+   * The maximum total size of data and metadata in a page. A single larger event is still returned.
    */
   private static final int PAGE_BYTES = 1 << 20;
 
@@ -65,7 +65,10 @@ final class PageReads {
         .setLast(last(page.state()));
   }
 
-  /** Leaves out events that the caller may not read. The page still moves past them. */
+  /**
+   * Reads a page of query results. Events that the caller may not read are omitted, but the page
+   * still advances past them.
+   */
   private ReadEventsResponse.Builder matching(ReadEventsRequest request, int events)
       throws IOException {
     EventQuery query = EventMessages.query(request.getMatching());
@@ -84,7 +87,7 @@ final class PageReads {
     return response.setNext(page.next()).setEnd(page.end()).setLast(page.last());
   }
 
-  /** A stream's last revision in this protocol. */
+  /** Encodes a stream's last revision for this protocol. */
   static long last(StreamState state) {
     return switch (state.kind()) {
       case LIVE -> state.revision();

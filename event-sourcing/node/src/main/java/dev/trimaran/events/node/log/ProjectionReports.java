@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The latest report of each projection that has reported to this node. They are in memory only, and
- * other nodes do not get them: as events, they would fill a log that is kept for good. For any
- * thread.
+ * Holds the latest status report from each projection that reports to this node. Reports are kept
+ * only in memory and are not replicated, because storing them as events would fill a log that is
+ * never compacted. Thread-safe.
  */
 public final class ProjectionReports {
 
-  /** The most projections; reports of further ones are refused. */
+  /** The maximum number of projections. Reports from additional projections are rejected. */
   static final int MOST = 1_000;
 
   /** How long a report is kept. */
@@ -26,12 +26,13 @@ public final class ProjectionReports {
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,99}");
 
   /**
-   * What a projection has said of itself.
+   * The status that a projection reported.
    *
    * @param state {@code running}, {@code failing} or {@code stopped}
-   * @param position the next one of {@code $all} that it has not handled; -1 when it does not know
-   * @param quarantined streams that it leaves out
-   * @param atMs when the report arrived, in milliseconds since 1970
+   * @param position the next position in {@code $all} that the projection will handle, or -1 if
+   *     unknown
+   * @param quarantined the number of quarantined streams, which the projection skips
+   * @param atMs the arrival time of the report, in milliseconds since 1970
    */
   public record Report(String name, String state, long position, long quarantined, long atMs) {}
 
@@ -44,16 +45,17 @@ public final class ProjectionReports {
     this.clock = clock;
   }
 
-  /** The reports of the last minute, sorted by name. */
+  /** Returns the reports received in the last minute, sorted by name. */
   public synchronized List<Report> all() {
     forgetOld();
     return latest.values().stream().map(Kept::report).toList();
   }
 
   /**
-   * Keeps a report in place of the one before.
+   * Stores a report, replacing the projection's previous report.
    *
-   * @throws io.grpc.StatusRuntimeException when it is not valid, or there are too many
+   * @throws io.grpc.StatusRuntimeException if the report is invalid or there are too many
+   *     projections
    */
   synchronized void take(ReportProjectionRequest request) {
     check(request);

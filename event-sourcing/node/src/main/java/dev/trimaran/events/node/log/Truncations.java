@@ -11,7 +11,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Deletes streams or truncates them. A truncation never makes hidden events visible again. Blocks.
+ * Deletes and truncates streams. A truncation never makes hidden events visible again. Methods
+ * block.
  */
 final class Truncations {
 
@@ -42,7 +43,7 @@ final class Truncations {
         : result;
   }
 
-  /** Truncates the events before a revision, but not events that are yet to be written. */
+  /** Truncates the events before a revision. Events that are written later are not affected. */
   void truncate(String stream, long before) throws IOException {
     check(stream);
     context.truncation().forward(context.writer(), stream, before, now());

@@ -1,6 +1,7 @@
 /**
- * Trimaran's own service of the event store, which any node serves: appends with conditions on
- * types and tags, reads of matching events, and waits for new ones.
+ * Trimaran's own gRPC service for the event store, available on every node. It supports appends
+ * with conditions on types and tags, reading the events that match a query, and waiting for new
+ * events.
  */
 @NullMarked
 package dev.trimaran.events.node.log;
