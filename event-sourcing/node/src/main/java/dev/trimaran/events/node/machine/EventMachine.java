@@ -78,7 +78,7 @@ public final class EventMachine implements StateMachine, Heads {
       return new EventResult(result);
     } catch (DecodeException e) {
       throw new InvariantViolation(
-          "command " + raftIndex + " of the log cannot be read: " + e.getMessage());
+          "cannot decode command " + raftIndex + " in the log: " + e.getMessage());
     } finally {
       if (!applied) {
         end(); // the node stops, and readers must not wait for ever
@@ -98,7 +98,7 @@ public final class EventMachine implements StateMachine, Heads {
     try {
       return new EventResult(ResultCodec.decode(ByteBuffer.wrap(encoded)));
     } catch (DecodeException e) {
-      throw new InvariantViolation("a stored result is garbled: " + e.getMessage());
+      throw new InvariantViolation("a stored result is corrupt: " + e.getMessage());
     }
   }
 

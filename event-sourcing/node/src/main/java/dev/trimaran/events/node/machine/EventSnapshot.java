@@ -79,7 +79,7 @@ final class EventSnapshot implements StateMachine.Snapshot {
     int format = in.readInt();
     if (format != FORMAT) {
       throw new ReplayNeededException(
-          "the checkpoint has format " + format + ", this release reads " + FORMAT);
+          "the checkpoint has format " + format + ", but this release reads only format " + FORMAT);
     }
     long events = in.readLong();
     ByteBuffer captured = piece(in);
@@ -88,10 +88,10 @@ final class EventSnapshot implements StateMachine.Snapshot {
         state.restore(piece, piece(in));
       }
     } catch (DecodeException e) {
-      throw new ReplayNeededException("the checkpoint is not sound: " + e.getMessage());
+      throw new ReplayNeededException("the checkpoint is unusable: " + e.getMessage());
     }
     if (!index.restore(events, captured)) {
-      throw new ReplayNeededException("the index on disk is not sound");
+      throw new ReplayNeededException("the index on disk is corrupt or incomplete");
     }
   }
 
@@ -99,7 +99,7 @@ final class EventSnapshot implements StateMachine.Snapshot {
     int length = in.readInt();
     byte[] piece = in.readNBytes(Math.max(0, length));
     if (piece.length != length) {
-      throw new EOFException("the checkpoint ends in the middle of a piece");
+      throw new EOFException("the checkpoint is truncated");
     }
     return ByteBuffer.wrap(piece);
   }

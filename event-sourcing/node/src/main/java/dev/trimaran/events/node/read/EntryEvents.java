@@ -14,8 +14,8 @@ import java.util.List;
 final class EntryEvents {
 
   private static final String REMEDY =
-      "Stop the node, remove events/index in its data directory, and start it again: the node builds"
-          + " the index again";
+      "Stop the node, remove events/index from its data directory, and start it again; the node"
+          + " then rebuilds the index";
 
   private final EventIndex index;
   private final EntryCursor entries;
@@ -80,10 +80,7 @@ final class EntryEvents {
       throws IOException {
     if (events.size() != count) {
       throw new DamagedFileException(
-          "events/index",
-          0,
-          "entry " + entry + " has fewer events than the index has for it",
-          REMEDY);
+          "events/index", 0, "entry " + entry + " has fewer events than the index expects", REMEDY);
     }
     return events;
   }

@@ -189,13 +189,13 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
 
   private static IndexTerm known(@Nullable IndexTerm term) {
     if (term == null) {
-      throw new IllegalArgumentException("the name is not one that the index answers");
+      throw new IllegalArgumentException("the name is not a link stream or an index");
     }
     return term;
   }
 
   private static void check(long from, int maxEvents, int maxBytes) {
-    Checks.argument(from >= 0, "one reads from 0 or more");
-    Checks.argument(maxEvents > 0 && maxBytes > 0, "the limits are positive");
+    Checks.argument(from >= 0, "the start of a read must not be negative");
+    Checks.argument(maxEvents > 0 && maxBytes > 0, "maxEvents and maxBytes must be positive");
   }
 }

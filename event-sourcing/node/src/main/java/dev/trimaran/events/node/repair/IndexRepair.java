@@ -51,16 +51,17 @@ public final class IndexRepair {
 
   private void repair(long first) {
     LOG.warn(
-        "the index from position {} is being rebuilt from the log; reads that need it fail until then",
+        "rebuilding the index segment at position {} from the log; reads that need it will fail"
+            + " until it is rebuilt",
         first);
     SegmentRefill refill = index.refill(first);
     try {
       raft.replay(new EventMachine(empty, refill), refill::isFull);
       refill.finish();
-      LOG.info("the index from position {} is rebuilt", first);
+      LOG.info("rebuilt the index segment at position {}", first);
     } catch (IOException | RuntimeException e) {
       LOG.error(
-          "the index from position {} cannot be rebuilt before the next start: {}",
+          "cannot rebuild the index segment at position {} until the node is restarted: {}",
           first,
           e.getMessage());
     }

@@ -19,8 +19,8 @@ public record ScavengeConfig(long bytesPerSecond, Duration retry, String endpoin
       new ScavengeConfig(64L << 20, Duration.ofSeconds(30), "");
 
   public ScavengeConfig {
-    Checks.argument(bytesPerSecond >= 0, "bytesPerSecond is 0 or more");
-    Checks.argument(retry.toMillis() > 0, "retry is positive");
+    Checks.argument(bytesPerSecond >= 0, "bytesPerSecond must not be negative");
+    Checks.argument(retry.toMillis() > 0, "retry must be positive");
   }
 
   public ScavengeConfig withEndpoint(String itsEndpoint) {
