@@ -23,9 +23,9 @@ import java.util.concurrent.locks.StampedLock;
 import java.util.function.Supplier;
 
 /**
- * The event store as a state machine. One thread decides on commands in the order of the log and
- * passes recorded events to the index. Readers of heads see exactly the events that the index has
- * published, so they wait while a batch is applied.
+ * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
+ * order and passes the recorded events to the index. Readers of stream heads block while a batch is
+ * being applied, so the heads they see always match the events that the index has published.
  */
 public final class EventMachine implements StateMachine, Heads {
 
@@ -47,8 +47,10 @@ public final class EventMachine implements StateMachine, Heads {
   private Scavenge reported;
 
   /**
-   * @param empty creates a state without streams. Its key is the same at each start with the same
-   *     directory
+   * Creates the state machine.
+   *
+   * @param empty creates an empty state. Its hash key must be the same every time the node starts
+   *     on the same directory
    */
   public EventMachine(Supplier<EventState> empty, IndexSink index) {
     this.empty = empty;
@@ -81,7 +83,7 @@ public final class EventMachine implements StateMachine, Heads {
           "cannot decode command " + raftIndex + " in the log: " + e.getMessage());
     } finally {
       if (!applied) {
-        end(); // the node stops, and readers must not wait for ever
+        end(); // the node will stop, and readers must not block forever
       }
     }
   }
@@ -130,7 +132,7 @@ public final class EventMachine implements StateMachine, Heads {
     lock.unlockWrite(stamp);
   }
 
-  /** Releases waiting readers after the node has stopped, perhaps within a batch. */
+  /** Releases blocked readers after the node has stopped, possibly in the middle of a batch. */
   public void stopped() {
     if (writing != 0) {
       end();
@@ -174,12 +176,12 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
-  /** The highest {@link CommandVersion} in the log; for any thread. */
+  /** Returns the highest {@link CommandVersion} in the log. Thread-safe. */
   public int commandVersion() {
     return commandVersion;
   }
 
-  /** The latest scavenge in the log; for any thread. */
+  /** Returns the latest scavenge in the log. Thread-safe. */
   public Scavenge scavenge() {
     long stamp = lock.readLock();
     try {
@@ -204,8 +206,8 @@ public final class EventMachine implements StateMachine, Heads {
   /**
    * Restores the state and the index from a checkpoint.
    *
-   * @throws dev.trimaran.raft.node.model.ReplayNeededException when files that the checkpoint
-   *     relies on are missing or damaged. State and index are empty then
+   * @throws dev.trimaran.raft.node.model.ReplayNeededException if files that the checkpoint depends
+   *     on are missing or corrupt, in which case the state and the index are left empty
    */
   @Override
   public void restore(InputStream snapshot) throws IOException {

@@ -14,9 +14,10 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 
 /**
- * A checkpoint as a stream of chunks: format i32, events i64, then pieces with their length i32
- * before them. The first piece is the part of the index that is not in files, the others are the
- * state. Events are only in the log.
+ * A checkpoint, produced as a stream of chunks. It consists of the format (i32), the event count
+ * (i64), and a sequence of pieces, each prefixed with its length (i32). The first piece is the part
+ * of the index that has not been written to files, and the other pieces are the state. The events
+ * themselves are stored only in the log.
  */
 final class EventSnapshot implements StateMachine.Snapshot {
 
@@ -73,7 +74,7 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   // ---- restoring
 
-  /** Restores an empty state and the index. */
+  /** Restores the index and the given state, which must be empty. */
   static void restore(InputStream from, EventState state, IndexSink index) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(from, 1 << 16));
     int format = in.readInt();

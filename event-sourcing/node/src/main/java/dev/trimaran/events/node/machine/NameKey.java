@@ -12,12 +12,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret key with which this node hashes the names of streams. It is drawn once for a directory
- * and stored there. Clients choose names and ids of events: with the key they could choose them so
- * that all fall into one place of a table, and each append would take longer than the one before.
+ * The secret key that this node uses to hash stream names. It is generated once per data directory
+ * and stored there. The key prevents hash flooding: a client that knew it could choose stream names
+ * and event ids that all collide, making each append slower than the last.
  *
- * <p>Other nodes have other keys, since hashes never leave the node. A lost or torn key only costs
- * time: the node draws another one, which does not fit the checkpoint, and applies the log again.
+ * <p>Each node has its own key, because hashes never leave the node. Losing the key, or a torn
+ * write of it, only costs time: the node generates a new key, finds that the checkpoint does not
+ * match it, and replays the log.
  */
 public final class NameKey {
 
@@ -30,10 +31,11 @@ public final class NameKey {
   private NameKey() {}
 
   /**
-   * Returns the hash of a directory. Blocks.
+   * Returns the hash function for a data directory, creating the key if necessary. This method
+   * blocks.
    *
-   * @param drawn draws a key for a directory without one
-   * @param failed receives a failure to write or force the file; the node has to stop then
+   * @param drawn generates a key if the directory has none
+   * @param failed called if writing or syncing the key file fails, in which case the node must stop
    */
   public static SipHash of(Disk disk, Supplier<SipHash> drawn, Consumer<IOException> failed)
       throws IOException {
@@ -51,7 +53,7 @@ public final class NameKey {
         lost -> {
           if (lost == null) {
             file.sync(failure -> report(failure, failed));
-          } else if (!(lost instanceof DiskFullException)) { // the next start draws another key
+          } else if (!(lost instanceof DiskFullException)) { // the next start generates a new key
             failed.accept(lost);
           }
           file.close();

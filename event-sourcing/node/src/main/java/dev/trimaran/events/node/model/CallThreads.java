@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface CallThreads {
 
-  /** For calls that come on threads of their own, which may wait. */
+  /** The implementation for calls that are delivered on their own threads, which may block. */
   CallThreads ANY = () -> null;
 
   /**
-   * Runs tasks on the calling thread after it has delivered all waiting messages; null when the
-   * thread accepts no tasks. The tasks must not wait.
+   * Returns an executor that runs tasks on the calling thread after it has delivered all pending
+   * messages, or null if the thread does not accept tasks. The tasks must not block.
    */
   @Nullable Executor current();
 }

@@ -2,7 +2,7 @@ package dev.trimaran.events.node.model;
 
 import io.grpc.Context;
 
-/** The caller of the current call, for services that pass the name on. */
+/** Gives services access to the name of the current caller. */
 public final class Caller {
 
   /** The user's name; empty for a caller without credentials. */

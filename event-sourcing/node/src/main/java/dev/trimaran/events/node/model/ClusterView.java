@@ -5,51 +5,52 @@ import dev.trimaran.events.core.model.EventId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of the event store, as this one sees them now. */
+/** This node's current view of the event store cluster. */
 public interface ClusterView {
 
   /** The role of a node. */
   enum Role {
     LEADER,
     FOLLOWER,
-    /** The node has not answered lately. */
+    /** The node has not responded recently. */
     UNKNOWN
   }
 
   /**
-   * A node.
+   * A cluster member.
    *
-   * @param host where clients reach it; empty while it is unknown
-   * @param priority when a leader resigns, the node with the highest priority follows
+   * @param host the host at which clients reach the node, or an empty string if not known yet
+   * @param priority the node's priority; a resigning leader hands over to the node with the highest
+   *     priority
    */
   record Member(NodeId id, String host, int port, Role role, int priority) {
 
-    /** With priority 0. */
+    /** Creates a member with priority 0. */
     public Member(NodeId id, String host, int port, Role role) {
       this(id, host, port, role, 0);
     }
 
-    /** The id by which clients know the node. */
+    /** Returns the instance id by which clients identify the node. */
     public EventId instance() {
       return EventId.ofBits(Long.rotateLeft(id.value(), 32), id.value());
     }
   }
 
-  /** All nodes, this one included, in a fixed order. */
+  /** Returns all nodes, including this one, in a fixed order. */
   List<Member> members();
 
   /**
-   * The term in which this node leads; 0 while it does not. When the term has changed between two
-   * calls, another node may have led in between.
+   * Returns the current term if this node is the leader, or 0 otherwise. If the term differs
+   * between two calls, another node may have been the leader in between.
    */
   long leadingTerm();
 
-  /** Whether this node leads. */
+  /** Returns whether this node is the leader. */
   default boolean leads() {
     return leadingTerm() > 0;
   }
 
-  /** The leader; null when none is known or its address is unknown. */
+  /** Returns the leader, or null if the leader or its address is unknown. */
   default @Nullable Member leader() {
     return members().stream()
         .filter(member -> member.role() == Role.LEADER && !member.host().isEmpty())

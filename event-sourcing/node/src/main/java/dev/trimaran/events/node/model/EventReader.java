@@ -11,61 +11,66 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events that this node has applied. For any thread; reads may wait for the disk, so call
- * it on virtual threads. It does not check rights and does not resolve links.
+ * Reads the events that this node has applied. It does not check permissions or resolve links.
+ * Implementations are thread-safe. Reads may block on the disk, so call them from virtual threads.
  *
- * <p>There is no separate channel of live events: a subscriber reads from its position on and
- * {@link #awaitBeyond waits} at the end for more. So no event can be lost or sent twice between
- * history and live. The latest events are in memory.
+ * <p>There is no separate channel for live events. A subscriber reads from its position and {@link
+ * #awaitBeyond waits} at the end for more, so no event can be lost or duplicated in the switch from
+ * catching up to live. The most recent events are served from memory.
  */
 public interface EventReader {
 
-  /** Whether a read now would wait at most for the disk, and not for threads or other nodes. */
+  /**
+   * Returns whether a read could proceed now without waiting for other threads or nodes. It might
+   * still wait for the disk.
+   */
   boolean isReady();
 
-  /** The position that the next event will get. All events below it can be read. */
+  /** Returns the position that the next event will be assigned. All events below it can be read. */
   long nextPosition();
 
   /**
-   * Waits until {@link #nextPosition} is beyond {@code position}.
+   * Waits until {@link #nextPosition} is greater than {@code position}.
    *
-   * @return whether it is; false after the timeout
-   * @throws IOException when the node has stopped
+   * @return true if it is, or false if the wait timed out
+   * @throws IOException if the node has stopped
    */
   boolean awaitBeyond(long position, Duration timeout) throws IOException, InterruptedException;
 
-  /** The present state of a stream, from memory. */
+  /** Returns the current state of a stream, without disk access. */
   StreamState state(String stream);
 
-  /** The limits in a stream's present metadata, from memory. */
+  /** Returns the limits in a stream's current metadata, without disk access. */
   StreamMetadata metadata(String stream);
 
   /**
-   * Reads {@code $all}, without scavenged events.
+   * Reads {@code $all}, omitting scavenged events.
    *
-   * @param from inclusive in both directions; backwards from {@code Long.MAX_VALUE} begins at the
-   *     end
-   * @param maxEvents to read, including those that are left out
-   * @param maxBytes of data and metadata; at least one event is read, however large
+   * @param from the start position, inclusive in both directions; use {@code Long.MAX_VALUE} to
+   *     read backwards from the end
+   * @param maxEvents the maximum number of events to read, including omitted events
+   * @param maxBytes the maximum total size of data and metadata; a single larger event is still
+   *     read
    */
   AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes) throws IOException;
 
   /**
-   * Reads the visible events of a stream, which its metadata limits ({@code $maxCount}, {@code
-   * $maxAge}, {@code $tb}).
+   * Reads the events of a stream that are visible under its metadata limits ({@code $maxCount},
+   * {@code $maxAge} and {@code $tb}).
    *
-   * @param from inclusive in both directions; backwards from {@code Long.MAX_VALUE} begins at the
-   *     end
-   * @param maxEvents to return
-   * @param maxBytes of data and metadata; at least one event is returned, however large
+   * @param from the start revision, inclusive in both directions; use {@code Long.MAX_VALUE} to
+   *     read backwards from the end
+   * @param maxEvents the maximum number of events to return
+   * @param maxBytes the maximum total size of data and metadata; a single larger event is still
+   *     returned
    */
   StreamPage readStream(String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException;
 
   /**
-   * The latest metadata of a stream, for the check of rights. Readers that can also return it for
-   * tombstoned streams, whose events are still in {@code $all}. The page is then live, and has no
-   * event when that one was scavenged.
+   * Reads the latest metadata event of a stream, for permission checks. Implementations should also
+   * return it for tombstoned streams, whose events remain in {@code $all}. In that case the page's
+   * state is live, and the page is empty if the metadata event was scavenged.
    */
   default StreamPage description(String stream) throws IOException {
     return readStream(
@@ -73,15 +78,16 @@ public interface EventReader {
   }
 
   /**
-   * The event of a stream with a revision, for links; null when it was removed or never existed.
+   * Returns the event at a revision of a stream, or null if it was removed or never existed. Used
+   * to resolve links.
    */
   @Nullable RecordedEvent event(String stream, long revision) throws IOException;
 
   /**
    * A page of {@code $all}.
    *
-   * @param next where the next page begins; unchanged at the end
-   * @param end whether nothing is left in this direction at the moment
+   * @param next the position at which the next page starts; unchanged at the end of the log
+   * @param end whether there are currently no more events in this direction
    */
   record AllPage(List<RecordedEvent> events, long next, boolean end) {
     public AllPage {
@@ -92,10 +98,11 @@ public interface EventReader {
   /**
    * A page of a stream.
    *
-   * @param state of the stream; only a live one has events
-   * @param next the revision where the next page begins; -1 beyond the start
-   * @param first the oldest visible revision, 0 when there is none
-   * @param end whether nothing is left in this direction at the moment
+   * @param state the state of the stream; the page has events only if the stream is live
+   * @param next the revision at which the next page starts, or -1 if a backwards read reached the
+   *     start
+   * @param first the oldest visible revision, or 0 if there is none
+   * @param end whether there are currently no more events in this direction
    */
   record StreamPage(
       StreamState state, List<RecordedEvent> events, long next, long first, boolean end) {

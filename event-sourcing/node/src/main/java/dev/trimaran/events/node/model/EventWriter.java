@@ -4,27 +4,29 @@ import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import java.util.concurrent.CompletableFuture;
 
-/** Writes commands to the log. Every node takes writes and forwards them to the leader. */
+/** Writes commands to the log. Any node accepts writes and forwards them to the leader. */
 public interface EventWriter {
 
   /**
-   * Writes a command. The future completes with its result when the command is durable on a
-   * majority and applied here. It fails with {@link dev.trimaran.raft.node.RaftException}, which
-   * reports whether the command may still have taken effect. Sending it again with the same ids is
-   * safe.
+   * Writes a command. The future completes with the result once the command is durable on a
+   * majority and applied on this node. On failure it completes with a {@link
+   * dev.trimaran.raft.node.RaftException}, which indicates whether the command may still have taken
+   * effect. It is safe to retry with the same event ids.
    *
-   * @throws IllegalArgumentException when the command exceeds one of {@link
+   * @throws IllegalArgumentException if the command exceeds a limit in {@link
    *     dev.trimaran.events.core.model.EventLimits}; the message names the limit
    */
   CompletableFuture<CommandResult> write(EventCommand command);
 
   /**
-   * Writes a command whose events only some releases understand. The default suits a writer without
-   * other members; a writer that wraps another must pass the version on.
+   * Writes a command whose events older releases do not understand. The default implementation
+   * ignores the version, which is correct only if there are no other members. A writer that wraps
+   * another writer must forward the version.
    *
    * @param version the {@link dev.trimaran.events.core.model.CommandVersion} of the first release
    *     that understands the events
-   * @throws OlderMemberException when a member may run an earlier release; nothing is written
+   * @throws OlderMemberException if a member may be running an earlier release, in which case
+   *     nothing is written
    */
   default CompletableFuture<CommandResult> write(EventCommand command, int version) {
     return write(command);

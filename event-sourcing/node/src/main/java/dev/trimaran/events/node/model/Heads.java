@@ -4,27 +4,27 @@ import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 
 /**
- * The heads of streams, as of the last publication of the index. From memory, for any thread. A
- * call may wait while a batch of commands is applied.
+ * A thread-safe, in-memory view of the stream heads, consistent with the events that the index last
+ * published. A call may block while a batch of commands is being applied.
  */
 public interface Heads {
 
-  /** Whether a call would return without waiting now. */
+  /** Returns whether a call would currently return without blocking. */
   boolean isReady();
 
-  /** The head of a stream. */
+  /** Returns the head of a stream. */
   Head head(String stream);
 
-  /** The state of a stream's metadata stream, even when the stream is tombstoned. */
+  /** Returns the state of a stream's metadata stream, even if the stream itself is tombstoned. */
   StreamState description(String stream);
 
-  /** The number of streams, deleted ones included. */
+  /** Returns the number of streams, including deleted streams. */
   long streams();
 
   /**
-   * The state of a stream, and the limits of its visible events.
+   * The state of a stream and the limits on its visible events.
    *
-   * @param nextPosition the position that the next event will get, at the same moment
+   * @param nextPosition the next position in the log at the time the head was read
    */
   record Head(StreamState state, StreamMetadata metadata, long nextPosition) {}
 }

@@ -6,37 +6,39 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Receives recorded events from the machine, in the order of the log, on the applier's thread. It
- * never waits for the disk, except in {@link #restore} at the start.
+ * Receives recorded events from the state machine, in log order, on the applier thread. Only {@link
+ * #restore}, which runs at startup, may block on the disk.
  */
 public interface IndexSink {
 
   /**
-   * Takes the events of a command.
+   * Adds the events of a command.
    *
-   * @param entry its index in the log
-   * @param command its bytes in the log; neither side may change them
-   * @param events the recorded events, in the order of their numbers in the command; their data and
-   *     metadata are ignored
+   * @param entry the index of the command's log entry
+   * @param command the encoded command, which neither side may modify
+   * @param events the recorded events, in command order; their data and metadata are ignored
    */
   void recorded(long entry, byte[] command, List<RecordedEvent> events);
 
   /** Makes the events of a batch visible to readers. */
   void publish();
 
-  /** The part of the index that a checkpoint needs, as of the last publication. */
+  /**
+   * Returns the part of the index that a checkpoint must contain, as of the last {@link #publish}.
+   */
   byte[] capture();
 
   /**
-   * Restores the index as of a checkpoint.
+   * Restores the index from a checkpoint.
    *
-   * @param events how many events the log had, which is the position of the next one
+   * @param events the number of events in the log at the checkpoint, which is also the next
+   *     position
    * @param captured the result of {@link #capture}
-   * @return false when the index on disk is damaged. The index is empty then, and the caller has to
-   *     apply the log again from its first entry
+   * @return false if the index on disk is corrupt. The index is then empty, and the caller must
+   *     replay the log from its first entry
    */
   boolean restore(long events, ByteBuffer captured) throws IOException;
 
-  /** Empties the index, because the log is applied again from its first entry. */
+  /** Clears the index before the log is replayed from its first entry. */
   void reset() throws IOException;
 }

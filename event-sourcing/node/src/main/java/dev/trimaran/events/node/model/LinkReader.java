@@ -17,34 +17,40 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Reads the system's streams of links. They exist only in the index; the log has no links. {@code
- * $ce-<category>}, {@code $et-<type>} and {@code $streams} are read by revision, {@code $idx-all},
- * {@code $idx-ce-<category>} and {@code $idx-et-<type>} by position.
+ * Reads the system link streams and indexes. They are computed from the index, and their links are
+ * not stored in the log. The link streams {@code $ce-<category>}, {@code $et-<type>} and {@code
+ * $streams} are read by revision. The indexes {@code $idx-all}, {@code $idx-ce-<category>} and
+ * {@code $idx-et-<type>} are read by position.
  */
 public interface LinkReader {
 
-  /** Whether a stream is one of those that are read by revision. */
+  /** Returns whether a name denotes a link stream, which is read by revision. */
   boolean isLinkStream(String stream);
 
-  /** Whether a name is one of those that are read by position. */
+  /** Returns whether a name denotes an index, which is read by position. */
   boolean isIndex(String name);
 
-  /** Live with the revision of the last link, or absent. */
+  /**
+   * Returns the state of a link stream: live with the revision of its last link, or absent if it
+   * has no links.
+   */
   StreamState linkState(String stream) throws IOException;
 
   /**
-   * Reads the visible links of a stream, which its metadata limits as in any stream. Links to
-   * scavenged events are left out, except in {@code $streams}; the others keep their revisions.
+   * Reads the visible links of a link stream. Metadata limits apply as in any other stream. Links
+   * to scavenged events are omitted, except in {@code $streams}, and the remaining links keep their
+   * revisions.
    *
-   * @param from revision, inclusive in both directions; backwards from {@code Long.MAX_VALUE}
-   *     begins at the end
-   * @param maxEvents to read, including those that are left out
-   * @param maxBytes of data and metadata; at least one event is returned, however large
+   * @param from the start revision, inclusive in both directions; use {@code Long.MAX_VALUE} to
+   *     read backwards from the end
+   * @param maxEvents the maximum number of links to read, including omitted links
+   * @param maxBytes the maximum total size of data and metadata; a single larger event is still
+   *     returned
    */
   LinkPage readLinks(String stream, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException;
 
-  /** The link with a revision; null when it is hidden or does not exist. */
+  /** Returns the link at a revision, or null if it is hidden or does not exist. */
   default @Nullable RecordedEvent link(String stream, long revision) throws IOException {
     if (revision < 0) {
       return null;
@@ -58,18 +64,21 @@ public interface LinkReader {
   /**
    * Reads an index.
    *
-   * @param from position, inclusive in both directions, as for {@link EventReader#readAll}
-   * @return the page of {@link EventReader#readAll}, with only the events of the index
+   * @param from the start position, inclusive in both directions, as for {@link
+   *     EventReader#readAll}
+   * @return a page like that of {@link EventReader#readAll}, containing only the events in the
+   *     index
    */
   EventReader.AllPage readIndex(
       String name, long from, Direction direction, int maxEvents, int maxBytes) throws IOException;
 
   /**
-   * A page of a stream of links.
+   * A page of a link stream.
    *
-   * @param next the revision where the next page begins; -1 beyond the start
-   * @param first the oldest revision that the stream's metadata leaves visible
-   * @param end whether nothing is left in this direction at the moment
+   * @param next the revision at which the next page starts, or -1 if a backwards read reached the
+   *     start
+   * @param first the oldest revision that is visible under the stream's metadata
+   * @param end whether there are currently no more links in this direction
    */
   record LinkPage(StreamState state, List<Link> links, long next, long first, boolean end) {
     public LinkPage {
@@ -80,18 +89,19 @@ public interface LinkReader {
   /**
    * A link to an event.
    *
-   * @param stream of links
-   * @param revision of the link in that stream
+   * @param stream the name of the link stream
+   * @param revision the link's revision in that stream
    * @param target the event that the link points to
    */
   record Link(String stream, long revision, RecordedEvent target) {
 
-    /** The type of links. */
+    /** The event type of links. */
     public static final String TYPE = "$>";
 
     /**
-     * The link as KurrentDB would have written it. Its id is derived from the target's. Readers
-     * follow only one link, so a category's link to another link points where that one does.
+     * Returns the link as the event that KurrentDB would have written, with an id derived from the
+     * target's id. Readers follow only one level of links, so if a category link's target is itself
+     * a link, the result points directly to the final event.
      */
     public RecordedEvent record() {
       EventId id = target.event().id();
@@ -113,7 +123,7 @@ public interface LinkReader {
       return new RecordedEvent(target.position(), stream, revision, target.created(), link);
     }
 
-    /** The properties by which subscribers of KurrentDB tell where a link comes from. */
+    /** Returns the metadata that KurrentDB subscribers use to identify a link's origin. */
     private byte[] metadata(boolean category) {
       EventId id = target.event().id();
       var json = new StringBuilder("{\"$causedBy\":\"").append(new UUID(id.most(), id.least()));

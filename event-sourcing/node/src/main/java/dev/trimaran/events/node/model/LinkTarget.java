@@ -6,10 +6,10 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The target of a link, which its data has as {@code revision@stream}. */
+/** The target of a link, which is stored in the link's data as {@code revision@stream}. */
 public record LinkTarget(String stream, long revision) {
 
-  /** Parses a link's data; null when it is malformed. */
+  /** Parses a link's data, or returns null if it is malformed. */
   public static @Nullable LinkTarget parse(byte[] data) {
     String text = new String(data, UTF_8);
     int at = text.indexOf('@');
@@ -23,14 +23,16 @@ public record LinkTarget(String stream, long revision) {
     }
   }
 
-  /** The target, in an ordinary stream or a stream of links; null when it is not visible. */
+  /**
+   * Reads the target from an ordinary stream or a link stream. Returns null if it is not visible.
+   */
   public @Nullable RecordedEvent read(EventReader reader, LinkReader links) throws IOException {
     return links.isLinkStream(stream)
         ? links.link(stream, revision)
         : reader.event(stream, revision);
   }
 
-  /** The data of a link to this target. */
+  /** Returns the data for a link to this target. */
   public byte[] encode() {
     return (revision + "@" + stream).getBytes(UTF_8);
   }

@@ -1,6 +1,9 @@
 package dev.trimaran.events.node.model;
 
-/** A command was not written, because a member may run a release that cannot use its events. */
+/**
+ * Thrown when a command is not written because a member may be running a release that does not
+ * understand its events.
+ */
 public final class OlderMemberException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

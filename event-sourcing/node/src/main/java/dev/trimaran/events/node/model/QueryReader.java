@@ -7,31 +7,33 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Reads the events that match a query, in all streams. The index finds them, so only matching
- * events are read. System events, whose type or stream begins with {@code $}, never match.
+ * Reads the events that match a query, across all streams. Matches are found in the index, so only
+ * matching events are read from the log. System events, whose type or stream name starts with
+ * {@code $}, never match.
  */
 public interface QueryReader {
 
   /**
-   * Reads a page.
+   * Reads a page of matching events.
    *
-   * @param from position, inclusive in both directions; backwards from {@code Long.MAX_VALUE}
-   *     begins at the end
-   * @param maxEvents to read, before any is left out
-   * @param maxBytes of data and metadata; at least one event is returned, however large
+   * @param from the start position, inclusive in both directions; use {@code Long.MAX_VALUE} to
+   *     read backwards from the end
+   * @param maxEvents the maximum number of events to read, including omitted events
+   * @param maxBytes the maximum total size of data and metadata; a single larger event is still
+   *     returned
    */
   MatchPage readMatching(
       EventQuery query, long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException;
 
   /**
-   * A page of matching events. It may be empty although more events match further on; {@code next}
-   * has moved then.
+   * A page of matching events. A page can be empty even though later events match, in which case
+   * {@code next} has still advanced.
    *
-   * @param next where the next page begins; -1 beyond the first event
-   * @param end whether nothing is left in this direction at the moment
-   * @param last the position of the log's last event, -1 when there is none; {@code end} refers to
-   *     it
+   * @param next the position at which the next page starts, or -1 if a backwards read reached the
+   *     start
+   * @param end whether there are no more matches in this direction, as of position {@code last}
+   * @param last the position of the last event in the log, or -1 if the log is empty
    */
   record MatchPage(List<RecordedEvent> events, long next, boolean end, long last) {
     public MatchPage {

@@ -6,10 +6,16 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface ReadBarrier {
 
-  /** Completes when this node has applied all that was committed when it was called. */
+  /**
+   * Returns a future that completes when this node has applied everything that was committed at the
+   * time of the call.
+   */
   CompletableFuture<Long> reached();
 
-  /** Whether this node already knows that it has applied everything, without asking others. */
+  /**
+   * Returns whether this node knows, without contacting other nodes, that it has applied everything
+   * committed.
+   */
   default boolean isReached() {
     return false;
   }

@@ -8,12 +8,12 @@ import java.util.Map;
 /**
  * The progress of the latest scavenge on this node.
  *
- * @param id of the scavenge; empty before the first one
- * @param segments of the log that it has to process, as far as is known
- * @param done how many of them it has processed
- * @param savedBytes how much disk space it has freed
- * @param taken how long it has worked
- * @param trouble why it is paused; empty when it is not
+ * @param id the scavenge id, or an empty string if there has been no scavenge
+ * @param segments the number of log segments to process, as far as currently known
+ * @param done the number of segments processed
+ * @param savedBytes the disk space freed
+ * @param taken the time spent working
+ * @param trouble the reason why the scavenge is paused, or an empty string if it is not paused
  */
 public record ScavengeStatus(
     String id,
@@ -24,7 +24,7 @@ public record ScavengeStatus(
     Duration taken,
     String trouble) {
 
-  /** Before the first scavenge. */
+  /** The status before the first scavenge. */
   public static final ScavengeStatus NONE =
       new ScavengeStatus("", State.IDLE, 0, 0, 0, Duration.ZERO, "");
 
@@ -33,18 +33,18 @@ public record ScavengeStatus(
     /** No scavenge was started yet. */
     IDLE,
     RUNNING,
-    /** It has processed all full segments. */
+    /** All full segments have been processed. */
     COMPLETED,
-    /** An operator stopped it before that. */
+    /** An operator stopped the scavenge before it completed. */
     STOPPED
   }
 
-  /** The same status with the reason of a pause. */
+  /** Returns a copy of this status with the given reason for a pause. */
   public ScavengeStatus withTrouble(String why) {
     return new ScavengeStatus(id, state, segments, done, savedBytes, taken, why);
   }
 
-  /** The status as named values, for monitoring. */
+  /** Returns the status as named values, for monitoring. */
   public Map<String, Object> figures() {
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("id", id);

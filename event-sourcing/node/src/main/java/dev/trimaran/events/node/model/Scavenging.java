@@ -1,33 +1,33 @@
 package dev.trimaran.events.node.model;
 
 /**
- * Frees the disk space of events that no reader can see any more, on all nodes. Calls may block, so
- * use virtual threads.
+ * Controls scavenges, which free the disk space of events that are no longer visible, on all nodes.
+ * Calls may block, so use virtual threads.
  */
 public interface Scavenging {
 
   /**
-   * Starts a run on every node, or returns the one that is already running here.
+   * Starts a scavenge on every node, or returns the scavenge that is already running on this node.
    *
-   * @throws dev.trimaran.raft.node.RaftException when the log takes nothing now
+   * @throws dev.trimaran.raft.node.RaftException if the log cannot currently accept writes
    */
   Run start();
 
   /**
-   * Stops a run on every node.
+   * Stops a scavenge on every node.
    *
-   * @return whether a run with this id was running here
-   * @throws dev.trimaran.raft.node.RaftException when the log takes nothing now
+   * @return whether a scavenge with this id was running on this node
+   * @throws dev.trimaran.raft.node.RaftException if the log cannot currently accept writes
    */
   boolean stop(String id);
 
-  /** The progress of the latest run on this node; does not block. */
+  /** Returns the progress of the latest scavenge on this node. Does not block. */
   ScavengeStatus status();
 
   /**
-   * A run.
+   * The result of {@link #start}.
    *
-   * @param started whether the call started it; else it was running before
+   * @param started true if this call started the scavenge, false if it was already running
    */
   record Run(String id, boolean started) {}
 }

@@ -1,6 +1,9 @@
 package dev.trimaran.events.node.model;
 
-/** The time unit of KurrentDB's clients: 100 ns since 1970. */
+/**
+ * Converts to and from ticks, the time unit of KurrentDB clients. A tick is 100 ns, and timestamps
+ * count from 1970.
+ */
 public final class Ticks {
 
   private static final long OF_A_MILLISECOND = 10_000;

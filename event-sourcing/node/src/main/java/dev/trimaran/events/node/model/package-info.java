@@ -1,6 +1,6 @@
 /**
- * The interfaces between the parts of a node: reader, writer, heads, cluster, and the types that
- * they share.
+ * The interfaces between the components of a node (reader, writer, stream heads and cluster view),
+ * and the types that they share.
  */
 @NullMarked
 package dev.trimaran.events.node.model;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads of {@code $all}. */
+/** Reads pages of {@code $all}. */
 final class AllReads {
 
   /** How many positions a backwards read fetches at a time. */

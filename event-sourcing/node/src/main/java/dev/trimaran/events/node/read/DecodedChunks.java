@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of decoded events of large commands, in chunks of a thousand. To reach the last of a
- * command's hundred thousand events, a reader has to skip all others. With this cache, readers with
- * small pages do not skip them again for each page.
+ * Caches the decoded events of large commands, in chunks of 1,024. A command can contain 100,000
+ * events, and reaching one of them requires skipping all earlier ones. The cache saves readers with
+ * small pages from repeating that work for every page.
  */
 final class DecodedChunks {
 
-  /** Events of a chunk. */
+  /** The number of events per chunk. */
   static final int EVENTS = 1024;
 
   private static final long MAX_BYTES = 16L << 20;
 
-  /** The memory of an event besides its data and metadata. */
+  /** The memory used by an event apart from its data and metadata, in bytes. */
   private static final int OVERHEAD = 200;
 
   private record Key(long entry, int chunk) {}
@@ -30,10 +30,10 @@ final class DecodedChunks {
   private long rewrites;
 
   /**
-   * A cached chunk, or null.
+   * Returns a cached chunk, or null.
    *
-   * @param newRewrites how often scavenges have rewritten commands; when it has changed, the cache
-   *     is emptied
+   * @param newRewrites the number of times that scavenges have rewritten commands; the cache is
+   *     cleared when this changes
    */
   synchronized @Nullable List<StoredEvent> get(long entry, int chunk, long newRewrites) {
     if (rewrites != newRewrites) {

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Gets the commands of entries for one page: from memory, or from the log, several at a time. */
+/**
+ * Fetches the commands needed for one page, from memory if possible and otherwise from the log in
+ * batches.
+ */
 final class EntryCursor {
 
   private static final int MAX_ENTRIES = 4096;
@@ -19,7 +22,9 @@ final class EntryCursor {
   private List<Entry> read = List.of();
 
   /**
-   * @param maxBytes of events in the page
+   * Creates a cursor.
+   *
+   * @param maxBytes the maximum total size of the events in the page
    */
   EntryCursor(EventIndex index, LogReader log, int maxBytes) {
     this.index = index;
@@ -28,9 +33,9 @@ final class EntryCursor {
   }
 
   /**
-   * The command of an entry.
+   * Returns the command in a log entry.
    *
-   * @param last the caller probably needs the entries up to this one too
+   * @param last a read-ahead hint: the last entry that the caller is likely to need
    */
   ByteBuffer command(long entry, long last) throws IOException {
     ByteBuffer recent = index.recent(entry);

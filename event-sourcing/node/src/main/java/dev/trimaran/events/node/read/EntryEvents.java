@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gets the events of entries by their numbers, for one page. */
+/** Fetches events by log entry and event number while one page is being read. */
 final class EntryEvents {
 
   private static final String REMEDY =
@@ -28,10 +28,10 @@ final class EntryEvents {
   }
 
   /**
-   * Consecutive events of an entry.
+   * Reads consecutive events from a log entry.
    *
-   * @param last the caller probably needs the entries up to this one too
-   * @param first number of the first
+   * @param last a read-ahead hint: the last entry that the caller is likely to need
+   * @param first the number of the first event within the entry
    */
   List<StoredEvent> read(long entry, long last, int first, int count) throws IOException {
     if (first < DecodedChunks.EVENTS) {

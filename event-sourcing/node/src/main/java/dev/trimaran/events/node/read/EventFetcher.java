@@ -14,7 +14,7 @@ import java.util.List;
 /** Reads the events at given positions. */
 final class EventFetcher {
 
-  /** So many unneeded entries are read along, because a second read would cost more. */
+  /** The largest gap, in entries, that is read through because a second read would cost more. */
   private static final int NEAR = 8;
 
   private static final int MAX_PLACES = 512;
@@ -36,10 +36,10 @@ final class EventFetcher {
   }
 
   /**
-   * The events at consecutive positions: at least one, and up to {@code maxBytes}.
+   * Reads the events at consecutive positions, up to {@code maxBytes} but at least one event.
    *
    * @param from the first position
-   * @param to the position after the last, beyond {@code from}
+   * @param to the end position, exclusive; must be greater than {@code from}
    */
   List<FetchedEvent> range(IndexView view, long from, long to, int maxBytes) throws IOException {
     EntryEvents entries = entries(maxBytes);
@@ -72,11 +72,11 @@ final class EventFetcher {
   }
 
   /**
-   * The events at ascending positions: at least one, and up to {@code maxBytes}. Events that are
-   * close together are read together.
+   * Reads the events at the given ascending positions, up to {@code maxBytes} but at least one
+   * event. Nearby events are fetched in a single read.
    *
-   * @param from index of the first position to read
-   * @param to index after the last, beyond {@code from}
+   * @param from the first index into {@code positions}
+   * @param to the end index, exclusive; must be greater than {@code from}
    */
   List<FetchedEvent> list(IndexView view, long[] positions, int from, int to, int maxBytes)
       throws IOException {
@@ -109,8 +109,8 @@ final class EventFetcher {
   }
 
   /**
-   * The events at ascending positions, the last one first: at least one, and up to {@code
-   * maxBytes}.
+   * Reads the events at the given ascending positions in reverse order, up to {@code maxBytes} but
+   * at least one event.
    */
   List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
     List<FetchedEvent> found = new ArrayList<>();
@@ -136,7 +136,9 @@ final class EventFetcher {
     return found;
   }
 
-  /** How many locations, from an index on, belong to consecutive events of one entry. */
+  /**
+   * Counts the locations, starting at index {@code from}, that are consecutive events of one entry.
+   */
   private static int together(EventLocation[] locations, int from) {
     int to = from + 1;
     while (to < locations.length

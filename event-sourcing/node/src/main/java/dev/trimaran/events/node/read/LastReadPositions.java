@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where streams were last read. Revisions of a stream ascend with positions, so a reader
- * that continues from there has to search only the segments after or before it.
+ * Remembers where each stream was last read. A stream's revisions increase with position, so a
+ * reader that continues from there needs to search only the segments on one side of that point.
  */
 final class LastReadPositions {
 
@@ -15,7 +15,7 @@ final class LastReadPositions {
 
   private static final int MAX_STREAMS = 4096;
 
-  /** The longest name that is remembered, which limits the memory. */
+  /** The maximum length of a remembered stream name, which bounds memory use. */
   private static final int MAX_NAME = 256;
 
   private final LinkedHashMap<String, ReadPosition> marks =

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads the events that have a term, by their rank among them or by their position. */
+/** Reads the events that have an index term, either by rank among those events or by position. */
 final class LinkReads {
 
   private static final int MAX_PAGE = 4096;
@@ -31,18 +31,21 @@ final class LinkReads {
   record LinkRequest(
       String name, IndexTerm term, long from, Direction direction, int maxEvents, int maxBytes) {}
 
-  /** Live with the revision of the last link, or absent. */
+  /**
+   * Returns the state of a link stream: live with the revision of its last link, or absent if it
+   * has no links.
+   */
   StreamState state(IndexView view, IndexTerm term) throws IOException {
     long count = rank(view, term, view.next());
     return count == 0 ? StreamState.ABSENT : new StreamState(StreamState.Kind.LIVE, count - 1);
   }
 
   /**
-   * The links that the metadata of a link stream hides.
+   * The limits that a link stream's metadata places on its visible links.
    *
-   * @param metadata with {@code $maxCount} and {@code $tb}
-   * @param oldest the earliest visible creation time, milliseconds since 1970
-   * @param deletedBefore the position of a soft delete; 0 without one
+   * @param metadata provides {@code $maxCount} and {@code $tb}
+   * @param oldest the earliest visible creation time, in milliseconds since 1970
+   * @param deletedBefore the position of a soft delete, or 0 if there is none
    */
   record Limits(StreamMetadata metadata, long oldest, long deletedBefore) {}
 
@@ -103,9 +106,9 @@ final class LinkReads {
   }
 
   /**
-   * Consecutive events with a term, in the direction of the read.
+   * Consecutive events that have a term, in read order.
    *
-   * @param first rank of the first
+   * @param first the rank of the first event
    */
   private record Piece(long first, List<FetchedEvent> fetched) {}
 
@@ -136,7 +139,10 @@ final class LinkReads {
     return counts.before(view, term)[number] + view.segments().get(number).rank(term, position);
   }
 
-  /** The positions of {@code count} events with a term, from a rank on. All of them exist. */
+  /**
+   * Returns the positions of {@code count} events that have a term, starting at a rank. All of
+   * these events must exist.
+   */
   private long[] positions(IndexView view, IndexTerm term, long from, int count)
       throws IOException {
     long[] before = counts.before(view, term);

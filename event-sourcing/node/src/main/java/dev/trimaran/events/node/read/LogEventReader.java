@@ -32,8 +32,10 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   private final LongSupplier nowMillis;
 
   /**
-   * @param log of the group, which keeps all entries
-   * @param nowMillis the wall clock, since 1970, for {@code $maxAge}
+   * Creates a reader.
+   *
+   * @param log the Raft log, which retains all entries
+   * @param nowMillis the wall clock in milliseconds since 1970, used for {@code $maxAge}
    */
   public LogEventReader(EventIndex index, Heads heads, LogReader log, LongSupplier nowMillis) {
     EventFetcher fetcher = new EventFetcher(index, log);

@@ -13,17 +13,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Reads the events that match a query. The segments of the index return their positions, one
- * segment after the other.
- */
+/** Reads the events that match a query, by searching the index one segment at a time. */
 final class QueryReads {
 
   private static final int MAX_PAGE = 4096;
 
   /**
-   * How many segments are searched for one page, so that a query with few matches still ends in
-   * time.
+   * The maximum number of segments searched per page, so that a query with few matches still
+   * returns promptly.
    */
   private static final int MAX_SEGMENTS = 1024;
 
@@ -76,7 +73,7 @@ final class QueryReads {
    */
   private record MatchedPositions(long[] positions, long beyond) {
 
-    /** Where the next page begins when only so many of the positions were read. */
+    /** Returns where the next page starts if only the first {@code read} positions were read. */
     long next(int read) {
       return read < positions.length ? positions[read] : beyond;
     }

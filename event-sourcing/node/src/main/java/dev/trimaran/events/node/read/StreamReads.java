@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one stream. {@code $maxCount} and {@code $tb} determine its first visible revision. {@code
- * $maxAge} is checked for each event, since clocks jump and creation times need not ascend.
+ * Reads pages of a single stream. {@code $maxCount} and {@code $tb} determine the first visible
+ * revision. {@code $maxAge} is checked for each event, because clocks can jump and creation times
+ * are not necessarily in order.
  */
 final class StreamReads {
 
@@ -37,7 +38,9 @@ final class StreamReads {
   private final LastReadPositions lastRead = new LastReadPositions();
 
   /**
-   * @param nowMillis since 1970
+   * Creates a reader.
+   *
+   * @param nowMillis the wall clock, in milliseconds since 1970
    */
   StreamReads(EventIndex index, Heads heads, EventFetcher fetcher, LongSupplier nowMillis) {
     this.index = index;
@@ -67,7 +70,7 @@ final class StreamReads {
     };
   }
 
-  /** The last event of a stream's metadata, even when the stream is tombstoned. */
+  /** Reads the last metadata event of a stream, even if the stream is tombstoned. */
   StreamPage description(String stream) throws IOException {
     StreamState state = heads.description(stream);
     List<RecordedEvent> events = new ArrayList<>(1);
@@ -84,7 +87,7 @@ final class StreamReads {
     return new StreamPage(state, events, NONE, 0, true);
   }
 
-  /** The event with a revision, if it is visible; else null. */
+  /** Returns the event at a revision, or null if it is not visible. */
   @Nullable RecordedEvent event(String stream, long revision) throws IOException {
     Head head = heads.head(stream);
     StreamState state = head.state();
@@ -106,8 +109,8 @@ final class StreamReads {
   /**
    * The visible events of a stream.
    *
-   * @param first visible revision
-   * @param oldest the earliest visible creation time, milliseconds since 1970
+   * @param first the first visible revision
+   * @param oldest the earliest visible creation time, in milliseconds since 1970
    */
   private record VisibleRange(long first, StreamState state, long oldest) {
 
@@ -178,8 +181,8 @@ final class StreamReads {
   }
 
   /**
-   * Where to begin reading a stream whose oldest segments have only expired events. Revisions
-   * ascend with positions, so a binary search reads a few events and not all expired ones.
+   * Returns the first revision that is not in a fully expired index segment. Revisions increase
+   * with position, so a binary search finds it without reading every expired event.
    */
   private long firstYoung(IndexView view, String stream, long first, StreamState state, long oldest)
       throws IOException {
@@ -211,8 +214,8 @@ final class StreamReads {
   }
 
   /**
-   * The revisions of a page. The index finds them by the hash of the name, and the name is verified
-   * when they are read.
+   * The range of revisions in a page. The index locates them by the hash of the stream name, and
+   * the name is verified when each event is read.
    */
   private final class Page {
     private final IndexView view;
@@ -238,8 +241,8 @@ final class StreamReads {
     }
 
     /**
-     * The events of the page from one index to before another: at least one, and up to {@code
-     * maxBytes}. Events that are not published yet are null.
+     * Fetches the page's events from index {@code from} (inclusive) to {@code to} (exclusive), up
+     * to {@code maxBytes} but at least one event. Events that are not published yet are null.
      */
     List<@Nullable FetchedEvent> fetch(int from, int to, int maxBytes) throws IOException {
       List<@Nullable FetchedEvent> fetched = new ArrayList<>(to - from);
@@ -261,7 +264,10 @@ final class StreamReads {
       return fetched;
     }
 
-    /** Searches further, because the first candidate belongs to another stream. */
+    /**
+     * Tries the remaining candidates for a revision whose first candidate belongs to another
+     * stream.
+     */
     private @Nullable FetchedEvent other(long revision) throws IOException {
       int tried = 0;
       do {

@@ -7,9 +7,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds candidates for the events of a stream in a range of revisions, by the hash of its name. It
- * searches one segment after the other until each revision has a candidate, and further when a
- * candidate turns out to belong to another stream.
+ * Finds candidate positions for a range of revisions by the hash of the stream name. It searches
+ * one segment at a time until every revision has a candidate, and continues if a candidate turns
+ * out to belong to another stream.
  */
 final class StreamSearch {
 
@@ -20,8 +20,10 @@ final class StreamSearch {
   private final int step;
 
   /**
-   * @param hash of the stream
-   * @param mark where the stream was last read, which limits the segments to search
+   * Searches until every revision has a candidate or no segments remain.
+   *
+   * @param hash the hash of the stream name
+   * @param mark where the stream was last read, which narrows the search
    */
   StreamSearch(
       IndexView view, long hash, long low, long high, LastReadPositions.@Nullable ReadPosition mark)
@@ -41,7 +43,7 @@ final class StreamSearch {
     while (!candidates.isComplete() && more()) {}
   }
 
-  /** The candidates of a revision, without positions that are not published yet. */
+  /** Returns the candidate positions found so far for a revision. */
   long[] of(long revision) {
     return candidates.of(revision);
   }

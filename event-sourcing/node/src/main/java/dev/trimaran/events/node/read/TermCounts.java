@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Caches how many events with a term are before each segment, for recently read terms. Full
- * segments do not change, so their counts stay valid.
+ * Caches, for recently read terms, how many events with the term precede each segment. Full
+ * segments are immutable, so the counts stay valid.
  */
 final class TermCounts {
 
@@ -27,7 +27,10 @@ final class TermCounts {
         }
       };
 
-  /** For each segment of a view, the number of events with a term in the segments before it. */
+  /**
+   * Returns, for each segment in a view, the number of events with the term in all earlier
+   * segments.
+   */
   long[] before(IndexView view, IndexTerm term) throws IOException {
     List<Segment<IOException>> segments = view.segments();
     long[] counts = get(term);

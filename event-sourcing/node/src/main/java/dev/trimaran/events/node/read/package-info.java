@@ -1,11 +1,13 @@
 /**
- * Reads applied events: the index finds them, and the log has them.
+ * Reads applied events by locating them in the index and fetching them from the log.
  *
  * <pre>
  *   LogEventReader -> AllReads, StreamReads, LinkReads -> EventFetcher -> EntryCursor
  *                                                                         |
- *                                       the latest commands in memory, else the log on disk
+ *                                         recent commands in memory, or the log on disk
  * </pre>
+ *
+ * See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node.read;

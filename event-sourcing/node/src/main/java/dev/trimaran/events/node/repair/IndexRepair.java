@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Rebuilds damaged segments of the index, one after the other, while the node runs. */
+/** Rebuilds corrupt index segments one at a time while the node is running. */
 public final class IndexRepair {
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexRepair.class);
@@ -28,9 +28,9 @@ public final class IndexRepair {
   }
 
   /**
-   * Starts to repair segments that are found damaged from now on.
+   * Registers the repair, which then runs for each segment that is found to be corrupt.
    *
-   * @param empty creates a state like that of the node's own machine at its start
+   * @param empty creates an empty state, configured like the state of the node's own machine
    */
   public static void start(RaftNode raft, EventIndex index, Supplier<EventState> empty) {
     index.onDamage(new IndexRepair(raft, index, empty)::want);

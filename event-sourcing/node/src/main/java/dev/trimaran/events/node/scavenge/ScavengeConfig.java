@@ -6,15 +6,15 @@ import java.time.Duration;
 /**
  * The configuration of scavenges.
  *
- * @param bytesPerSecond the most bytes of the log that a scavenge reads a second, so that appends
- *     and reads stay fast; 0: no limit
- * @param retry the time until a failed attempt is repeated, and until the scavenge looks for
- *     segments that have become full
- * @param endpoint the node's address in the history of scavenges; may be empty
+ * @param bytesPerSecond the maximum rate at which a scavenge reads the log, which keeps appends and
+ *     reads fast; 0 for no limit
+ * @param retry the delay before a failed attempt is retried, and between checks for newly filled
+ *     segments
+ * @param endpoint the node's address as recorded in the scavenge history; may be empty
  */
 public record ScavengeConfig(long bytesPerSecond, Duration retry, String endpoint) {
 
-  /** 64 MiB a second, a retry after half a minute. */
+  /** The defaults: 64 MiB per second, and a retry delay of 30 seconds. */
   public static final ScavengeConfig DEFAULT =
       new ScavengeConfig(64L << 20, Duration.ofSeconds(30), "");
 
