@@ -119,7 +119,7 @@ public final class ScavengeHistory {
         attempts = 0;
         if (!written) {
           LOG.warn(
-              "{} of scavenge {} could not be written and was dropped",
+              "dropped the {} event of scavenge {} because it could not be written",
               note.type,
               Scavenger.text(note.run));
         }

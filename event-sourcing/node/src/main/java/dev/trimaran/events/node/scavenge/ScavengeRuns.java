@@ -69,9 +69,9 @@ public final class ScavengeRuns implements Scavenging {
     if (attempts == 0) {
       return CompletableFuture.failedFuture(
           new IllegalStateException(
-              "the stream "
+              "cannot write to the stream "
                   + ScavengePoint.STREAM
-                  + " takes no events: it was deleted for ever, or others write to it all the time"));
+                  + ": it is permanently deleted, or other writers keep changing it"));
     }
     EventId id = EventId.random(world.randomness());
     return write(last, id, ScavengePoint.BEGIN)

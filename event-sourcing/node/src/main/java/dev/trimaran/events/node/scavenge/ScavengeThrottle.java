@@ -41,7 +41,7 @@ final class ScavengeThrottle {
    */
   void passed(int bytes) {
     if (stopped) {
-      throw new CancellationException("the node stops");
+      throw new CancellationException("the node is stopping");
     }
     if (bytesPerSecond == 0) {
       return;

@@ -184,7 +184,7 @@ public final class Scavenger implements Poller {
     save();
     if (!point.stopped()) {
       context.history().started(point.id());
-      LOG.info("scavenge {} begins", text(point.id()));
+      LOG.info("scavenge {} started", text(point.id()));
     }
     publishStatus(ScavengeStatus.State.RUNNING, "");
   }
@@ -196,7 +196,7 @@ public final class Scavenger implements Poller {
       boolean whole = how == ScavengeStatus.State.COMPLETED;
       context.history().ended(progress, whole ? "Success" : "Stopped");
       LOG.info(
-          "scavenge {} has ended: {}, {} bytes given back",
+          "scavenge {} ended: {}, {} bytes freed",
           text(progress.run()),
           whole ? "success" : "stopped",
           progress.saved());
@@ -284,7 +284,7 @@ public final class Scavenger implements Poller {
   private long later(Throwable failure) {
     String why = String.valueOf(failure.getMessage());
     if (!status.trouble().equals(why)) {
-      LOG.warn("the scavenge waits: {}", why);
+      LOG.warn("the scavenge is paused: {}", why);
     }
     forgetAhead();
     notBefore = clock.nanoTime() + config.retry().toNanos();

@@ -91,7 +91,8 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
       throw new UncheckedIOException(e);
     } catch (DecodeException e) {
       throw new UncheckedIOException(
-          new IOException("entry " + entry.index() + " is no command: " + e.getMessage(), e));
+          new IOException(
+              "entry " + entry.index() + " is not a valid command: " + e.getMessage(), e));
     }
   }
 

@@ -108,7 +108,7 @@ public final class EventIndex implements IndexSink {
   public void recorded(long entry, byte[] command, List<RecordedEvent> events) {
     for (int number = 0; number < events.size(); number++) {
       RecordedEvent event = events.get(number);
-      Checks.that(event.position() == next, "positions are gapless", event.position(), next);
+      Checks.that(event.position() == next, "positions must have no gaps", event.position(), next);
       next++;
       batch.add(indexedEvent(entry, number, event));
     }
@@ -187,7 +187,7 @@ public final class EventIndex implements IndexSink {
       newEvents.published(events);
       return true;
     } catch (DecodeException e) {
-      LOG.warn("the index is rebuilt from the log, because {}", e.getMessage());
+      LOG.warn("rebuilding the index from the log: {}", e.getMessage());
       reset();
       return false;
     }
@@ -218,19 +218,18 @@ public final class EventIndex implements IndexSink {
     List<MemorySegment> memory = journals(captured);
     long inFiles = memory.getFirst().first();
     if (memory.getLast().end() != events) {
-      throw new DecodeException("the checkpoint's index ends elsewhere", 0);
+      throw new DecodeException("the checkpoint's index does not match its event count", 0);
     }
     removeFrom(inFiles);
     List<Segment<IOException>> segments = new ArrayList<>();
     for (long first = 0; first < inFiles; first += config.segmentEvents()) {
       if (!world.disk().exists(IndexFileNames.path(first))) {
-        throw new DecodeException("there is no " + IndexFileNames.path(first), 0);
+        throw new DecodeException(IndexFileNames.path(first) + " is missing", 0);
       }
       try {
         segments.add(files.open(first));
       } catch (DecodeException e) {
-        throw new DecodeException(
-            IndexFileNames.path(first) + " is not sound: " + e.getMessage(), 0);
+        throw new DecodeException(IndexFileNames.path(first) + " is invalid: " + e.getMessage(), 0);
       }
     }
     segments.addAll(memory);
@@ -250,7 +249,7 @@ public final class EventIndex implements IndexSink {
       boolean follows = memory.isEmpty() || memory.getLast().end() == segment.first();
       boolean newest = i == count - 1;
       if (!follows || segment.first() % config.segmentEvents() != 0 || segment.isFull() == newest) {
-        throw new DecodeException("the checkpoint's index is of segments of another size", 0);
+        throw new DecodeException("the checkpoint's index uses a different segment size", 0);
       }
       memory.add(new MemorySegment(segment));
     }
@@ -304,7 +303,7 @@ public final class EventIndex implements IndexSink {
       files.forget(first);
       file = files.open(first);
     } catch (IOException | DecodeException e) {
-      throw new IllegalStateException("an index file just written is not sound", e);
+      throw new IllegalStateException("cannot open an index file that was just written", e);
     }
     synchronized (this) {
       List<Segment<IOException>> segments = new ArrayList<>(view.segments());

@@ -26,10 +26,11 @@ public record IndexConfig(
 
   public IndexConfig {
     Checks.argument(
-        segmentEvents > 0 && segmentEvents <= Segment.MAX_EVENTS, "segmentEvents is 1 to 65,536");
-    Checks.argument(cacheBytes >= 0, "cacheBytes is 0 or more");
-    Checks.argument(openFiles > 0, "openFiles is positive");
-    Checks.argument(recentBytes >= 0, "recentBytes is 0 or more");
+        segmentEvents > 0 && segmentEvents <= Segment.MAX_EVENTS,
+        "segmentEvents must be between 1 and 65,536");
+    Checks.argument(cacheBytes >= 0, "cacheBytes must not be negative");
+    Checks.argument(openFiles > 0, "openFiles must be positive");
+    Checks.argument(recentBytes >= 0, "recentBytes must not be negative");
   }
 
   /** Segments of 65,536 events, 16 MiB of blocks, 1,024 files, 64 MiB of commands. */

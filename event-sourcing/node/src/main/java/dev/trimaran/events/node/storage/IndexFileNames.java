@@ -7,7 +7,8 @@ final class IndexFileNames {
 
   static final String DIRECTORY = "index";
   static final String REMEDY =
-      "The node removes the file and builds it again from the log: try again in a while, or restart the node";
+      "The node deletes the file and rebuilds it from the log; try again later, or restart the"
+          + " node";
   private static final String SUFFIX = ".idx";
 
   private IndexFileNames() {}

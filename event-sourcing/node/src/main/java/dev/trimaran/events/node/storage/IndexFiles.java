@@ -75,7 +75,7 @@ final class IndexFiles {
     try {
       long size = opened.file.size();
       if (size < SegmentDirectory.FOOTER_BYTES) {
-        throw new DecodeException("a file of " + size + " bytes", 0);
+        throw new DecodeException("the file is too short: " + size + " bytes", 0);
       }
       int tail = SegmentDirectory.FOOTER_BYTES;
       SegmentDirectory.Footer footer =
@@ -87,14 +87,18 @@ final class IndexFiles {
               && footer.directoryAt() + (long) footer.directoryBytes() + tail == size;
       if (!fits) {
         throw new DecodeException(
-            "a file of " + size + " bytes, whose footer has another length", 0);
+            "the file size of " + size + " bytes does not match the footer", 0);
       }
       SegmentDirectory directory =
           SegmentDirectory.decode(
               read(opened.file, footer.directoryAt(), footer.directoryBytes()), config.identity());
       if (directory.first() != first || directory.size() != config.segmentEvents()) {
         throw new DecodeException(
-            directory.size() + " events from position " + directory.first(), 0);
+            "unexpected segment: "
+                + directory.size()
+                + " events starting at position "
+                + directory.first(),
+            0);
       }
       return new SealedSegment<>(directory, block -> block(first, block));
     } finally {
@@ -202,7 +206,7 @@ final class IndexFiles {
 
   private synchronized SharedFile take(long first) throws IOException {
     if (closed) {
-      throw new IOException("the node has stopped: its index is closed");
+      throw new IOException("the index is closed because the node has stopped");
     }
     SharedFile opened = open.get(first);
     if (opened == null) {

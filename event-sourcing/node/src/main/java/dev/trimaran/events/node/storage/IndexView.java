@@ -20,7 +20,7 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
 
   /** The segment with a position. */
   public Segment<IOException> of(long position) {
-    Checks.argument(position >= 0 && position < next, "the position is in the index");
+    Checks.argument(position >= 0 && position < next, "the position must be in the index");
     return segments.get((int) (position / segmentEvents));
   }
 

@@ -36,7 +36,7 @@ public final class SegmentRefill implements IndexSink {
 
   /** Writes the segment to a file, which then replaces the damaged one. */
   public void finish() {
-    Checks.that(segment.isFull(), "the log has all events of a segment");
+    Checks.that(segment.isFull(), "the log must contain all events of the segment");
     done.accept(filled);
   }
 
@@ -56,16 +56,16 @@ public final class SegmentRefill implements IndexSink {
 
   @Override
   public byte[] capture() {
-    throw new IllegalStateException("no checkpoint is taken of a machine that only repairs");
+    throw new IllegalStateException("an index repair cannot take a checkpoint");
   }
 
   @Override
   public boolean restore(long events, ByteBuffer captured) {
-    throw new IllegalStateException("a machine that only repairs begins with the first entry");
+    throw new IllegalStateException("an index repair must replay the log from its first entry");
   }
 
   @Override
   public void reset() {
-    throw new IllegalStateException("a machine that only repairs begins with the first entry");
+    throw new IllegalStateException("an index repair must replay the log from its first entry");
   }
 }

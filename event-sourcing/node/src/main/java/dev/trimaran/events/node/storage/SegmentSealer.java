@@ -138,7 +138,7 @@ final class SegmentSealer implements Poller {
   /** Tries again later. Nothing relies on the file before it is durable. */
   private void later(MemorySegment segment, String why) {
     if (!diskFull) {
-      LOG.warn("the index stays in memory until there is room for it on the disk: {}", why);
+      LOG.warn("keeping the index in memory until there is disk space for it: {}", why);
     }
     diskFull = true;
     full.addFirst(segment);

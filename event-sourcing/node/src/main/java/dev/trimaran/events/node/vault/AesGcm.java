@@ -48,11 +48,11 @@ final class AesGcm {
       System.arraycopy(nonce, 0, out, header, NONCE_BYTES);
       int written = cipher.doFinal(text, 0, text.length, out, header + NONCE_BYTES);
       if (written != text.length + TAG_BYTES) {
-        throw new IllegalStateException("a cipher text of " + written + " bytes");
+        throw new IllegalStateException("unexpected ciphertext length: " + written + " bytes");
       }
       return out;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+      throw new IllegalStateException(ALGORITHM + " is not available in this JDK", e);
     }
   }
 

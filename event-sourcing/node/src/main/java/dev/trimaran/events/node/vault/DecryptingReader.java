@@ -55,7 +55,7 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
       throw new IOException(
           "the event at position " + event.position() + " cannot be decrypted", e);
     } catch (CompletionException e) {
-      throw new IOException("the keys of subjects are unavailable now: " + e.getMessage(), e);
+      throw new IOException("the encryption keys are currently unavailable: " + e.getMessage(), e);
     }
   }
 

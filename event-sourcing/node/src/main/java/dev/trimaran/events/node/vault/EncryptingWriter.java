@@ -97,8 +97,8 @@ public final class EncryptingWriter implements EventWriter {
     KeySource keys = source;
     if (keys == null) {
       throw new IllegalArgumentException(
-          "the event's metadata has a $subject, and this event store has no master key to encrypt"
-              + " it with; start its nodes with --events-master-key-file");
+          "the event's metadata has a $subject, but this event store has no master key for"
+              + " encryption; start its nodes with --events-master-key-file");
     }
     return keys.keyFor(subject);
   }

@@ -52,7 +52,7 @@ sealed interface KeyCommand {
       case 3 -> new Forget(in.string());
       case 4 -> new Padding(in.bytes().remaining());
       case 5 -> new Import(in.string(), key(in));
-      default -> throw new DecodeException("an unknown kind of command: " + kind, 0);
+      default -> throw new DecodeException("unknown kind of command: " + kind, 0);
     };
   }
 
@@ -64,9 +64,10 @@ sealed interface KeyCommand {
       throw new DecodeException(
           "it has version "
               + version
-              + ", and this release reads version "
+              + ", but this release reads only version "
               + VERSION
-              + ": a newer release wrote it; start this node with that release, its files are whole");
+              + ". A newer release wrote it; start this node with that release. The files are not"
+              + " corrupt");
     }
     return first & 0xf;
   }
