@@ -31,9 +31,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes what scavenges did on this node to the streams that KurrentDB's tools read: events in
- * {@code $scavenges-<id>}, and links to them in {@code $scavenges}. It runs on the scavenger's
- * loop. An event that cannot be written for long is dropped, since nothing depends on it.
+ * Records this node's scavenge history in the streams that KurrentDB's tools read: events in {@code
+ * $scavenges-<id>}, and links to those events in {@code $scavenges}. Runs on the scavenger's event
+ * loop. An event that still cannot be written after many attempts is dropped, because nothing
+ * depends on it.
  */
 public final class ScavengeHistory {
 
@@ -43,7 +44,7 @@ public final class ScavengeHistory {
   private static final int ATTEMPTS = 100;
   private static final long RETRY_NANOS = 1_000_000_000;
 
-  /** An event to write. Its id stays the same when it is sent again. */
+  /** A pending event. Its id stays the same across retries. */
   private record Note(EventId run, String type, EventId id, byte[] data) {}
 
   private final EventWriter writer;
@@ -61,6 +62,8 @@ public final class ScavengeHistory {
   private long notBefore = Long.MIN_VALUE;
 
   /**
+   * Creates the history writer.
+   *
    * @param endpoint the node's address
    */
   public ScavengeHistory(
@@ -77,9 +80,9 @@ public final class ScavengeHistory {
   }
 
   /**
-   * Records the end of a run.
+   * Records the end of a scavenge.
    *
-   * @param result in KurrentDB's terms
+   * @param result the outcome, using KurrentDB's names
    */
   void ended(ScavengeProgress progress, String result) {
     Map<String, Object> more = new LinkedHashMap<>();
@@ -105,10 +108,10 @@ public final class ScavengeHistory {
   }
 
   /**
-   * Writes the waiting events, one after the other.
+   * Writes the pending events one at a time.
    *
    * @param wake called on any thread when a write has completed
-   * @return when to call again, as {@link Poller#poll}
+   * @return the time of the next poll, as for {@link Poller#poll}
    */
   long poll(long now, Runnable wake) {
     for (Boolean written = answers.poll(); written != null; written = answers.poll()) {
@@ -144,8 +147,8 @@ public final class ScavengeHistory {
   }
 
   /**
-   * Writes the event and its link. The link has the event's expected revision, so the append fails
-   * when another one came first.
+   * Builds the command that writes an event and its link. The link contains the event's predicted
+   * revision, so the append must fail if another event is written first.
    */
   private EventCommand command(Note note) {
     String stream = ALL + "-" + Scavenger.text(note.run);
@@ -167,7 +170,7 @@ public final class ScavengeHistory {
     return new ProposedEvent(id, type, ContentType.JSON, data, new byte[0], List.of());
   }
 
-  /** A duration in hours, minutes and seconds, as .NET writes it. */
+  /** Formats a duration like a .NET {@code TimeSpan}, in hours, minutes and seconds. */
   private static String span(Duration time) {
     return String.format(
         Locale.ROOT,

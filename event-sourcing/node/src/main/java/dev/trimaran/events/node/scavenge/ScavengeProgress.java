@@ -11,15 +11,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's progress in the latest scavenge, in a file of one small block that is overwritten in
- * place. A lost or torn file only costs time: the run starts again and finds most segments already
- * rewritten.
+ * This node's progress in the latest scavenge, stored in a small single-block file that is
+ * overwritten in place. Losing the file, or a torn write of it, only costs time: the scavenge
+ * restarts and finds most segments already rewritten.
  *
- * @param run the scavenge
- * @param entry the last entry of the log whose segment is done
- * @param saved bytes that were freed
- * @param nanos working time in nanoseconds
- * @param ended whether the end of the run was recorded
+ * @param run the scavenge id
+ * @param entry the last log entry of the last completed segment
+ * @param saved the number of bytes freed
+ * @param nanos the time spent working, in nanoseconds
+ * @param ended whether the end of the scavenge has been recorded
  */
 record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean ended) {
 
@@ -42,7 +42,10 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
     return new ScavengeProgress(run, entry, saved, nanos, true);
   }
 
-  /** Reads the file; returns the initial progress when it is missing or damaged. Blocks. */
+  /**
+   * Reads the file, or returns the initial progress if it is missing or corrupt. This method
+   * blocks.
+   */
   static ScavengeProgress read(Disk disk) throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     try {
@@ -55,10 +58,10 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
   }
 
   /**
-   * Writes the file. A full disk is harmless, since a lost file only costs time. Any other failure
-   * means that the disk itself fails.
+   * Writes the file. A full disk is ignored, because losing the file only costs time. Any other
+   * failure indicates a failing disk.
    *
-   * @param failed receives, on a thread of the disk, a failure to write or force the file
+   * @param failed called on a disk thread if writing or syncing the file fails
    */
   void save(Disk disk, Consumer<IOException> failed) throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);

@@ -21,8 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops scavenges by writing scavenge points into the log, which all nodes follow. When
- * two nodes write at the same time, one write is refused and that node returns the other's run.
+ * Starts and stops scavenges by writing scavenge points to the log, which all nodes then act on. If
+ * two nodes write concurrently, one write is rejected, and that node returns the scavenge that the
+ * other node started.
  */
 public final class ScavengeRuns implements Scavenging {
 
@@ -35,7 +36,9 @@ public final class ScavengeRuns implements Scavenging {
   private final World world;
 
   /**
-   * @param latest returns the latest scavenge in the log
+   * Creates the controller.
+   *
+   * @param latest supplies the latest scavenge in the log
    */
   public ScavengeRuns(
       Scavenger scavenger,
@@ -55,7 +58,7 @@ public final class ScavengeRuns implements Scavenging {
     return begin(ATTEMPTS).join();
   }
 
-  /** As {@link #start}, without blocking. */
+  /** Same as {@link #start}, but does not block. */
   public CompletableFuture<Run> begin() {
     return begin(ATTEMPTS);
   }
@@ -86,7 +89,7 @@ public final class ScavengeRuns implements Scavenging {
     return end(id, ATTEMPTS).join();
   }
 
-  /** As {@link #stop}, without blocking. */
+  /** Same as {@link #stop}, but does not block. */
   public CompletableFuture<Boolean> end(String id) {
     return end(id, ATTEMPTS);
   }
@@ -103,16 +106,16 @@ public final class ScavengeRuns implements Scavenging {
   }
 
   /**
-   * The last revision of the stream of points. Read it before the latest point, so that a later
-   * change refuses the write.
+   * Returns the last revision of the scavenge point stream. Read it before reading the latest
+   * point, so that any later change causes the write to be rejected.
    */
   private long last() {
     return heads.head(ScavengePoint.STREAM).state().revision();
   }
 
   /**
-   * Completes with true when the event was written, and with false when another node has written
-   * one meanwhile.
+   * Writes an event. The future yields true on success, or false if another node wrote an event
+   * first.
    */
   private CompletableFuture<Boolean> write(long last, EventId id, String type) {
     var event =

@@ -4,17 +4,17 @@ import dev.trimaran.base.port.Clock;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Limits how many bytes a second a scavenge reads, by letting its thread wait. */
+/** Limits the read rate of a scavenge by putting its thread to sleep. */
 final class ScavengeThrottle {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** Shorter waits add up until they reach this many nanoseconds. */
+  /** The minimum sleep, in nanoseconds. Shorter delays are accumulated. */
   private static final long LEAST_WAIT = 5_000_000;
 
   /**
-   * The longest single wait, in nanoseconds, so that a node that stops need not wait for this
-   * thread.
+   * The maximum length of a single sleep, in nanoseconds, so that this thread does not delay
+   * shutdown.
    */
   private static final long LONGEST_WAIT = 50_000_000;
 
@@ -29,15 +29,15 @@ final class ScavengeThrottle {
     this.due = clock.nanoTime();
   }
 
-  /** Ends the scavenge at its next read; for any thread. */
+  /** Cancels the scavenge at its next read. Thread-safe. */
   void stop() {
     stopped = true;
   }
 
   /**
-   * Counts bytes that were read, and waits if there were too many.
+   * Accounts for bytes that were read, and sleeps if the rate limit is exceeded.
    *
-   * @throws CancellationException when the node stops
+   * @throws CancellationException if the node is stopping
    */
   void passed(int bytes) {
     if (stopped) {

@@ -26,11 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the latest scavenge of the log on this node. A loop of its own, which may wait for
- * the disk, rewrites one full segment of the log after the other without the removed events. A run
- * ends when all full segments up to the scavenge point are done; segments that become full later
- * follow then. After a crash it continues where it was, and rewriting a segment twice changes
- * nothing.
+ * Executes the latest scavenge in the log on this node. A dedicated event loop, which may block on
+ * the disk, rewrites the full log segments one at a time without the removed events. A scavenge
+ * completes when all full segments up to the scavenge point have been processed. A segment that was
+ * not yet full is processed later, when it fills up. After a crash, the scavenger resumes where it
+ * left off, and rewriting a segment twice is harmless.
  */
 public final class Scavenger implements Poller {
 
@@ -40,8 +40,9 @@ public final class Scavenger implements Poller {
   /**
    * The dependencies of the scavenger.
    *
-   * @param latest returns the latest scavenge of the log, which must not be older than the index
-   * @param failed receives a failure to write or force a file; the node has to stop then
+   * @param latest supplies the latest scavenge in the log, which must be at least as recent as the
+   *     index
+   * @param failed called if writing or syncing a file fails, in which case the node must stop
    */
   public record ScavengerContext(
       World world,
@@ -62,7 +63,7 @@ public final class Scavenger implements Poller {
   private int done;
   private boolean working;
 
-  /** The entry of the log with the scavenge point, once it is known. */
+  /** The log entry that contains the scavenge point, once it is known. */
   private long until = UNKNOWN;
 
   /** The last entry of the full segments when they were last listed. */
@@ -70,7 +71,7 @@ public final class Scavenger implements Poller {
 
   private long notBefore = Long.MIN_VALUE;
 
-  /** The last run that has ended on this node. */
+  /** The id of the last scavenge that ended on this node. */
   private volatile EventId ended;
 
   private volatile ScavengeStatus status = ScavengeStatus.NONE;
@@ -85,9 +86,9 @@ public final class Scavenger implements Poller {
   }
 
   /**
-   * Starts the loop.
+   * Starts the scavenger's event loop.
    *
-   * @throws IOException when the file with its progress cannot be read
+   * @throws IOException if the progress file cannot be read
    */
   public static Scavenger start(ScavengerContext context, ScavengeConfig config)
       throws IOException {
@@ -104,7 +105,7 @@ public final class Scavenger implements Poller {
     return scavenger;
   }
 
-  /** Makes the loop check the log for a new scavenge; for any thread. */
+  /** Makes the event loop check the log for a new scavenge. Thread-safe. */
   public void wake() {
     Loops.Loop known = loop;
     if (known != null) {
@@ -112,7 +113,7 @@ public final class Scavenger implements Poller {
     }
   }
 
-  /** Stops, even in the middle of a segment, which then stays unchanged. */
+  /** Stops the scavenger. A segment that is being rewritten is left unchanged. */
   public void stop() {
     throttle.stop();
     Loops.Loop known = loop;
@@ -121,12 +122,12 @@ public final class Scavenger implements Poller {
     }
   }
 
-  /** The present status; for any thread. */
+  /** Returns the current status. Thread-safe. */
   public ScavengeStatus status() {
     return status;
   }
 
-  /** Whether the scavenge of a point has not ended here; for any thread. */
+  /** Returns whether the scavenge for a point has yet to end on this node. Thread-safe. */
   boolean isRunning(ScavengePoint point) {
     return point.revision() >= 0 && !point.stopped() && !point.id().equals(ended);
   }
@@ -205,15 +206,15 @@ public final class Scavenger implements Poller {
     publishStatus(how, "");
   }
 
-  /** The entry of the log with a scavenge point. */
+  /** Returns the index of the log entry that contains a scavenge point. */
   private long entryOf(ScavengePoint point) throws IOException {
     IndexView view = context.index().view();
     return view.of(point.position()).locations(point.position(), 1).entry(point.position());
   }
 
   /**
-   * The next full segment that begins at or before the scavenge point, or null. It lists the files
-   * only if a segment can have become full since the last time.
+   * Returns the next full segment that starts at or before the scavenge point, or null. The files
+   * are listed again only if a segment may have filled up since the last listing.
    */
   private @Nullable FullSegment next() throws IOException {
     long full = context.log().lastFull();
@@ -278,8 +279,8 @@ public final class Scavenger implements Poller {
   }
 
   /**
-   * Tries again later, because the disk is full, a segment is damaged, or another one is being
-   * rewritten.
+   * Schedules a retry after a failure, such as a full disk, a corrupt segment, or another rewrite
+   * in progress.
    */
   private long later(Throwable failure) {
     String why = String.valueOf(failure.getMessage());
@@ -308,7 +309,7 @@ public final class Scavenger implements Poller {
     try {
       progress.save(context.world().disk(), context.failed());
     } catch (IOException e) {
-      // This only costs time: after a restart the scavenger reads more segments again.
+      // This only costs time: after a restart, the scavenger rereads more segments.
       LOG.warn("the progress of the scavenge could not be saved: {}", e.getMessage());
     }
   }

@@ -14,8 +14,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes scavenged events from the entries of one segment, which come in order. The index has the
- * revisions of an entry's events. Entries without events stay as they are.
+ * Removes scavenged events from the entries of one log segment, which must be passed in order. The
+ * revisions of an entry's events are looked up in the index. Entries without events are left
+ * unchanged.
  */
 final class SegmentCleaner implements UnaryOperator<Entry> {
 
@@ -29,7 +30,9 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
   private boolean changed;
 
   /**
-   * @param firstEntry of the segment
+   * Creates a cleaner for one segment.
+   *
+   * @param firstEntry the index of the segment's first entry
    */
   SegmentCleaner(IndexView view, ScavengedEvents gone, ScavengeThrottle throttle, long firstEntry)
       throws IOException {
@@ -39,7 +42,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
     this.position = firstOf(firstEntry);
   }
 
-  /** The position of the first event in an entry or in a later one. */
+  /** Returns the position of the first event at or after a log entry. */
   private long firstOf(long entry) throws IOException {
     long low = 0;
     long high = view.next();
@@ -64,7 +67,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
     return now;
   }
 
-  /** Whether any event was removed. */
+  /** Returns whether any event was removed. */
   boolean changed() {
     return changed;
   }

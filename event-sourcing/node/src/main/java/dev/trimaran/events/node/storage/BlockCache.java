@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of recently read blocks of index files, limited in bytes. Files are not mapped into
- * memory: one call reads a block from the system's cache, and a failure is an exception of that
- * read instead of a crash of the process.
+ * A size-limited cache of recently read index blocks. Files are deliberately not memory-mapped: a
+ * single system call reads a block from the page cache, and an I/O error surfaces as an exception
+ * instead of crashing the process.
  */
 final class BlockCache {
 

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The index of this node's log. One thread adds events and publishes them in batches; any thread
- * reads the {@link #view}. The adding thread never waits for the disk: segments without a file stay
- * in memory, about 4 MiB each.
+ * The index of this node's log. One thread adds events and publishes them in batches, and any
+ * thread may read the {@link #view}. The writing thread never waits for the disk. Segments that
+ * have not been written to a file yet stay in memory, at about 4 MiB each.
  */
 public final class EventIndex implements IndexSink {
 
@@ -46,11 +46,11 @@ public final class EventIndex implements IndexSink {
   private volatile IndexView view;
 
   /**
-   * Opens an empty index; {@link #restore} may fill it from files.
+   * Creates an empty index, which {@link #restore} can then load from files.
    *
-   * @param secret a number that clients do not know, so that they cannot choose names that make the
-   *     index slow
-   * @param failed receives a failure to write a file; the node has to stop then
+   * @param secret a number that clients do not know, so that they cannot choose names that slow
+   *     down the index
+   * @param failed called if writing a file fails, in which case the node must stop
    */
   public EventIndex(World world, IndexConfig config, long secret, Consumer<IOException> failed) {
     this.world = world;
@@ -62,42 +62,44 @@ public final class EventIndex implements IndexSink {
     this.sealer = new SegmentSealer(world, config.identity(), this::sealed, failed);
   }
 
-  /** The published part of the index; for any thread. */
+  /** Returns the published part of the index. Thread-safe. */
   public IndexView view() {
     return view;
   }
 
-  /** The hash of a stream's name; for any thread. */
+  /** Returns the hash of a stream name. Thread-safe. */
   public long hash(String stream) {
     return config.hash().applyAsLong(stream);
   }
 
-  /** The command of an entry if it is one of the latest, else null; for any thread. */
+  /**
+   * Returns the command in a log entry if it is in the cache of recent commands, or null.
+   * Thread-safe.
+   */
   public @Nullable ByteBuffer recent(long entry) {
     return recent.get(entry);
   }
 
   /**
-   * Drops the commands of entries from memory, because a scavenge has rewritten them; for any
-   * thread.
+   * Evicts cached commands that a scavenge has rewritten. Thread-safe.
    *
-   * @param last the last of these entries
+   * @param last the last entry to evict
    */
   public void forgetRecent(long last) {
     recent.removeThrough(last);
     rewrites.incrementAndGet();
   }
 
-  /** How often scavenges have rewritten commands; for any thread. */
+  /** Returns the number of times that scavenges have rewritten commands. Thread-safe. */
   public long rewrites() {
     return rewrites.get();
   }
 
   /**
-   * Waits until there are events beyond a position; for any thread.
+   * Waits until the next position is greater than {@code position}. Thread-safe.
    *
-   * @return whether there are; false after the timeout
-   * @throws IOException when the index is closed
+   * @return true if it is, or false if the wait timed out
+   * @throws IOException if the index is closed
    */
   public boolean awaitBeyond(long position, Duration timeout)
       throws IOException, InterruptedException {
@@ -126,14 +128,14 @@ public final class EventIndex implements IndexSink {
   }
 
   /**
-   * Sets a listener that receives the first position of each segment whose file is damaged; for any
-   * thread.
+   * Sets a listener that receives the first position of each segment whose file is corrupt.
+   * Thread-safe.
    */
   public void onDamage(LongConsumer listener) {
     files.onDamage(listener);
   }
 
-  /** Creates a sink that rebuilds the segment that begins at a position. */
+  /** Creates a sink that rebuilds the segment that starts at a position. */
   public SegmentRefill refill(long first) {
     return new SegmentRefill(segment(first), this::indexedEvent, sealer::seal);
   }
@@ -239,7 +241,10 @@ public final class EventIndex implements IndexSink {
     }
   }
 
-  /** Reads the segments that had no files at the checkpoint: full ones, and the newest. */
+  /**
+   * Restores the segments that had no file at the time of the checkpoint: any unwritten full
+   * segments, and the newest segment.
+   */
   private List<MemorySegment> journals(ByteBuffer captured) throws DecodeException {
     Decoder in = new Decoder(captured);
     int count = in.count(1);
@@ -260,7 +265,7 @@ public final class EventIndex implements IndexSink {
     return memory;
   }
 
-  /** Removes the files of segments from a position on. */
+  /** Deletes the files of all segments that start at or after a position. */
   private void removeFrom(long position) throws IOException {
     for (String name : world.disk().list(IndexFileNames.DIRECTORY)) {
       if (IndexFileNames.isSegment(name) && Long.parseLong(name.substring(0, 20)) >= position) {
@@ -296,7 +301,7 @@ public final class EventIndex implements IndexSink {
     return new IndexView(List.of(new MemorySegment(segment(0))), config.segmentEvents(), 0);
   }
 
-  /** Replaces a segment in memory, or a damaged file, by its durable file. */
+  /** Switches from an in-memory segment, or a corrupt file, to the newly written file. */
   private void sealed(long first) {
     Segment<IOException> file;
     try {

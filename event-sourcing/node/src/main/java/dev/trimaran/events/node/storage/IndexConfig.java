@@ -8,13 +8,13 @@ import java.util.function.ToLongFunction;
 /**
  * The configuration of the index.
  *
- * @param identity of the log; files of another log are refused
- * @param segmentEvents events of a full segment; files of another size are refused and written
- *     again
- * @param cacheBytes the memory for blocks of files
- * @param openFiles the most open files; each takes up to two descriptors
- * @param recentBytes the memory for the latest commands, which live subscribers read
- * @param hash of the names of streams; it is part of the file format
+ * @param identity the identity of the log; index files that belong to another log are rejected
+ * @param segmentEvents the number of events in a full segment; files with a different size are
+ *     rejected and rebuilt
+ * @param cacheBytes the size of the block cache
+ * @param openFiles the maximum number of open files, each of which uses up to two file descriptors
+ * @param recentBytes the size of the cache of recent commands, which serves live subscribers
+ * @param hash the hash function for stream names, which is part of the file format
  */
 public record IndexConfig(
     long identity,
@@ -33,7 +33,10 @@ public record IndexConfig(
     Checks.argument(recentBytes >= 0, "recentBytes must not be negative");
   }
 
-  /** Segments of 65,536 events, 16 MiB of blocks, 1,024 files, 64 MiB of commands. */
+  /**
+   * Returns the defaults: 65,536 events per segment, a 16 MiB block cache, 1,024 open files, and 64
+   * MiB of recent commands.
+   */
   public static IndexConfig of(long identity) {
     return new IndexConfig(identity, Segment.MAX_EVENTS, 16 << 20, 1024, 64L << 20, Hashes::stream);
   }

@@ -13,7 +13,7 @@ final class IndexFileNames {
 
   private IndexFileNames() {}
 
-  /** The file of the segment that begins at a position. */
+  /** Returns the path of the file for the segment that starts at a position. */
   static String path(long first) {
     return String.format(Locale.ROOT, "%s/%020d%s", DIRECTORY, first, SUFFIX);
   }

@@ -20,14 +20,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files of sealed segments. Only a limited number of them is open. For any thread. */
+/**
+ * Manages the files of sealed segments, keeping only a limited number of them open. Thread-safe.
+ */
 final class IndexFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexFiles.class);
 
   /**
-   * The most attempts of a read: an interrupted thread closes the channel, which other threads use
-   * too.
+   * The maximum number of attempts per read. Retries are needed because interrupting one thread
+   * closes the channel that all threads share.
    */
   private static final int ATTEMPTS = 5;
 
@@ -51,11 +53,13 @@ final class IndexFiles {
   /** Segments that are being rebuilt. */
   private final Set<Long> damaged = ConcurrentHashMap.newKeySet();
 
-  /** Receives, once, the first position of each damaged segment. */
+  /** Called once for each corrupt segment, with its first position. */
   private volatile LongConsumer damage = _ -> {};
 
   /**
-   * @param failed receives a failure to remove a file; the node has to stop then
+   * Creates the file manager.
+   *
+   * @param failed called if deleting a file fails, in which case the node must stop
    */
   IndexFiles(Disk disk, IndexConfig config, Consumer<IOException> failed) {
     this.failed = failed;
@@ -65,10 +69,11 @@ final class IndexFiles {
   }
 
   /**
-   * Opens the file of the segment that begins at a position, and reads its footer and directory.
-   * Blocks.
+   * Opens the file of the segment that starts at a position, and reads its footer and directory.
+   * This method blocks.
    *
-   * @throws DecodeException when it is torn or damaged, or belongs to another log or position
+   * @throws DecodeException if the file is truncated or corrupt, or belongs to another log or
+   *     position
    */
   SealedSegment<IOException> open(long first) throws IOException, DecodeException {
     SharedFile opened = take(first);
@@ -111,8 +116,8 @@ final class IndexFiles {
   }
 
   /**
-   * Removes a damaged file, once. Other readers may find the same damage, some of them even after a
-   * new file has replaced it.
+   * Deletes a corrupt file exactly once. Other readers may detect the same corruption, possibly
+   * even after a new file has replaced the corrupt one.
    */
   private void discard(long first, SharedFile opened) {
     synchronized (this) {

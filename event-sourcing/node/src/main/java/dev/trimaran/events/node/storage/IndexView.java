@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * An immutable view of the index. The last segment may grow, but the view ends at {@code next}.
+ * An immutable view of the index. The last segment may still grow, but the view ends at {@code
+ * next}.
  *
- * @param segments from position 0 on, without gaps; all but the last have {@code segmentEvents}
- *     events
+ * @param segments the contiguous segments, starting at position 0; all but the last contain {@code
+ *     segmentEvents} events
  * @param next the position after the last event
  */
 public record IndexView(List<Segment<IOException>> segments, int segmentEvents, long next) {
@@ -18,17 +19,17 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
     segments = List.copyOf(segments);
   }
 
-  /** The segment with a position. */
+  /** Returns the segment that contains a position. */
   public Segment<IOException> of(long position) {
     Checks.argument(position >= 0 && position < next, "the position must be in the index");
     return segments.get((int) (position / segmentEvents));
   }
 
   /**
-   * The position before which all events were created earlier than a time. It is the end of a full
-   * segment, or 0, so later events may be that old too.
+   * Returns a position below which all events were created before the given time. The result is
+   * always a segment boundary, so some later events may be just as old.
    *
-   * @param oldest milliseconds since 1970
+   * @param oldest the time, in milliseconds since 1970
    */
   public long expiredBefore(long oldest) {
     long position = 0;

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A segment in memory that several threads read while one adds events. Each read and each batch
- * takes the lock.
+ * An in-memory segment that can be read by several threads while one thread adds events. Each read
+ * and each batch of additions holds the lock.
  */
 final class MemorySegment implements Segment<IOException> {
 

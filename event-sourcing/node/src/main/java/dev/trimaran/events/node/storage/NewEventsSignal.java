@@ -6,8 +6,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Readers that have read everything wait here. Each batch wakes them once, and none misses an
- * event.
+ * The signal on which caught-up readers wait for new events. Each batch wakes them once, and no
+ * wakeup is lost.
  */
 final class NewEventsSignal {
 

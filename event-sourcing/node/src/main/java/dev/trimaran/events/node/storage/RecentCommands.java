@@ -5,13 +5,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of the latest commands of the log, limited in bytes. Subscribers at the end of the log
- * read them here and not from the disk. The commands are the applied byte arrays, which are neither
- * copied nor decoded before a read.
+ * A size-limited cache of the most recent commands in the log. Subscribers at the end of the log
+ * read from it instead of from disk. It holds the byte arrays that were applied, without copying
+ * them, and they are decoded only when read.
  */
 final class RecentCommands {
 
-  /** The memory of a command besides its bytes. */
+  /** The memory used per command in addition to its bytes. */
   private static final int OVERHEAD = 32;
 
   private static final int FEWEST = 1024;
@@ -41,7 +41,7 @@ final class RecentCommands {
     }
   }
 
-  /** The command of an entry; null when it is too old or recorded no events. */
+  /** Returns the command in a log entry, or null if it was evicted or recorded no events. */
   synchronized @Nullable ByteBuffer get(long entry) {
     int low = 0;
     int high = size;

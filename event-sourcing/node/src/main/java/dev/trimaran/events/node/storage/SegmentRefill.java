@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Rebuilds one segment of an index and ignores the events of all others. For one thread. */
+/**
+ * A sink that rebuilds one index segment and ignores the events of all other segments. Not
+ * thread-safe.
+ */
 public final class SegmentRefill implements IndexSink {
 
   /** Creates the index's record of an event. */
@@ -29,12 +32,12 @@ public final class SegmentRefill implements IndexSink {
     this.done = done;
   }
 
-  /** Whether the segment is complete. */
+  /** Returns whether the segment is complete. */
   public boolean isFull() {
     return segment.isFull();
   }
 
-  /** Writes the segment to a file, which then replaces the damaged one. */
+  /** Writes the segment to a file, which then replaces the corrupt file. */
   public void finish() {
     Checks.that(segment.isFull(), "the log must contain all events of the segment");
     done.accept(filled);

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes full segments to files, one at a time, on a loop of its own. It writes and forces a
- * temporary file, renames it, and forces the directory, so after a crash the file is complete or
- * absent. While the disk is full, segments wait in memory. Any other failure stops the node.
+ * Writes full segments to files, one at a time, on a dedicated event loop. It writes and syncs a
+ * temporary file, renames it, and syncs the directory, so after a crash the file is either complete
+ * or absent. While the disk is full, segments stay in memory. Any other failure stops the node.
  */
 final class SegmentSealer implements Poller {
 
@@ -40,8 +40,8 @@ final class SegmentSealer implements Poller {
   private final Loops.Loop loop;
 
   /**
-   * Whether a file is being written. It is true at first, until the temporary file of a crash is
-   * removed.
+   * Whether a file is being written. Initially true, until any temporary file left by a crash has
+   * been deleted.
    */
   private boolean writing = true;
 
@@ -53,8 +53,11 @@ final class SegmentSealer implements Poller {
   private long notBefore = Long.MIN_VALUE;
 
   /**
-   * @param sealed receives, on the loop, the first position of each segment whose file is durable
-   * @param failed receives a failure, on the loop; no segment is sealed afterwards
+   * Creates the sealer and starts its event loop.
+   *
+   * @param sealed called on the event loop with the first position of each segment whose file has
+   *     become durable
+   * @param failed called on the event loop after a failure; no more segments are sealed after that
    */
   SegmentSealer(World world, long identity, LongConsumer sealed, Consumer<IOException> failed) {
     this.clock = world.clock();
@@ -72,13 +75,13 @@ final class SegmentSealer implements Poller {
     disk.delete(TEMPORARY, Disk.IoQueue.BULK, failure -> after(failure, () -> writing = false));
   }
 
-  /** Queues a full segment; for any thread. */
+  /** Queues a full segment. Thread-safe. */
   void seal(MemorySegment segment) {
     full.add(segment);
     loop.wake();
   }
 
-  /** Drops waiting segments, because the index is built again; for any thread. */
+  /** Discards the queued segments because the index is being rebuilt. Thread-safe. */
   void reset() {
     full.clear();
   }
@@ -135,7 +138,7 @@ final class SegmentSealer implements Poller {
         });
   }
 
-  /** Tries again later. Nothing relies on the file before it is durable. */
+  /** Schedules a retry. This is safe because nothing depends on the file until it is durable. */
   private void later(MemorySegment segment, String why) {
     if (!diskFull) {
       LOG.warn("keeping the index in memory until there is disk space for it: {}", why);

@@ -1,6 +1,6 @@
 /**
- * The index on disk. Segments grow in memory, become files in the background, and are opened again
- * at the next start.
+ * Stores the index on disk. Segments grow in memory, are written to files in the background, and
+ * are reopened when the node restarts.
  *
  * <pre>{@code
  * applier -> EventIndex --(full)--> SegmentSealer -> index/<first position>.idx
@@ -8,8 +8,10 @@
  * readers <- IndexView  <--------  IndexFiles, BlockCache
  * }</pre>
  *
- * <p>The index can always be built again from the log, so damaged files are never patched: at the
- * start the index refuses them, and the machine applies its log to an empty index.
+ * The index can always be rebuilt from the log, so corrupt files are never patched. If the index
+ * finds a corrupt file at startup, it is cleared, and the state machine replays the log into it.
+ *
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node.storage;

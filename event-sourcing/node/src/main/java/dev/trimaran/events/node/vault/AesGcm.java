@@ -8,8 +8,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AES-256-GCM (NIST SP 800-38D) with a random nonce of 96 bits in front of the text. A nonce must
- * not occur twice with one key; for up to 2³² texts the probability of that is below 2⁻³².
+ * AES-256-GCM (NIST SP 800-38D) with a random 96-bit nonce stored before the ciphertext. A nonce
+ * must never be reused with the same key. For up to 2³² messages, the probability of reuse is below
+ * 2⁻³².
  */
 final class AesGcm {
 
@@ -33,10 +34,10 @@ final class AesGcm {
   }
 
   /**
-   * Encrypts.
+   * Encrypts a plaintext.
    *
-   * @param header free bytes to leave in front
-   * @param bound additional data, which must be the same for the decryption
+   * @param header the number of bytes to leave free at the start of the result
+   * @param bound the additional authenticated data, which must be the same for decryption
    */
   static byte[] encrypt(SecretKey key, byte[] text, byte[] bound, int header) {
     try {
@@ -57,10 +58,10 @@ final class AesGcm {
   }
 
   /**
-   * Decrypts the text after a header.
+   * Decrypts the ciphertext that follows a header.
    *
-   * @throws GeneralSecurityException when the key or the additional data is another one, or the
-   *     text is damaged
+   * @throws GeneralSecurityException if the key or the additional data is wrong, or the ciphertext
+   *     is corrupt
    */
   static byte[] decrypt(SecretKey key, byte[] sealed, byte[] bound, int header)
       throws GeneralSecurityException {

@@ -2,10 +2,10 @@ package dev.trimaran.events.node.vault;
 
 import javax.crypto.SecretKey;
 
-/** A subject's key, ready to be used. */
+/** A subject's unwrapped encryption key. */
 record DataKey(KeyId id, SecretKey key) {
 
-  /** Does not contain the key, so it can be logged. */
+  /** Returns a description that omits the key material and is safe to log. */
   @Override
   public String toString() {
     return "DataKey[" + id + "]";

@@ -18,8 +18,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decrypts the events of subjects when they are read. If the key was deleted, the data is empty and
- * the metadata has {@code "$shredded": true}.
+ * Decrypts the events of data subjects as they are read. If the key was deleted, the event has
+ * empty data, and its metadata contains {@code "$shredded": true}.
  */
 public final class DecryptingReader implements EventReader, LinkReader, QueryReader {
 
@@ -88,7 +88,7 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   // ---- events
 
   /**
-   * Always false: a read may have to ask the cluster for a key that this node does not have yet.
+   * Returns false, because a read may have to wait for a key that this node has not received yet.
    */
   @Override
   public boolean isReady() {

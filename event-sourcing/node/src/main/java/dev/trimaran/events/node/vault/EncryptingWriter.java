@@ -15,9 +15,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the events of subjects before they are written. System streams, whose names begin with
- * {@code $}, stay in clear, because the node itself reads them. An append with a subject blocks the
- * caller, so that appends of one caller keep their order.
+ * Encrypts the events of data subjects before they are written. System streams, whose names start
+ * with {@code $}, are not encrypted, because the node itself reads them. An append that has a
+ * subject blocks the caller while the key is obtained, so that each caller's appends stay in order.
  */
 public final class EncryptingWriter implements EventWriter {
 
@@ -30,7 +30,10 @@ public final class EncryptingWriter implements EventWriter {
   }
 
   /**
-   * @param vault null without a master key; events of subjects are refused then
+   * Creates a writer.
+   *
+   * @param vault the key store, or null if there is no master key, in which case events with a
+   *     subject are rejected
    */
   public EncryptingWriter(EventWriter writer, @Nullable Vault vault) {
     this(writer, source(vault));

@@ -7,17 +7,17 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 
 /**
- * The encrypted data of an event, as the log has it.
+ * The format of an event's encrypted data in the log.
  *
  * <pre>
  *    0  u32  00 'T' 'S' '1'
- *    4  128  id of the key
+ *    4   16  key id
  *   20   12  nonce
- *   32       text of the cipher, then 16 bytes of its tag
+ *   32       ciphertext, followed by the 16-byte authentication tag
  * </pre>
  *
- * <p>The event's id and the subject are additional data of the encryption, so the data cannot be
- * decrypted as that of another event.
+ * The event id and the subject are used as additional authenticated data, so the ciphertext cannot
+ * be decrypted as part of another event.
  */
 final class Envelope {
 

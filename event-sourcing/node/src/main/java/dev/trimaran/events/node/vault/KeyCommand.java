@@ -6,27 +6,33 @@ import dev.trimaran.base.codec.Encoder;
 import java.nio.ByteBuffer;
 
 /**
- * A command in the log of the keys. Its format is: version and kind u8, the subject as a string,
- * then for a key its id, u64 twice, and its bytes.
+ * A command in the key store's log. It is encoded as the version and kind (u8) and the subject
+ * (string). Commands that carry a key add its id (two u64) and its bytes.
  */
 sealed interface KeyCommand {
 
-  /** The upper half of the first byte is the version minus one, also in records of a snapshot. */
+  /**
+   * The format version. The high four bits of the first byte of each command and snapshot record
+   * hold the version minus one.
+   */
   int VERSION = 1;
 
-  /** Gives a subject a key, unless it has one. */
+  /** Assigns a key to a subject, unless the subject already has one. */
   record Keep(String subject, WrappedKey key) implements KeyCommand {}
 
-  /** Adds a key from another cluster. If the subject already has a key, this one only decrypts. */
+  /**
+   * Adds a key from another cluster. If the subject already has a key, the imported key is used
+   * only for decryption.
+   */
   record Import(String subject, WrappedKey key) implements KeyCommand {}
 
-  /** Replaces a key by the same one wrapped by another master key. */
+  /** Replaces a wrapped key with the same key wrapped by a different master key. */
   record Rewrap(String subject, WrappedKey key) implements KeyCommand {}
 
   /** Deletes all keys of a subject. */
   record Forget(String subject) implements KeyCommand {}
 
-  /** Fills the log, so that the entries before it are compacted. */
+  /** Fills the current log segment so that earlier entries can be compacted. */
   record Padding(int bytes) implements KeyCommand {}
 
   default byte[] encode() {

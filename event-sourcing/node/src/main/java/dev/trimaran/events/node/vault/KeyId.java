@@ -1,4 +1,4 @@
 package dev.trimaran.events.node.vault;
 
-/** The id of a key: 128 random bits. Encrypted events have the id of their key. */
+/** The id of an encryption key: 128 random bits. Each encrypted event stores the id of its key. */
 record KeyId(long most, long least) {}

@@ -1,16 +1,19 @@
 /**
- * Personal data that can be forgotten (crypto-shredding). An event whose metadata has a {@code
- * $subject} is encrypted with that subject's key. The keys are in a small Raft group of their own,
- * which compacts its log. A master key, which is in no log, wraps them.
+ * Erasure of personal data by crypto-shredding. An event whose metadata has a {@code $subject} is
+ * encrypted with the encryption key of that data subject. These keys are stored in a small,
+ * separate Raft group that compacts its log. They are wrapped (encrypted) with a master key, which
+ * is never written to any log.
  *
  * <pre>
- *   client -> EncryptingWriter -> log of events (ciphertext) -> DecryptingReader -> client
+ *   client -> EncryptingWriter -> event log (ciphertext) -> DecryptingReader -> client
  *                 \                                            /
- *                  +------------- Vault (group 3) --------------+
+ *                  +------------- Vault (group 3) ------------+
  * </pre>
  *
- * <p>To forget a subject is to delete its key. Then no copy of the data, in logs, on followers or
- * in backups, can be decrypted any more.
+ * A subject is erased by deleting its key. After that, no copy of the subject's data can be
+ * decrypted, whether it is in a log, on a follower or in a backup.
+ *
+ * <p>See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node.vault;
