@@ -31,7 +31,7 @@ public final class EmbeddedCluster implements AutoCloseable {
   private final @Nullable EmbeddedNode[] running;
 
   private EmbeddedCluster(Path directory, int nodes) {
-    Checks.argument(nodes > 0 && nodes <= MOST, "a cluster has 1 to " + MOST + " nodes");
+    Checks.argument(nodes > 0 && nodes <= MOST, "a cluster must have 1 to " + MOST + " nodes");
     this.directory = directory;
     this.ids = IntStream.rangeClosed(1, nodes).mapToObj(NodeId::new).toList();
     this.names = ids.stream().map(_ -> InProcessServerBuilder.generateName()).toList();
@@ -77,7 +77,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /** Starts a stopped node again, with its directory. */
   public synchronized void start(int node) throws IOException {
-    Checks.argument(running[node] == null, "a node runs once");
+    Checks.argument(running[node] == null, "the node is already running");
     NodeId self = ids.get(node);
     running[node] =
         EmbeddedNode.start(

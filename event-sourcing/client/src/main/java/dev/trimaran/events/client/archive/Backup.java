@@ -45,7 +45,7 @@ public final class Backup {
       long number = parts.size() + 1L;
       if (!file.endsWith(name(number)) || part.header().number() != number) {
         throw new BadBackupException(
-            directory, "part " + name(number) + " is missing", "put it back from a copy");
+            directory, "part " + name(number) + " is missing", "restore it from a copy");
       }
       boolean fits =
           before == null
@@ -54,7 +54,7 @@ public final class Backup {
                   && part.header().clusterId() == before.header().clusterId()
                   && part.header().firstIndex() == before.footer().lastIndex() + 1;
       if (!fits) {
-        throw BadBackupException.damaged(file, "it does not continue where the part before ends");
+        throw BadBackupException.damaged(file, "it does not continue the previous part");
       }
       parts.add(part);
     }
@@ -66,7 +66,7 @@ public final class Backup {
       return List.of();
     }
     if (!Files.isDirectory(directory)) {
-      throw new BadBackupException(directory, "it is a file", "a backup is a directory");
+      throw new BadBackupException(directory, "it is a file", "a backup must be a directory");
     }
     List<Path> found = new ArrayList<>();
     try (var files = Files.list(directory)) {
@@ -76,7 +76,9 @@ public final class Backup {
           found.add(file);
         } else if (!name.equals(LOCK) && !name.equals(PartWriter.TEMPORARY)) {
           throw new BadBackupException(
-              directory, "it holds " + name + ", which is no part of a backup", "name another");
+              directory,
+              "it contains " + name + ", which is not part of a backup",
+              "choose another directory");
         }
       }
     }
@@ -145,7 +147,8 @@ public final class Backup {
             directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (!isMine(lock)) {
       lock.close();
-      throw new BadBackupException(directory, "another backup writes to it", "wait for it");
+      throw new BadBackupException(
+          directory, "another backup is writing to it", "wait for that backup to finish");
     }
     return new BackupWriter(directory, last(), partBytes, lock);
   }

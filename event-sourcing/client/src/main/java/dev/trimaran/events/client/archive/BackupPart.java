@@ -29,11 +29,11 @@ record BackupPart(Path file, long bytes, PartHeader header, PartFooter footer, i
       file.readFully(end);
       DataInputStream in = new DataInputStream(new ByteArrayInputStream(end));
       if (in.readInt() != PartFooter.MARK) {
-        throw new IllegalArgumentException("it does not end with a seal");
+        throw new IllegalArgumentException("it does not end with a footer");
       }
       return new BackupPart(path, length, header, PartFooter.read(in), in.readInt());
     } catch (EOFException e) {
-      throw BadBackupException.damaged(path, "it is cut short");
+      throw BadBackupException.damaged(path, "it is truncated");
     } catch (IllegalArgumentException e) {
       throw BadBackupException.damaged(path, String.valueOf(e.getMessage()));
     }

@@ -52,7 +52,7 @@ public final class BackupReader implements AutoCloseable {
         }
         end(open, of);
       } catch (EOFException e) {
-        throw BadBackupException.damaged(of.file(), "it is cut short");
+        throw BadBackupException.damaged(of.file(), "it is truncated");
       } catch (IllegalArgumentException e) {
         throw BadBackupException.damaged(of.file(), String.valueOf(e.getMessage()));
       }
@@ -77,7 +77,7 @@ public final class BackupReader implements AutoCloseable {
 
   private ArchivedEntry entry(DataInputStream open, int length) throws IOException {
     if (length < 0 || length > LARGEST_ENTRY) {
-      throw new IllegalArgumentException("the length of entry " + next + " is " + length);
+      throw new IllegalArgumentException("entry " + next + " has the invalid length " + length);
     }
     int kind = open.readInt();
     long index = open.readLong();
@@ -88,7 +88,7 @@ public final class BackupReader implements AutoCloseable {
     }
     check(open, "entry " + next);
     if (index != next) {
-      throw new IllegalArgumentException("entry " + index + " is where " + next + " should be");
+      throw new IllegalArgumentException("expected entry " + next + " but found entry " + index);
     }
     next++;
     return new ArchivedEntry(index, term, kind, data);
@@ -96,9 +96,9 @@ public final class BackupReader implements AutoCloseable {
 
   private void end(DataInputStream open, BackupPart of) throws IOException {
     PartFooter footer = PartFooter.read(open);
-    check(open, "its seal");
+    check(open, "its footer");
     if (footer.lastIndex() != next - 1 || open.read() >= 0) {
-      throw new IllegalArgumentException("entries are missing or too many");
+      throw new IllegalArgumentException("its entries do not match its footer");
     }
     close();
   }
@@ -107,7 +107,7 @@ public final class BackupReader implements AutoCloseable {
   private void check(DataInputStream open, String what) throws IOException {
     int expected = (int) crc.getValue();
     if (open.readInt() != expected) {
-      throw new IllegalArgumentException("the checksum of " + what + " does not fit");
+      throw new IllegalArgumentException("the checksum of " + what + " does not match");
     }
   }
 

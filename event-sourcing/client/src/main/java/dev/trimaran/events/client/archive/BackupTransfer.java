@@ -57,7 +57,7 @@ public final class BackupTransfer {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "the node ended with entry %d of %d",
+              "the node stopped sending at entry %d of %d",
               writer.lastIndex(),
               goal.getLastIndex()));
     }

@@ -52,7 +52,7 @@ public final class BackupWriter implements AutoCloseable {
       writing = part;
     }
     for (ArchivedEntry entry : entries) {
-      Checks.argument(entry.index() == lastIndex + 1, "entries are added in order");
+      Checks.argument(entry.index() == lastIndex + 1, "entries must be added in order");
       part.entry(entry);
       lastIndex = entry.index();
     }

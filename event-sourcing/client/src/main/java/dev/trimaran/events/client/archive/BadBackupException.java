@@ -20,7 +20,7 @@ public final class BadBackupException extends IOException {
     return new BadBackupException(
         part,
         "damaged: " + what,
-        "put a sound copy of this file in its place, or remove it and all parts after it and take"
-            + " the backup again: it continues from there");
+        "replace this file with an intact copy, or remove it and all later parts and run the backup"
+            + " again to continue from there");
   }
 }

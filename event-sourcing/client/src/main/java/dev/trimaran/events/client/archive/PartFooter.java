@@ -27,7 +27,7 @@ record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resum
   private static final int RESUME_BYTES = 100;
 
   PartFooter {
-    Checks.argument(resume.length <= RESUME_BYTES, "a resume point has up to 100 bytes");
+    Checks.argument(resume.length <= RESUME_BYTES, "a resume point must not exceed 100 bytes");
   }
 
   void write(DataOutputStream out) throws IOException {
@@ -49,7 +49,7 @@ record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resum
     long nextPosition = in.readLong();
     int length = in.readInt();
     if (length < 0 || length > RESUME_BYTES) {
-      throw new IllegalArgumentException("its seal is garbled");
+      throw new IllegalArgumentException("its footer is corrupt");
     }
     byte[] resume = in.readNBytes(length);
     in.skipNBytes(RESUME_BYTES - length);

@@ -41,12 +41,12 @@ record PartHeader(int before, long clusterId, long number, long firstIndex) {
    */
   static PartHeader read(DataInputStream in) throws IOException {
     if (in.readLong() != MAGIC) {
-      throw new IllegalArgumentException("it is no part of a backup of Trimaran's event store");
+      throw new IllegalArgumentException("it is not part of a Trimaran event store backup");
     }
     int version = in.readInt();
     if (version != VERSION) {
       throw new IllegalArgumentException(
-          "it has format version " + version + ", and this release reads version " + VERSION);
+          "it has format version " + version + ", but this release reads only version " + VERSION);
     }
     PartHeader header = new PartHeader(in.readInt(), in.readLong(), in.readLong(), in.readLong());
     in.readLong();

@@ -97,7 +97,7 @@ final class KeyMachine implements StateMachine {
       return apply(KeyCommand.decode(ByteBuffer.wrap(command)));
     } catch (DecodeException e) {
       throw new InvariantViolation(
-          "command " + index + " of the keys' log cannot be read: " + e.getMessage());
+          "cannot decode command " + index + " in the log of encryption keys: " + e.getMessage());
     }
   }
 
@@ -218,7 +218,8 @@ final class KeyMachine implements StateMachine {
         // Until the chunk with the end mark.
       }
     } catch (DecodeException e) {
-      throw new IOException("the snapshot of the keys cannot be read: " + e.getMessage(), e);
+      throw new IOException(
+          "cannot read the snapshot of the encryption keys: " + e.getMessage(), e);
     }
     if (hasForgotten()) {
       onForgotten.run();
@@ -235,7 +236,7 @@ final class KeyMachine implements StateMachine {
         case 1 -> put(in.string(), KeyCommand.key(in));
         case 2 -> forgotten.add(new KeyId(in.i64(), in.i64()));
         case 3 -> forgottenSubjects.add(in.string());
-        default -> throw new DecodeException("an unknown record", 0);
+        default -> throw new DecodeException("unknown kind of record", 0);
       }
     }
     return true;

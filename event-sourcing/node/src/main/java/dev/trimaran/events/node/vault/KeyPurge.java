@@ -57,10 +57,10 @@ final class KeyPurge {
         }
         raft.takeSnapshot().join();
       }
-      LOG.info("forgotten keys are erased from this node's disk");
+      LOG.info("deleted encryption keys have been erased from this node's disk");
       return true;
     } catch (CompletionException e) {
-      LOG.debug("forgotten keys wait to be erased", e);
+      LOG.debug("cannot erase deleted encryption keys from the disk yet", e);
       return raft.stopped().isDone();
     }
   }

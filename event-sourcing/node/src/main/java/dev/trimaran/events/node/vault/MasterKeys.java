@@ -48,13 +48,13 @@ public final class MasterKeys {
             text.matches("[0-9a-fA-F]{64}"),
             "line "
                 + number
-                + " is no key of 64 hexadecimal digits; make one with:"
-                + " openssl rand -hex 32");
+                + " is not a key of 64 hexadecimal digits; generate one with: openssl rand -hex"
+                + " 32");
         byte[] key = HexFormat.of().parseHex(text);
         keys.put(fingerprint(key), AesGcm.key(key));
       }
     }
-    Checks.argument(!keys.isEmpty(), "there is no key; make one with: openssl rand -hex 32");
+    Checks.argument(!keys.isEmpty(), "there is no key; generate one with: openssl rand -hex 32");
     return new MasterKeys(keys);
   }
 
@@ -62,7 +62,7 @@ public final class MasterKeys {
     try {
       return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(key)).getInt();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 
@@ -93,8 +93,8 @@ public final class MasterKeys {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "a subject's key is wrapped by the master key with fingerprint %08x, and this node"
-                  + " has %s",
+              "a subject's key is wrapped by the master key with fingerprint %08x, but this node"
+                  + " has only %s",
               id,
               this));
     }

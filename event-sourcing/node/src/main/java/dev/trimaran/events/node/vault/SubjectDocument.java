@@ -37,7 +37,7 @@ final class SubjectDocument {
       subject = JSON.readTree(metadata).get(SUBJECT);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(
-          "the event's metadata has a \"$subject\" but is no valid JSON, so whom the event is about"
+          "the event's metadata contains \"$subject\" but is not valid JSON, so the data subject"
               + " cannot be determined: "
               + e.getOriginalMessage(),
           e);
@@ -45,7 +45,7 @@ final class SubjectDocument {
     if (subject == null || subject.isNull()) {
       return null;
     }
-    Checks.argument(subject.isString(), SUBJECT + " in an event's metadata is a text");
+    Checks.argument(subject.isString(), SUBJECT + " in an event's metadata must be a string");
     return subject.stringValue();
   }
 

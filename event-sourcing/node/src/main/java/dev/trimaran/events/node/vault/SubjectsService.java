@@ -45,8 +45,8 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
     if (vault == null) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
-              "this event store has no keys of subjects; its nodes get them when they are started"
-                  + " with --events-master-key-file")
+              "this event store does not encrypt personal data; start its nodes with"
+                  + " --events-master-key-file")
           .asRuntimeException();
     }
     return vault;
@@ -56,7 +56,9 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
   public void forget(ForgetReq request, StreamObserver<ForgetResp> observer) {
     try {
       boolean forgotten = vault().forget(request.getSubject()).join();
-      LOG.info("a subject was forgotten by request: {}", forgotten ? "it had a key" : "no key");
+      LOG.info(
+          "erased a data subject on request; {}",
+          forgotten ? "its key was deleted" : "it had no key");
       observer.onNext(ForgetResp.newBuilder().setForgotten(forgotten).build());
       observer.onCompleted();
     } catch (RuntimeException e) {
@@ -82,7 +84,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       out.complete();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      out.fail(Status.UNAVAILABLE.withDescription("the node stops").asRuntimeException());
+      out.fail(Status.UNAVAILABLE.withDescription("the node is stopping").asRuntimeException());
     } catch (RuntimeException e) {
       out.fail(Failures.of(e));
     }

@@ -124,14 +124,16 @@ public final class Vault implements AutoCloseable {
 
   private static IOException full() {
     return new IOException(
-        "there are " + MOST_KEYS + " keys of subjects, as many as there may be; forget some first");
+        "the maximum of "
+            + MOST_KEYS
+            + " encryption keys has been reached; erase some data subjects first");
   }
 
   private static void check(String subject) {
     int bytes = subject.getBytes(UTF_8).length;
     Checks.argument(
         bytes > 0 && bytes <= SUBJECT_BYTES,
-        "$subject is a text of 1 to " + SUBJECT_BYTES + " bytes, not of " + bytes);
+        "$subject must be a string of 1 to " + SUBJECT_BYTES + " bytes, but has " + bytes);
   }
 
   /**
@@ -197,7 +199,8 @@ public final class Vault implements AutoCloseable {
         TimeUnit.SECONDS.sleep(1);
       }
     } catch (IOException e) {
-      LOG.error("keys of subjects are not wrapped anew: {}", e.getMessage());
+      LOG.error(
+          "cannot rewrap the encryption keys with the current master key: {}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // nobody interrupts this thread; it ends with the node
     }
@@ -223,11 +226,11 @@ public final class Vault implements AutoCloseable {
       }
       underWay.forEach(CompletableFuture::join);
       if (!old.isEmpty()) {
-        LOG.info("{} keys of subjects are wrapped anew; master keys: {}", old.size(), masters);
+        LOG.info("rewrapped {} encryption keys; master keys: {}", old.size(), masters);
       }
       return true;
     } catch (CompletionException e) {
-      LOG.debug("keys of subjects wait to be wrapped anew", e);
+      LOG.debug("cannot rewrap the encryption keys yet", e);
       return raft.stopped().isDone();
     }
   }

@@ -46,7 +46,10 @@ public final class LogWriter implements EventWriter {
     byte[] bytes = CommandCodec.encode(command, agreed);
     Checks.argument(
         bytes.length <= limits.appendBytes(),
-        "an append of " + bytes.length + " bytes: appendBytes allows " + limits.appendBytes());
+        "the append has "
+            + bytes.length
+            + " bytes, but appendBytes allows "
+            + limits.appendBytes());
     return node.propose(bytes).thenApply(result -> ((EventResult) result).result());
   }
 }

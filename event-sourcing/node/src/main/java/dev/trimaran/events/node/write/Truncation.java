@@ -104,7 +104,7 @@ public final class Truncation {
   static RaftException busy(String stream) {
     return new RaftException(
         RaftException.Reason.OVERLOADED,
-        "the metadata of " + stream + " changes all the time; try again");
+        "the metadata of " + stream + " keeps changing concurrently; try again");
   }
 
   /**
