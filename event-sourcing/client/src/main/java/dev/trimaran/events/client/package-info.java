@@ -1,6 +1,6 @@
 /**
- * KurrentDB's gRPC protocol: generated messages and stubs in the packages below this one, for
- * servers and clients.
+ * The gRPC protocols of the event store: KurrentDB's and Trimaran's own. The subpackages contain
+ * the generated messages and stubs for both servers and clients.
  */
 @NullMarked
 package dev.trimaran.events.client;

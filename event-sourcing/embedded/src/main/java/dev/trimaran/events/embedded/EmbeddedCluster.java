@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several nodes inside this process, so that an application's tests include lagging followers and
- * changes of the leader. Not for production, because all nodes would fail together.
+ * A cluster of several nodes inside this process, which lets an application's tests cover lagging
+ * followers and leader changes. Do not use it in production, because all nodes would fail together.
  */
 public final class EmbeddedCluster implements AutoCloseable {
 
@@ -39,9 +39,9 @@ public final class EmbeddedCluster implements AutoCloseable {
   }
 
   /**
-   * Starts nodes, each with its own directory below this one.
+   * Starts a cluster of 1 to 7 nodes. Each node uses its own subdirectory of {@code directory}.
    *
-   * @throws IOException when a directory is in use or damaged
+   * @throws IOException if a directory is in use or corrupt
    */
   public static EmbeddedCluster start(Path directory, int nodes) throws IOException {
     var cluster = new EmbeddedCluster(directory, nodes);
@@ -56,7 +56,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
   }
 
-  /** Creates a client of all nodes. */
+  /** Creates a client that is connected to all nodes. */
   public EventLog connect() {
     List<ManagedChannel> channels = new ArrayList<>();
     names.forEach(
@@ -64,7 +64,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     return RemoteEventLog.over(channels, Duration.ofSeconds(30));
   }
 
-  /** The number of the leader, from 0; -1 while there is none. */
+  /** Returns the zero-based index of the leader, or -1 if there is currently no leader. */
   public synchronized int leader() {
     for (int node = 0; node < running.length; node++) {
       EmbeddedNode one = running[node];
@@ -75,7 +75,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     return -1;
   }
 
-  /** Starts a stopped node again, with its directory. */
+  /** Restarts a stopped node from its existing directory. */
   public synchronized void start(int node) throws IOException {
     Checks.argument(running[node] == null, "the node is already running");
     NodeId self = ids.get(node);

@@ -1,10 +1,14 @@
 /**
- * The event store inside an application's process: {@link
- * dev.trimaran.events.embedded.EmbeddedEvents}, and several nodes for its tests.
+ * Runs the event store inside an application's process. {@link
+ * dev.trimaran.events.embedded.EmbeddedEvents} is a durable single-node store, and {@link
+ * dev.trimaran.events.embedded.EmbeddedCluster} runs several nodes for the application's tests.
+ * Both use the same client as a remote cluster, over an in-process gRPC channel.
  *
  * <pre>
- *   EventLog -> gRPC within the process -> EventLogService -> EventNode -> Raft -> files
+ *   EventLog -> in-process gRPC -> EventLogService -> EventNode -> Raft -> files
  * </pre>
+ *
+ * See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.embedded;

@@ -1,8 +1,8 @@
 package dev.trimaran.events.client.archive;
 
 /**
- * An entry of the log in a backup.
+ * A log entry in a backup.
  *
- * @param kind 0 nothing, 1 a command, 2 a configuration
+ * @param kind 0 for a no-op, 1 for a command, or 2 for a cluster configuration
  */
 public record ArchivedEntry(long index, long term, int kind, byte[] data) {}

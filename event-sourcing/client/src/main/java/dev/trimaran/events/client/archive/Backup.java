@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The backup in a directory, as it was when it was opened. */
+/** A backup directory, as of the time it was opened. */
 public final class Backup {
 
   private static final String LOCK = "lock";
@@ -30,12 +30,12 @@ public final class Backup {
   }
 
   /**
-   * Opens a backup; it is empty if the directory is absent or empty. This reads the header and
-   * footer of each part and checks that the parts fit together. {@link #read} checks the entries
-   * between.
+   * Opens a backup. If the directory is missing or empty, the backup is empty. This method reads
+   * the header and footer of each part and verifies that the parts form a chain. The entries are
+   * verified by {@link #read}.
    *
-   * @throws BadBackupException when the directory has other files, or parts that do not fit
-   *     together
+   * @throws BadBackupException if the directory contains other files, or the parts do not form a
+   *     chain
    */
   public static Backup open(Path directory) throws IOException {
     List<BackupPart> parts = new ArrayList<>();
@@ -85,42 +85,42 @@ public final class Backup {
     return found;
   }
 
-  /** Whether the backup has no parts. */
+  /** Returns whether the backup has no parts. */
   public boolean isEmpty() {
     return parts.isEmpty();
   }
 
-  /** Whether the last run has completed. */
+  /** Returns whether the last backup run completed. */
   public boolean isWhole() {
     return !parts.isEmpty() && parts.getLast().footer().whole();
   }
 
-  /** The index of the last entry; 0 for none. */
+  /** Returns the index of the last entry, or 0 if there is none. */
   public long lastIndex() {
     return parts.isEmpty() ? 0 : parts.getLast().footer().lastIndex();
   }
 
-  /** The position of the next event after a complete backup. */
+  /** Returns the position that follows the last event of a complete backup. */
   public long nextPosition() {
     return parts.isEmpty() ? 0 : parts.getLast().footer().nextPosition();
   }
 
-  /** The id of the cluster; 0 for an empty backup. */
+  /** Returns the cluster id, or 0 for an empty backup. */
   public long clusterId() {
     return parts.isEmpty() ? 0 : parts.getLast().header().clusterId();
   }
 
-  /** The resume point for the server; empty for an empty backup. */
+  /** Returns the resume point to send to the server, or an empty array for an empty backup. */
   public byte[] resume() {
     return parts.isEmpty() ? new byte[0] : parts.getLast().footer().resume();
   }
 
-  /** The size on disk. */
+  /** Returns the size on disk in bytes. */
   public long bytes() {
     return parts.stream().mapToLong(BackupPart::bytes).sum();
   }
 
-  /** The number of its files. */
+  /** Returns the number of part files. */
   public int parts() {
     return parts.size();
   }
@@ -129,16 +129,17 @@ public final class Backup {
     return parts.isEmpty() ? null : parts.getLast();
   }
 
-  /** Reads all entries. */
+  /** Returns a reader for all entries. */
   public BackupReader read() {
     return new BackupReader(parts);
   }
 
   /**
-   * Continues the backup. Only one writer at a time.
+   * Opens a writer that continues the backup. Only one writer can be open at a time.
    *
-   * @param partBytes the most bytes of data in a part, unless a single entry is larger
-   * @throws BadBackupException when another process writes to it
+   * @param partBytes the amount of entry data after which a part is completed and a new one is
+   *     started
+   * @throws BadBackupException if another writer is using the directory
    */
   public BackupWriter write(long partBytes) throws IOException {
     PrivateFiles.makeDirectories(directory);
@@ -157,7 +158,7 @@ public final class Backup {
     try {
       return lock.tryLock() != null;
     } catch (OverlappingFileLockException e) {
-      return false; // another writer in this process has it
+      return false; // another writer in this process holds the lock
     }
   }
 }

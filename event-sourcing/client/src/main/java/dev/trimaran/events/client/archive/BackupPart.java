@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /**
  * A complete part of a backup.
  *
- * @param checksum of the whole part, from the footer
+ * @param checksum the checksum of the whole part, as stored after the footer
  */
 record BackupPart(Path file, long bytes, PartHeader header, PartFooter footer, int checksum) {
 

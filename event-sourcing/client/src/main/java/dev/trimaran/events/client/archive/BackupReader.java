@@ -11,10 +11,13 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the entries of a backup from the first on. It checks each one before it returns it. */
+/** Reads the entries of a backup in order, verifying each entry before returning it. */
 public final class BackupReader implements AutoCloseable {
 
-  /** More than a segment of the log can have, so a larger length means damage. */
+  /**
+   * The maximum entry size. It exceeds the size of a log segment, so a larger length indicates
+   * corruption.
+   */
   private static final int LARGEST_ENTRY = 64 << 20;
 
   private static final int BUFFER_BYTES = 1 << 18;
@@ -30,9 +33,9 @@ public final class BackupReader implements AutoCloseable {
   }
 
   /**
-   * The next entry; null at the end.
+   * Returns the next entry, or null at the end of the backup.
    *
-   * @throws BadBackupException when it is damaged
+   * @throws BadBackupException if the backup is corrupt
    */
   public @Nullable ArchivedEntry next() throws IOException {
     while (true) {
@@ -103,7 +106,7 @@ public final class BackupReader implements AutoCloseable {
     close();
   }
 
-  /** Checks everything that was read so far against the checksum. */
+  /** Verifies everything read so far against the next stored checksum. */
   private void check(DataInputStream open, String what) throws IOException {
     int expected = (int) crc.getValue();
     if (open.readInt() != expected) {

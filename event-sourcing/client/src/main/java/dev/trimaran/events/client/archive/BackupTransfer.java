@@ -11,12 +11,13 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Transfers the missing entries of a backup from a node. After an interruption run it again with
- * the same writer, and with this or another node: it continues after the last received entry.
+ * Downloads from a node the entries that a backup does not have yet. After an interruption, run it
+ * again with the same writer, against the same or another node. It resumes after the last entry
+ * received.
  */
 public final class BackupTransfer {
 
-  /** Receives the progress. */
+  /** Receives progress updates. */
   @FunctionalInterface
   public interface Progress {
     void received(long lastIndex, long goalIndex);
@@ -31,10 +32,10 @@ public final class BackupTransfer {
   }
 
   /**
-   * Runs to the end. The backup is complete and durable when this returns.
+   * Runs the transfer to completion. When this method returns, the backup is complete and durable.
    *
-   * @param node the call {@code Backup.Read}; its exceptions are passed on
-   * @return the position that the next event gets after the backup
+   * @param node performs the {@code Backup.Read} call; its exceptions are propagated
+   * @return the position that follows the last event in the backup
    */
   public long run(Function<ReadLogReq, Iterator<ReadLogResp>> node) throws IOException {
     var resume = com.google.protobuf.ByteString.copyFrom(writer.resume());
@@ -46,7 +47,7 @@ public final class BackupTransfer {
     while (answers.hasNext()) {
       ReadLogResp answer = answers.next();
       if (answer.hasGoal()) {
-        goal = answer.getGoal(); // a scavenge began meanwhile, so more entries follow
+        goal = answer.getGoal(); // a scavenge started during the backup, so more entries follow
         continue;
       }
       Entries page = answer.getEntries();

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds parts to a backup. If it is closed before {@link #finish}, entries since the last full part
- * are lost, and the next run begins there.
+ * Appends parts to a backup. If the writer is closed before {@link #finish}, the entries added
+ * since the last complete part are discarded, and the next backup run resumes after that part.
  */
 public final class BackupWriter implements AutoCloseable {
 
@@ -30,12 +30,12 @@ public final class BackupWriter implements AutoCloseable {
     this.resume = last == null ? new byte[0] : last.footer().resume();
   }
 
-  /** The index of the last entry in the backup. */
+  /** Returns the index of the last entry in the backup. */
   public long lastIndex() {
     return lastIndex;
   }
 
-  /** The resume point for the server. */
+  /** Returns the resume point to send to the server. */
   public byte[] resume() {
     return resume.clone();
   }

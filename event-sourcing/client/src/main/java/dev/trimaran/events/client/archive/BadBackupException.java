@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A directory is not a backup, or the backup is damaged. The message names the file and the
- * solution.
+ * Thrown when a directory is not a backup or the backup is corrupt. The message names the file and
+ * explains how to fix the problem.
  */
 public final class BadBackupException extends IOException {
 
@@ -15,7 +15,7 @@ public final class BadBackupException extends IOException {
     super(file + ": " + what + "; " + remedy);
   }
 
-  /** A damaged part. */
+  /** Creates the exception for a corrupt part. */
   static BadBackupException damaged(Path part, String what) {
     return new BadBackupException(
         part,

@@ -6,19 +6,20 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The footer of a part: 128 bytes, big-endian, then the checksum of the whole part, u32.
+ * The footer of a part. It is 128 bytes, big-endian, and is followed by the checksum of the whole
+ * part (u32).
  *
  * <pre>
- *    0  u32  0xffffffff, where an entry has its length
- *    4  u32  1 when the backup was whole with this part, else 0
+ *    0  u32  0xffffffff, in the place of an entry's length
+ *    4  u32  1 if this part completed a backup run, otherwise 0
  *    8  u64  index of the last entry
- *   16  u64  position of the next event after a complete backup
- *   24  u32  length of what follows
- *   28  100  the resume point for the server, then zeros
+ *   16  u64  position after the last event, if the run completed
+ *   24  u32  length of the resume point
+ *   28  100  resume point for the server, padded with zeros
  * </pre>
  *
- * @param whole whether the backup was complete with this part
- * @param resume the resume point for the server
+ * @param whole whether this part completed a backup run
+ * @param resume the resume point to send to the server
  */
 record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resume) {
 
@@ -41,7 +42,9 @@ record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resum
   }
 
   /**
-   * Reads a footer after its mark. Throws {@link IllegalArgumentException} when it is malformed.
+   * Reads a footer whose marker has already been consumed.
+   *
+   * @throws IllegalArgumentException if the footer is malformed
    */
   static PartFooter read(DataInputStream in) throws IOException {
     boolean whole = in.readInt() == 1;

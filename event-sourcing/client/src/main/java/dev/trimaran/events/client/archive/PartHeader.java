@@ -5,19 +5,19 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The header of a part: 48 bytes, big-endian.
+ * The header of a part. It is 48 bytes, big-endian.
  *
  * <pre>
  *    0  u64  TRIMBKP1
  *    8  u32  version, 1
- *   12  u32  checksum at the end of the part before, 0 for none
+ *   12  u32  final checksum of the previous part, or 0 for the first part
  *   16  u64  cluster id
- *   24  u64  number of the part, from 1
+ *   24  u64  part number, starting at 1
  *   32  u64  index of the first entry
  *   40  u64  zero
  * </pre>
  *
- * @param before checksum at the end of the part before
+ * @param before the final checksum of the previous part
  */
 record PartHeader(int before, long clusterId, long number, long firstIndex) {
 
@@ -37,7 +37,9 @@ record PartHeader(int before, long clusterId, long number, long firstIndex) {
   }
 
   /**
-   * @throws IllegalArgumentException when it is malformed
+   * Reads a header.
+   *
+   * @throws IllegalArgumentException if the header is malformed
    */
   static PartHeader read(DataInputStream in) throws IOException {
     if (in.readLong() != MAGIC) {

@@ -37,7 +37,7 @@ final class PartWriter implements AutoCloseable {
     checksum();
   }
 
-  /** Writes the checksum of everything so far, which the next checksum includes. */
+  /** Writes the checksum of everything written so far. The next checksum also covers this value. */
   private int checksum() throws IOException {
     int value = (int) crc.getValue();
     out.writeInt(value);
@@ -54,7 +54,7 @@ final class PartWriter implements AutoCloseable {
     bytes += entry.data().length;
   }
 
-  /** The bytes of data so far. */
+  /** Returns the number of entry data bytes written so far. */
   long bytes() {
     return bytes;
   }

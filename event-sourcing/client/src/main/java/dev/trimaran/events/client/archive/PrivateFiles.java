@@ -16,16 +16,16 @@ public final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** Creates an empty file, and replaces an existing one. */
+  /** Creates an empty file, replacing any existing file. */
   public static FileChannel create(Path file) throws IOException {
-    Files.deleteIfExists(file); // it might be readable for others
+    Files.deleteIfExists(file); // an existing file might be readable by other users
     return FileChannel.open(
         file,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
         permissions(file, "rw-------"));
   }
 
-  /** Creates a directory with its parents, durably. An existing one stays as it is. */
+  /** Durably creates a directory and its parents. Existing directories are left unchanged. */
   static void makeDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
@@ -46,7 +46,7 @@ public final class PrivateFiles {
     }
   }
 
-  /** Syncs the names in a directory to disk, except on Windows, which has no such call. */
+  /** Syncs a directory's entries to disk. Does nothing on Windows, which has no such call. */
   public static void force(Path directory) throws IOException {
     if (!Platform.hasWindowsRules(directory)) {
       try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {

@@ -1,15 +1,16 @@
 /**
- * A backup of an event store: a directory of parts, which never change once they are complete.
+ * The backup format of the event store. A backup is a directory of part files, each of which is
+ * immutable once it is complete.
  *
  * <pre>
  *   0000000001.part   header, entries, footer
- *   0000000002.part   continues after the first, and has its checksum
- *   writing.tmp       an incomplete part; the next run starts it again
+ *   0000000002.part   continues the first part and contains its checksum
+ *   writing.tmp       an incomplete part, which the next backup run rewrites
  * </pre>
  *
- * <p>Each part has a running CRC32C, written after the header, after each entry and in the footer.
- * The next part begins with the last value. So a reader detects damage immediately, and parts of
- * two backups cannot be mixed.
+ * Each part has a running CRC32C that is written after the header, after each entry and in the
+ * footer. The header of the next part contains the final value. A reader therefore detects
+ * corruption immediately, and parts from different backups cannot be mixed.
  */
 @NullMarked
 package dev.trimaran.events.client.archive;

@@ -19,44 +19,53 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of the keys: the wrapped keys of all subjects, and the ids of deleted ones. A
- * subject has one key, or several after a restore: those of the original cluster, and one that was
- * drawn before they were imported.
+ * The state machine of the key store. It holds the wrapped keys of all subjects and the ids of
+ * deleted keys. A subject normally has one key. After a restore it can have several: the keys
+ * imported from the original cluster, and a key that was generated before the import.
  */
 final class KeyMachine implements StateMachine {
 
-  /** The size of a snapshot's chunks. Each has its length before it. */
+  /** The size of a snapshot chunk. Each chunk is prefixed with its length. */
   private static final int CHUNK_BYTES = 64 << 10;
 
   private final int mostKeys;
   private final Runnable onForgotten;
 
-  /** For each subject the key that encrypts, then those that only decrypt. No list is empty. */
+  /**
+   * Each subject's keys: first the encryption key, then any decrypt-only keys. Lists are never
+   * empty.
+   */
   private final Map<String, List<WrappedKey>> keys = new ConcurrentHashMap<>();
 
   private final Set<KeyId> forgotten = ConcurrentHashMap.newKeySet();
 
-  /** Subjects that were ever forgotten, even if they had no key. Some may have a new key since. */
+  /**
+   * All subjects that were ever erased, even if they had no key. Some may have a new key by now.
+   */
   private final Set<String> forgottenSubjects = ConcurrentHashMap.newKeySet();
 
-  /** The number of all keys. Only the applying thread uses it. */
+  /** The total number of keys. Accessed only by the applier thread. */
   private int count;
 
   /**
-   * @param onForgotten runs when a deleted key has to be removed from the disk
+   * Creates an empty state machine.
+   *
+   * @param onForgotten called when a deleted key must be purged from the disk
    */
   KeyMachine(int mostKeys, Runnable onForgotten) {
     this.mostKeys = mostKeys;
     this.onForgotten = onForgotten;
   }
 
-  /** The key that encrypts the events of a subject, as this node has it now; for any thread. */
+  /**
+   * Returns the key that encrypts a subject's events, according to this node's state. Thread-safe.
+   */
   @Nullable WrappedKey key(String subject) {
     List<WrappedKey> all = keys.get(subject);
     return all == null ? null : all.getFirst();
   }
 
-  /** The key of a subject with an id; for any thread. */
+  /** Returns the subject's key with the given id, or null. Thread-safe. */
   @Nullable WrappedKey key(String subject, KeyId id) {
     for (WrappedKey key : keys.getOrDefault(subject, List.of())) {
       if (key.id().equals(id)) {
@@ -66,19 +75,19 @@ final class KeyMachine implements StateMachine {
     return null;
   }
 
-  /** Whether a key was deleted for good; for any thread. */
+  /** Returns whether a key has been permanently deleted. Thread-safe. */
   boolean isForgotten(KeyId id) {
     return forgotten.contains(id);
   }
 
-  /** Whether any key was ever deleted; for any thread. */
+  /** Returns whether any key has ever been deleted. Thread-safe. */
   boolean hasForgotten() {
     return !forgotten.isEmpty();
   }
 
   /**
-   * All keys with their subjects. For each subject the key that encrypts comes first. For any
-   * thread.
+   * Returns all keys with their subjects. Each subject's encryption key precedes its other keys.
+   * Thread-safe.
    */
   List<Map.Entry<String, WrappedKey>> all() {
     List<Map.Entry<String, WrappedKey>> all = new ArrayList<>();
@@ -86,7 +95,7 @@ final class KeyMachine implements StateMachine {
     return all;
   }
 
-  /** Subjects that were ever forgotten here; for any thread. */
+  /** Returns all subjects that were ever erased in this cluster. Thread-safe. */
   List<String> forgottenSubjects() {
     return List.copyOf(forgottenSubjects);
   }
@@ -119,7 +128,7 @@ final class KeyMachine implements StateMachine {
         keys.computeIfPresent(
             subject,
             (_, all) -> all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
-        onForgotten.run(); // the former master key could still unwrap it
+        onForgotten.run(); // purge the old copy, which the former master key can unwrap
         yield KeyOutcome.DONE;
       }
       case KeyCommand.Forget(String subject) -> {
@@ -160,7 +169,7 @@ final class KeyMachine implements StateMachine {
     return KeyOutcome.values()[encoded[0]];
   }
 
-  // ---- snapshots: each record is 1, subject, key; or 2, id; or 3, forgotten subject; 0 is the end
+  // ---- snapshot records: 1 subject and key, 2 deleted key id, 3 erased subject, 0 end marker
 
   @Override
   public Snapshot snapshot() {
@@ -215,7 +224,7 @@ final class KeyMachine implements StateMachine {
     DataInputStream in = new DataInputStream(snapshot);
     try {
       while (load(new Decoder(ByteBuffer.wrap(in.readNBytes(in.readInt()))))) {
-        // Until the chunk with the end mark.
+        // Keep loading until the chunk with the end marker.
       }
     } catch (DecodeException e) {
       throw new IOException(

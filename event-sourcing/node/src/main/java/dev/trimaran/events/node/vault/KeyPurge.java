@@ -8,10 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes deleted keys from this node's disk, where older entries and snapshots still have them.
- * The log is only dropped in full segments, so padding commands fill the present one, and then the
- * node takes a snapshot. It does so twice, because the latest two snapshots are kept. Each node
- * does this for itself, and again after a restart, since its progress is not stored.
+ * Purges deleted keys from this node's disk, where they still exist in old log entries and
+ * snapshots. The log is truncated only in whole segments, so the purge fills the current segment
+ * with padding commands and then takes a snapshot. It does this twice, because the two most recent
+ * snapshots are retained. Each node purges independently, and repeats the purge after a restart
+ * because progress is not stored.
  */
 final class KeyPurge {
 
@@ -23,12 +24,12 @@ final class KeyPurge {
 
   private final Semaphore wanted = new Semaphore(0);
 
-  /** Requests a purge; for any thread, returns immediately. */
+  /** Requests a purge and returns immediately. Thread-safe. */
   void want() {
     wanted.release();
   }
 
-  /** Carries out the requested purges until the node stops. */
+  /** Starts a thread that performs the requested purges until the node stops. */
   void run(RaftNode raft) {
     Thread worker = Thread.ofVirtual().name("erasure").start(() -> loop(raft));
     raft.stopped().whenComplete((_, _) -> worker.interrupt());

@@ -14,9 +14,9 @@ import java.util.Map;
 import javax.crypto.SecretKey;
 
 /**
- * The master keys, which wrap the keys of subjects. The first one wraps; the others, older or newer
- * ones, only unwrap. Master keys are never stored or logged: messages name a key by its
- * fingerprint.
+ * The master keys, which wrap the subjects' encryption keys. The first master key is used for
+ * wrapping. The others, whether older or newer, are used only for unwrapping. Master keys are never
+ * stored or logged, and messages identify them by fingerprint.
  */
 public final class MasterKeys {
 
@@ -31,11 +31,11 @@ public final class MasterKeys {
   }
 
   /**
-   * Parses keys, one on each line with 64 hexadecimal digits. Empty lines and lines that begin with
-   * # are ignored.
+   * Parses master keys, one per line as 64 hexadecimal digits. Empty lines and lines that start
+   * with # are ignored.
    *
-   * @throws IllegalArgumentException when a line is something else, or there is no key; the message
-   *     does not contain the line
+   * @throws IllegalArgumentException if a line is malformed or there is no key; the message does
+   *     not include the line's content
    */
   public static MasterKeys parse(List<String> lines) {
     Map<Integer, SecretKey> keys = new LinkedHashMap<>();
@@ -84,7 +84,8 @@ public final class MasterKeys {
   /**
    * Unwraps a key.
    *
-   * @throws IOException when this node does not have the master key, or the wrapped key is damaged
+   * @throws IOException if this node does not have the required master key, or the wrapped key is
+   *     corrupt
    */
   DataKey unwrap(WrappedKey wrapped) throws IOException {
     int id = ByteBuffer.wrap(wrapped.bytes()).getInt();
@@ -106,12 +107,12 @@ public final class MasterKeys {
     }
   }
 
-  /** Whether the first master key has wrapped a key. */
+  /** Returns whether a key is wrapped by the first master key. */
   boolean isCurrent(WrappedKey wrapped) {
     return ByteBuffer.wrap(wrapped.bytes()).getInt() == first;
   }
 
-  /** The fingerprints of the keys. */
+  /** Returns the fingerprints of the keys. */
   @Override
   public String toString() {
     List<String> prints = new ArrayList<>();

@@ -15,7 +15,7 @@ final class SubjectDocument {
   static final String SUBJECT = "$subject";
   static final String SHREDDED = "$shredded";
 
-  /** The length of a letter that is escaped by its number. */
+  /** The length of a JSON Unicode escape sequence. */
   private static final int ESCAPE_BYTES = 6;
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -23,10 +23,10 @@ final class SubjectDocument {
   private SubjectDocument() {}
 
   /**
-   * The subject of an event before it is written; null when it has none.
+   * Returns the subject of an event that is about to be written, or null if it has none.
    *
-   * @throws IllegalArgumentException when it is not a text, or the JSON is invalid: otherwise the
-   *     event's data would be stored in clear
+   * @throws IllegalArgumentException if the subject is not a string or the JSON is invalid;
+   *     accepting such an event would store its data unencrypted
    */
   static @Nullable String subject(byte[] metadata) {
     if (!mentions(metadata)) {
@@ -49,14 +49,14 @@ final class SubjectDocument {
     return subject.stringValue();
   }
 
-  /** The subject of an event that was read; null when it has none. */
+  /** Returns the subject of a stored event, or null if it has none. */
   static @Nullable String written(byte[] metadata) {
     ObjectNode document = mentions(metadata) ? read(metadata) : null;
     JsonNode subject = document == null ? null : document.get(SUBJECT);
     return subject == null || !subject.isString() ? null : subject.stringValue();
   }
 
-  /** The metadata of an event whose key was deleted, with the mark {@code $shredded}. */
+  /** Returns the metadata with {@code $shredded} added, for an event whose key was deleted. */
   static byte[] shredded(byte[] metadata) {
     ObjectNode document = read(metadata);
     if (document == null) {
@@ -74,7 +74,10 @@ final class SubjectDocument {
     }
   }
 
-  /** A fast check, so that the metadata of events without a subject is not parsed. */
+  /**
+   * Checks quickly whether the metadata may contain a subject, so that other metadata is not
+   * parsed.
+   */
   private static boolean mentions(byte[] metadata) {
     for (int at = 0; at < metadata.length - SUBJECT.length(); at++) {
       if (metadata[at] == '"' && isSubjectKey(metadata, at + 1)) {
@@ -85,8 +88,8 @@ final class SubjectDocument {
   }
 
   /**
-   * Whether a JSON string that begins here is {@code $subject}. Each letter may be written plainly
-   * or escaped by its number; these letters have no shorter escape.
+   * Returns whether the JSON string that starts at an offset is {@code $subject}. Each character
+   * may be literal or a Unicode escape; none of these characters has a shorter escape.
    */
   private static boolean isSubjectKey(byte[] json, int from) {
     int at = from;

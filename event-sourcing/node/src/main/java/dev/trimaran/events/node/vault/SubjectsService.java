@@ -22,20 +22,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service that forgets subjects, and exports and imports their keys for backups. For
- * administrators.
+ * The administrator-only service that erases data subjects, and exports and imports their keys for
+ * backups.
  */
 public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(SubjectsService.class);
 
-  /** The most imported keys that wait for the log. */
+  /** The maximum number of imported keys that are waiting to be committed. */
   private static final int UNDER_WAY = 256;
 
   private final @Nullable Vault vault;
 
   /**
-   * @param vault null without a master key
+   * Creates the service.
+   *
+   * @param vault the key store, or null if there is no master key
    */
   public SubjectsService(@Nullable Vault vault) {
     this.vault = vault;
@@ -158,7 +160,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
 
     @Override
     public void onError(Throwable failure) {
-      over = true; // the client has gone; the keys that it sent stay
+      over = true; // the client disconnected; keys that it already sent are kept
     }
 
     @Override

@@ -26,22 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys of subjects on this node. They are in a Raft group with a short log and small segments,
- * so that deleted keys soon disappear from the disk. For any thread; methods that block are marked.
+ * The key store on this node, which holds the encryption keys of data subjects. The keys are
+ * replicated by a Raft group with a short log and small segments, so that deleted keys quickly
+ * disappear from the disk. Thread-safe; methods that block say so.
  */
 public final class Vault implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Vault.class);
 
-  /** The Raft group of the keys within a cluster. */
+  /** The id of the key store's Raft group within a cluster. */
   public static final long GROUP = 3;
 
-  /** The most bytes of a subject's name in UTF-8. */
+  /** The maximum UTF-8 length of a subject name, in bytes. */
   public static final int SUBJECT_BYTES = 1024;
 
   /**
-   * The most keys: one for each subject, and more after a restore. Each takes about 300 bytes of
-   * memory.
+   * The maximum number of keys. Each subject has one key, or more after a restore. Each key uses
+   * about 300 bytes of memory.
    */
   public static final int MOST_KEYS = 2_000_000;
 
@@ -64,17 +65,18 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Starts from the state on the disk.
+   * Starts the key store from its state on disk.
    *
-   * @param base whose group, log and limits are replaced
-   * @throws IOException as {@link RaftNode#start}
+   * @param base the Raft configuration to start from; its group, log settings and limits are
+   *     overridden
+   * @throws IOException under the same conditions as {@link RaftNode#start}
    */
   public static Vault start(RaftGroups groups, RaftNodeConfig base, MasterKeys masters)
       throws IOException {
     return new Vault(groups, base, masters);
   }
 
-  /** Whether the disk has a vault. Blocks. */
+  /** Returns whether the disk contains a key store. This method blocks. */
   public static boolean isIn(Disk disk) throws IOException {
     return !disk.list(String.format(Locale.ROOT, "group-%016x/wal", GROUP)).isEmpty();
   }
@@ -98,11 +100,12 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * Returns the key that encrypts a subject's events, and creates it if necessary. It is never one
-   * that was deleted on any node before the call. Blocks.
+   * Returns the key that encrypts a subject's events, creating it if necessary. Never returns a key
+   * that was deleted on any node before the call. This method blocks.
    *
-   * @throws IllegalArgumentException when the subject's name is empty or too long
-   * @throws IOException when there are too many subjects, or the master key is another
+   * @throws IllegalArgumentException if the subject name is empty or too long
+   * @throws IOException if there are too many subjects, or this node does not have the required
+   *     master key
    */
   DataKey keyFor(String subject) throws IOException {
     check(subject);
@@ -137,10 +140,10 @@ public final class Vault implements AutoCloseable {
   }
 
   /**
-   * The key that an event was encrypted with; null when it was deleted. Blocks when this node does
-   * not have it yet.
+   * Returns the key that an event was encrypted with, or null if it was deleted. Blocks if this
+   * node has not received the key yet.
    *
-   * @throws IOException when the master key is another
+   * @throws IOException if this node does not have the required master key
    */
   @Nullable DataKey find(String subject, KeyId id) throws IOException {
     WrappedKey known = machine.key(subject, id);
@@ -151,30 +154,30 @@ public final class Vault implements AutoCloseable {
     return known == null ? null : masters.unwrap(known);
   }
 
-  /** Deletes all keys of a subject for good; completes with whether it had one. */
+  /** Permanently deletes all keys of a subject. The future yields whether the subject had a key. */
   public CompletableFuture<Boolean> forget(String subject) {
     check(subject);
     return raft.propose(new KeyCommand.Forget(subject).encode())
         .thenApply(outcome -> outcome == KeyOutcome.DONE);
   }
 
-  /** The present keys of all subjects. Blocks. */
+  /** Returns the current keys of all subjects. This method blocks. */
   List<Map.Entry<String, WrappedKey>> export() {
     raft.readIndex().join();
     return machine.all();
   }
 
-  /** Subjects that were ever forgotten, as far as this node knows. */
+  /** Returns all subjects that were ever erased, as far as this node knows. */
   List<String> forgottenSubjects() {
     return machine.forgottenSubjects();
   }
 
   /**
-   * Imports a key of a subject, unless the key or the subject was forgotten here; completes with
-   * whether the subject has the key now. If the subject had another key, that one continues to
-   * encrypt.
+   * Imports a subject's key, unless the key was deleted or the subject was erased in this cluster.
+   * The future yields whether the subject now has the key. If the subject already had a different
+   * key, that key is still used for encryption.
    *
-   * @throws IOException when the master key is another, or the key is damaged
+   * @throws IOException if this node does not have the required master key, or the key is corrupt
    */
   CompletableFuture<Boolean> take(String subject, WrappedKey key) throws IOException {
     check(subject);
@@ -202,13 +205,13 @@ public final class Vault implements AutoCloseable {
       LOG.error(
           "cannot rewrap the encryption keys with the current master key: {}", e.getMessage());
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // nobody interrupts this thread; it ends with the node
+      Thread.currentThread().interrupt(); // not expected: this thread exits when the node stops
     }
   }
 
   /**
-   * Returns whether all keys are rewrapped; false when there is no leader, as while a cluster
-   * starts.
+   * Rewraps all keys that use another master key. Returns false if there is no leader, for example
+   * while the cluster is starting.
    */
   private boolean rewrapAll() throws IOException {
     try {
@@ -235,7 +238,10 @@ public final class Vault implements AutoCloseable {
     }
   }
 
-  /** Completes when the group has stopped; exceptionally when an error stopped it. */
+  /**
+   * Returns a future that completes when the Raft group has stopped, exceptionally if an error
+   * stopped it.
+   */
   public CompletableFuture<Void> stopped() {
     return raft.stopped();
   }

@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Recognizes a repeated append, however long ago it was written, if it expects an exact revision.
- * The state remembers only the ids of the latest events, and refuses an older append because of its
- * revision. This writer then compares the events after that revision, as KurrentDB does.
+ * Detects a retried append of any age, provided that it has an exact expected revision. The state
+ * machine remembers only recent event ids, so it rejects a retry of an older append as a revision
+ * mismatch. This writer then compares the append with the events stored after the expected
+ * revision, as KurrentDB does.
  */
 public final class IdempotentWriter implements EventWriter {
 
@@ -47,7 +48,8 @@ public final class IdempotentWriter implements EventWriter {
   }
 
   /**
-   * Whether each stream has at least as many events after the expected revision as the append has.
+   * Returns whether every stream has at least as many events after the expected revision as the
+   * append writes to it.
    */
   private static boolean isLater(
       List<StreamAppend> writes, List<CommandResult.Violation> violations) {
@@ -66,7 +68,7 @@ public final class IdempotentWriter implements EventWriter {
     return true;
   }
 
-  /** The revision after which a write expects to be; -1 is the start of a stream. */
+  /** Returns the revision that a write expects to follow, where -1 is the start of the stream. */
   private static long before(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Exactly(long revision) -> revision;
@@ -75,7 +77,7 @@ public final class IdempotentWriter implements EventWriter {
     };
   }
 
-  /** Searches on a thread of its own, because reading may wait for the disk. */
+  /** Searches on a separate thread, because reading may block on the disk. */
   private CompletableFuture<CommandResult> search(
       List<StreamAppend> writes, CommandResult.Refused refused) {
     var found = new CompletableFuture<CommandResult>();
@@ -92,7 +94,9 @@ public final class IdempotentWriter implements EventWriter {
     return found;
   }
 
-  /** The first result if all events were written before; else the refusal. */
+  /**
+   * Returns the original result if all events were already written, and otherwise the rejection.
+   */
   private CommandResult earlier(List<StreamAppend> writes, CommandResult.Refused refused)
       throws IOException {
     List<StreamRevisions> written = new ArrayList<>();

@@ -22,8 +22,10 @@ public final class LogWriter implements EventWriter {
   private final IntSupplier version;
 
   /**
-   * @param version returns the version in which to write a command now: its {@link
-   *     dev.trimaran.events.core.model.CommandVersion}
+   * Creates a writer.
+   *
+   * @param version supplies the {@link dev.trimaran.events.core.model.CommandVersion} in which
+   *     commands should currently be written
    */
   public LogWriter(RaftNode node, EventLimits limits, IntSupplier version) {
     this.node = node;

@@ -14,7 +14,9 @@ final class MetadataDocument {
 
   private MetadataDocument() {}
 
-  /** The same document with another {@code $tb}. Metadata that is not a JSON object is replaced. */
+  /**
+   * Returns the document with a new {@code $tb}. Metadata that is not a JSON object is replaced.
+   */
   static byte[] withTruncateBefore(byte[] document, long revision) {
     ObjectNode object = read(document);
     object.put("$tb", revision);

@@ -15,14 +15,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets a stream that has metadata but no events meet the expectation that it exists, as KurrentDB
- * does. In the log only a stream with events exists, and every release must decide alike. So this
- * writer replaces the expectation by a guard that the stream's metadata is unchanged: without new
- * metadata the stream cannot have been soft-deleted meanwhile.
+ * Lets a stream that has metadata but no events satisfy the "stream exists" expectation, as in
+ * KurrentDB. To the state machine, a stream exists only if it has events, and that rule cannot
+ * change because every release must apply the log identically. This writer therefore replaces the
+ * expectation with a guard that the stream's metadata is unchanged. If the metadata is unchanged,
+ * the stream cannot have been soft-deleted in the meantime.
  */
 public final class MetadataOnlyWriter implements EventWriter {
 
-  /** The maximum number of attempts, in case the metadata changes all the time. */
+  /** The maximum number of attempts if the metadata keeps changing. */
   private static final int MAX_ATTEMPTS = 10;
 
   private static final StreamState DELETED = new StreamState(StreamState.Kind.SOFT_DELETED, -1);
@@ -81,8 +82,9 @@ public final class MetadataOnlyWriter implements EventWriter {
   }
 
   /**
-   * Whether the metadata was not what this node knew when it proposed the command. The node has
-   * applied the refused command by now, and with it that metadata.
+   * Returns whether the command was rejected because this node had outdated metadata when it
+   * proposed the command. By now, the node has applied the rejected command and therefore also the
+   * newer metadata.
    */
   private boolean isOutdated(CommandResult.Refused refused, int own) {
     return refused.violations().stream().anyMatch(one -> one.index() >= own || isOverlooked(one));
@@ -95,7 +97,7 @@ public final class MetadataOnlyWriter implements EventWriter {
         && !isMarkedDeleted(violation.stream());
   }
 
-  /** The result for the client's own writes and expectations. */
+  /** Translates a result back to the client's original writes and expected revisions. */
   private CommandResult asAsked(CommandResult result, List<StreamAppend> asked) {
     return switch (result) {
       case CommandResult.Written written ->
@@ -119,7 +121,10 @@ public final class MetadataOnlyWriter implements EventWriter {
         violation.index(), violation.stream(), expected, deleted ? DELETED : violation.actual());
   }
 
-  /** A tombstone has no guard. It ends the stream whatever has been appended meanwhile. */
+  /**
+   * Tombstones a stream. A tombstone command cannot carry a guard, so it applies regardless of
+   * concurrent appends.
+   */
   private CompletableFuture<CommandResult> tombstone(EventCommand.Tombstone asked) {
     var unconditional =
         new EventCommand.Tombstone(
@@ -135,7 +140,9 @@ public final class MetadataOnlyWriter implements EventWriter {
             Thread::startVirtualThread);
   }
 
-  /** The revision of the metadata of a stream that has nothing else; -1 for any other stream. */
+  /**
+   * Returns the metadata revision of a stream that has only metadata, or -1 for any other stream.
+   */
   private long metadataOnly(String stream) {
     // The revision is read first: if the metadata changes afterwards, the guard fails.
     StreamState metadata = reader.state(StreamNames.metadataOf(stream));

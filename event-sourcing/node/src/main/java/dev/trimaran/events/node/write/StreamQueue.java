@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps the commands of a stream in order while one of them takes long to be submitted: later ones
- * wait behind it. For any thread.
+ * Keeps the commands for each stream in order. While one command is slow to be submitted, later
+ * commands for the same stream wait behind it. Thread-safe.
  */
 final class StreamQueue {
 
@@ -18,12 +18,12 @@ final class StreamQueue {
    */
   private final Map<String, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
 
-  /** Whether no command waits, for any stream. */
+  /** Returns whether no command is waiting for any stream. */
   boolean isEmpty() {
     return last.isEmpty();
   }
 
-  /** Whether a command waits for one of these streams. */
+  /** Returns whether a command is waiting for any of the given streams. */
   boolean isFor(Set<String> streams) {
     return streams.stream().anyMatch(last::containsKey);
   }
@@ -31,8 +31,9 @@ final class StreamQueue {
   /**
    * Adds a command to the queues of its streams.
    *
-   * @param submitted completed by the caller once the command is submitted, whatever its result
-   * @return completes when all earlier commands of these streams are submitted
+   * @param submitted a future that the caller completes once the command has been submitted,
+   *     regardless of its result
+   * @return a future that completes when all earlier commands for these streams have been submitted
    */
   synchronized CompletableFuture<Void> join(
       Set<String> streams, CompletableFuture<Void> submitted) {

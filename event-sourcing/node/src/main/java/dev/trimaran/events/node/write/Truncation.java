@@ -21,14 +21,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets {@code $tb} in a stream's metadata and keeps the rest. The append is refused when another
- * client has changed the metadata meanwhile.
+ * Sets {@code $tb} (truncate before) in a stream's metadata and preserves the other fields. The
+ * write is rejected if another client changed the metadata concurrently.
  */
 public final class Truncation {
 
   private static final int MAX_BYTES = 1 << 20;
 
-  /** The most attempts, in case the metadata changes all the time. */
+  /** The maximum number of attempts if the metadata keeps changing. */
   private static final int ATTEMPTS = 10;
 
   private final EventReader reader;
@@ -40,13 +40,13 @@ public final class Truncation {
   }
 
   /**
-   * Truncates or deletes a stream if it is as expected, and repeats that until the metadata has not
-   * changed meanwhile. Blocks.
+   * Truncates or soft-deletes a stream if it is at the expected revision, retrying if the metadata
+   * changes concurrently. This method blocks.
    *
    * @param guard the stream and its expected revision, without events
-   * @param revision the first visible one; {@link StreamMetadata#DELETED} for a soft delete
-   * @param created milliseconds since 1970
-   * @return the result; violations concern the stream, never its metadata
+   * @param revision the first visible revision, or {@link StreamMetadata#DELETED} for a soft delete
+   * @param created the current time, in milliseconds since 1970
+   * @return the result; any violation refers to the stream itself, never to its metadata stream
    */
   public CommandResult write(EventWriter writer, StreamAppend guard, long revision, long created)
       throws IOException {
@@ -61,18 +61,18 @@ public final class Truncation {
   }
 
   /**
-   * Truncates the events of a stream before a revision, but not events that are yet to be written.
-   * Hidden events stay hidden, even if another call truncates or deletes the stream at the same
-   * time. Blocks.
+   * Truncates a stream's events before a revision, without affecting events that are written later.
+   * Hidden events stay hidden even if another call truncates or deletes the stream concurrently.
+   * This method blocks.
    *
-   * @param created milliseconds since 1970
+   * @param created the current time, in milliseconds since 1970
    */
   public void forward(EventWriter writer, String stream, long revision, long created)
       throws IOException {
     var guard = new StreamAppend(stream, ExpectedRevision.ANY, List.of());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      // Read the metadata first: if it changes afterwards, the write is refused and this loop runs
-      // again.
+      // Read the metadata first. If it changes afterwards, the write is rejected and this loop
+      // retries.
       LatestMetadata latest = latest(stream);
       StreamPage page = reader.readStream(stream, 0, Direction.FORWARDS, 1, 1);
       long wanted = Math.min(revision, page.state().revision() + 1);
@@ -85,7 +85,10 @@ public final class Truncation {
     throw busy(stream);
   }
 
-  /** The result; null when another client has changed the metadata meanwhile. */
+  /**
+   * Writes the metadata and returns the result, or null if another client changed the metadata
+   * concurrently.
+   */
   private static @Nullable CommandResult write(
       EventWriter writer, StreamAppend guard, StreamAppend metadata, long created) {
     var append = new EventCommand.Append(created, List.of(guard, metadata), null);
@@ -108,9 +111,9 @@ public final class Truncation {
   }
 
   /**
-   * The append to the stream's metadata stream. Blocks.
+   * Returns the write to the metadata stream that sets {@code $tb}. This method blocks.
    *
-   * @param revision the first visible one; {@link StreamMetadata#DELETED} for a soft delete
+   * @param revision the first visible revision, or {@link StreamMetadata#DELETED} for a soft delete
    */
   public StreamAppend before(String stream, long revision) throws IOException {
     return latest(stream).truncated(revision);
@@ -140,7 +143,7 @@ public final class Truncation {
       this.document = document;
     }
 
-    /** The append that replaces it. */
+    /** Returns the write that replaces this metadata with a new {@code $tb}. */
     StreamAppend truncated(long before) {
       var event =
           new ProposedEvent(

@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Undeletes a soft-deleted stream when a client appends to it. The same command also writes the
- * stream's metadata, with {@code $tb} where the new events begin. Otherwise the metadata would
- * still mark the stream as deleted, and a client that edits it and writes it back would delete the
- * stream again. Other commands for the stream wait meanwhile, so that a caller's commands keep
- * their order.
+ * Restores a soft-deleted stream when a client appends to it. The same command also updates the
+ * stream's metadata, setting {@code $tb} to the first new revision. Otherwise the metadata would
+ * still mark the stream as deleted, and a client that edited it and wrote it back would delete the
+ * stream again. Other commands for the stream wait in the meantime, so that each caller's commands
+ * stay in order.
  */
 public final class UndeletingWriter implements EventWriter {
 
-  /** The most attempts, in case other clients delete and undelete the stream all the time. */
+  /** The maximum number of attempts if other clients keep deleting and restoring the stream. */
   private static final int ATTEMPTS = 3;
 
   private final EventWriter writer;
@@ -95,8 +95,8 @@ public final class UndeletingWriter implements EventWriter {
   }
 
   /**
-   * Writes the command together with the metadata; null when it has to be written without them or
-   * tried again.
+   * Writes the command together with the metadata update. Returns null if the command must be
+   * retried or written without the update.
    */
   private @Nullable CommandResult extended(EventCommand.Append append) throws IOException {
     List<StreamAppend> writes = new ArrayList<>(append.writes());
@@ -112,16 +112,16 @@ public final class UndeletingWriter implements EventWriter {
       return switch (writer.write(command).join()) {
         case CommandResult.Written written -> without(written, added);
         case CommandResult.ConditionFailed failed -> failed;
-        // The client's own expectation failed, or that of the metadata, or it is a repetition. The
-        // command without metadata gives the right result.
+        // Either the client's expected revision or the metadata's did not match, or the append is a
+        // retry. Writing the command without the metadata produces the correct result.
         case CommandResult.Refused _ -> null;
       };
     } catch (IllegalArgumentException e) {
-      return null; // the command has no room for the metadata
+      return null; // adding the metadata would exceed the command limits
     }
   }
 
-  /** The result without the metadata's write, as the client expects it. */
+  /** Removes the metadata writes from a result, so that it matches the client's request. */
   private static CommandResult without(CommandResult.Written written, int added) {
     int own = written.written().size() - added;
     return new CommandResult.Written(
@@ -144,7 +144,10 @@ public final class UndeletingWriter implements EventWriter {
     return deleted;
   }
 
-  /** A stream that was deleted while it had only metadata is absent, yet marked as deleted. */
+  /**
+   * Returns whether a stream is soft-deleted. A stream that was deleted while it had only metadata
+   * is absent, but still marked as deleted.
+   */
   private boolean isDeleted(String stream) {
     return switch (reader.state(stream).kind()) {
       case SOFT_DELETED -> true;
