@@ -59,7 +59,7 @@ public final class EmbeddedEvents implements EventLog {
     } catch (CompletionException e) {
       node.close();
       throw new IOException(
-          "the event store in " + directory + " does not start: " + e.getCause(), e);
+          "the event store in " + directory + " failed to start: " + e.getCause(), e);
     } catch (RuntimeException | Error e) {
       node.close();
       throw e;

@@ -77,7 +77,7 @@ final class EmbeddedNode implements AutoCloseable {
       case IOException known -> known;
       case RuntimeException known -> throw known;
       case Error known -> throw known;
-      default -> new IOException("the event store does not start", failure);
+      default -> new IOException("the event store failed to start", failure);
     };
   }
 
