@@ -18,9 +18,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 /**
- * An event store inside this process: a durable cluster of one node, without a port. Acknowledged
- * events are forced to the disk, so an application that ends without closing the store loses none.
- * Only one process at a time can use the directory.
+ * An event store that runs inside this process as a durable single-node cluster, without opening a
+ * TCP port. Events are synced to disk before they are acknowledged, so no acknowledged event is
+ * lost if the application exits without closing the store. Only one process at a time can use the
+ * directory.
  *
  * <pre>{@code
  * try (var store = EventStore.over(EmbeddedEvents.start(directory), events)) { ... }
@@ -28,7 +29,7 @@ import java.util.concurrent.CompletionException;
  */
 public final class EmbeddedEvents implements EventLog {
 
-  /** The timeout of calls, which wait only for the disk. */
+  /** The timeout for calls, which only have to wait for the disk. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final NodeId SELF = new NodeId(1);
@@ -42,9 +43,10 @@ public final class EmbeddedEvents implements EventLog {
   }
 
   /**
-   * Opens the store in a directory, and creates it if it does not exist.
+   * Opens the store in a directory, creating it if it does not exist.
    *
-   * @throws IOException when the directory is in use or damaged; the message has the solution
+   * @throws IOException if the directory is in use or corrupt; the message explains how to fix the
+   *     problem
    */
   public static EmbeddedEvents start(Path directory) throws IOException {
     String name = InProcessServerBuilder.generateName();

@@ -27,7 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** One node of the event store with its directory, and its service within the process. */
+/**
+ * One embedded event store node, together with its data directory and its in-process gRPC service.
+ */
 final class EmbeddedNode implements AutoCloseable {
 
   private final FileDisk disk;
@@ -47,10 +49,12 @@ final class EmbeddedNode implements AutoCloseable {
       NodeId self, Set<NodeId> all, Path directory, Network network, String name) {}
 
   /**
-   * Starts from the state in the directory. All its threads are daemons, because a daemon thread
-   * starts them: an application that forgets to close the node still ends.
+   * Starts the node from the state in its directory. The node is started from a daemon thread so
+   * that all of its threads are daemons, and an application that forgets to close it can still
+   * exit.
    *
-   * @throws IOException when the directory is in use or damaged; the message has the solution
+   * @throws IOException if the directory is in use or corrupt; the message explains how to fix the
+   *     problem
    */
   static EmbeddedNode start(EmbeddedNodeContext context) throws IOException {
     var opening = new FutureTask<>(() -> open(context));
@@ -60,7 +64,7 @@ final class EmbeddedNode implements AutoCloseable {
       try {
         starter.join();
       } catch (InterruptedException _) {
-        interrupted = true; // nobody else can close a node that has only begun to start
+        interrupted = true; // keep waiting, because no other code could close a half-started node
       }
     }
     if (interrupted) {
@@ -123,14 +127,14 @@ final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
-   * Completes when there is a leader and this node has applied everything that was committed
-   * before.
+   * Returns a future that completes when there is a leader and this node has applied all previously
+   * committed entries.
    */
   CompletableFuture<Long> ready() {
     return node.raft().readIndex();
   }
 
-  /** Whether it is the leader. */
+  /** Returns whether this node is the leader. */
   boolean leads() {
     View view = node.raft().view();
     return view.self().equals(view.leader());
@@ -141,11 +145,12 @@ final class EmbeddedNode implements AutoCloseable {
     try (disk;
         groups;
         node) {
-      // Closes them in reverse order, and unlocks the directory even if another one fails.
+      // Closes the resources in reverse order. The directory is unlocked even if closing another
+      // resource fails.
     }
   }
 
-  /** Transfers the leadership if there is another node, and stops. */
+  /** Stops the node, after transferring leadership if there is another node. */
   @Override
   public void close() {
     server.shutdown();

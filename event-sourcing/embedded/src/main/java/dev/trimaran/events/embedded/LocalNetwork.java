@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Delivers frames between the nodes of a process, on the sender's thread: receivers only put them
- * into an inbox.
+ * Delivers frames between nodes in the same process. Delivery runs on the sender's thread, which is
+ * safe because receivers only put frames into an inbox.
  */
 final class LocalNetwork {
 
   private final Map<NodeId, Network.Receiver> receivers = new ConcurrentHashMap<>();
 
-  /** The network of one node. */
+  /** Returns the network as seen by one node. */
   Network of(NodeId self) {
     return new Network() {
       @Override
