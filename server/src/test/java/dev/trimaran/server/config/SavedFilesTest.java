@@ -101,7 +101,7 @@ class SavedFilesTest {
   @ParameterizedTest
   @CsvSource({
     "--cache-password-file, ' ', all its lines are empty",
-    "--events-master-key-file, abc, line 1 is no key of 64 hexadecimal digits",
+    "--events-master-key-file, abc, line 1 is not a key of 64 hexadecimal digits",
     "--events-master-key-file, # none, there is no key"
   })
   void aFileWithoutTheSecretIsRefused(String flag, String text, String why) throws IOException {

@@ -125,7 +125,7 @@ class BackupTest {
     Files.write(second, sound);
     Files.writeString(directory.resolve("notes.txt"), "mine");
     assertThatThrownBy(() -> Backup.open(directory))
-        .hasMessageContaining("it holds notes.txt, which is no part of a backup");
+        .hasMessageContaining("it contains notes.txt, which is not part of a backup");
   }
 
   @Test
@@ -136,7 +136,7 @@ class BackupTest {
     bytes[11] = 2;
     Files.write(part, bytes);
     assertThatThrownBy(() -> Backup.open(directory))
-        .hasMessageContaining("format version 2, and this release reads version 1");
+        .hasMessageContaining("format version 2, but this release reads only version 1");
   }
 
   @Test

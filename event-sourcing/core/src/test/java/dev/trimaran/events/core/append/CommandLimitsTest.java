@@ -39,16 +39,16 @@ class CommandLimitsTest {
   void whatIsLargerIsToldWhichLimitItPasses() {
     ProposedEvent small = event("t", 1, List.of());
     assertThatThrownBy(() -> append("äöüäöx", small, 1))
-        .hasMessage("the name of a stream of 11 bytes: streamNameBytes allows 10");
+        .hasMessage("the stream name has 11 bytes, but streamNameBytes allows 10");
     assertThatThrownBy(() -> append("s", event("01234567890", 1, List.of()), 1))
-        .hasMessage("the type of an event of 11 bytes: streamNameBytes allows 10");
+        .hasMessage("the event type has 11 bytes, but streamNameBytes allows 10");
     assertThatThrownBy(() -> append("s", event("t", 1, List.of("01234567890")), 1))
-        .hasMessage("a tag of 11 bytes: streamNameBytes allows 10");
+        .hasMessage("a tag has 11 bytes, but streamNameBytes allows 10");
     assertThatThrownBy(() -> append("s", event("t", 1, List.of("a", "b", "c")), 1))
-        .hasMessage("3 tags of one event: tags allows 2");
+        .hasMessage("the event has 3 tags, but the limit on tags is 2");
     assertThatThrownBy(() -> append("s", event("t", 101, List.of()), 1))
-        .hasMessage("an event of 101 bytes: eventBytes allows 100");
+        .hasMessage("the event has 101 bytes, but eventBytes allows 100");
     assertThatThrownBy(() -> append("s", small, 4))
-        .hasMessage("4 events in one append: appendEvents allows 3");
+        .hasMessage("the append has 4 events, but appendEvents allows 3");
   }
 }

@@ -77,6 +77,6 @@ final class CheckpointTest {
     var other = new EventState(new SipHash(1, 3), 1_000);
     assertThatThrownBy(() -> other.restore(0, story.state.checkpoint().next()))
         .isInstanceOf(DecodeException.class)
-        .hasMessageContaining("hashed in another way");
+        .hasMessageContaining("a different key for hashing stream names");
   }
 }

@@ -64,9 +64,9 @@ public final class ProjectionReports {
       if (latest.size() >= MOST) {
         throw Status.RESOURCE_EXHAUSTED
             .withDescription(
-                "the maximum of "
+                "this node already tracks the maximum of "
                     + MOST
-                    + " projections already report to this node; try another node")
+                    + " projections; try another node")
             .asRuntimeException();
       }
     }

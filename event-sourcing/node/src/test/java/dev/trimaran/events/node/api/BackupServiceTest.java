@@ -284,7 +284,7 @@ class BackupServiceTest {
       write(store.node(), 0, 4);
       assertThatThrownBy(() -> backUp(store, backup))
           .isInstanceOf(StatusRuntimeException.class)
-          .hasMessageContaining("the backup is of another event store");
+          .hasMessageContaining("the backup belongs to another event store");
     }
     assertThat(Backup.open(backup).nextPosition()).isEqualTo(3);
   }

@@ -180,7 +180,7 @@ final class ClientHabitsTest {
     assertThat(batch(any, id.replace("-", "")).getSuccess().getCurrentRevision()).isZero();
     for (String none :
         List.of("", "1-1-1-1-1", "no uuid", id + "0", id.replace("-", "").replace('a', 'g'))) {
-      assertThat(batch(any, none).getError().getMessage()).contains("an id is a UUID");
+      assertThat(batch(any, none).getError().getMessage()).contains("an id must be a UUID");
     }
     assertThat(node.node().reader().readStream("s", 0, Direction.FORWARDS, 9, 1 << 20).events())
         .extracting(event -> event.event().id())

@@ -33,7 +33,7 @@ class FeaturesServiceTest {
           .doesNotContain("event_store.client.projections.projections");
       var projections = ProjectionsGrpc.newBlockingStub(node.channel);
       assertThatThrownBy(() -> projections.restartSubsystem(Empty.getDefaultInstance()))
-          .hasMessageContaining("UNIMPLEMENTED: this server runs no projections");
+          .hasMessageContaining("UNIMPLEMENTED: this server does not run projections");
     }
   }
 }

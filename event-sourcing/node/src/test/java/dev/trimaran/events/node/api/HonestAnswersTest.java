@@ -164,7 +164,7 @@ final class HonestAnswersTest {
     assertThatThrownBy(() -> createOnAll("g", index("$idx-all")))
         .hasMessageContaining("cannot read the index");
     assertThatThrownBy(() -> createOnAll("g", index("$idx-x")))
-        .hasMessageContaining("there is no index");
+        .hasMessageContaining("does not exist; the available indexes are");
   }
 
   private static void assertNotReady(Runnable call) {

@@ -125,7 +125,9 @@ final class IndexedNamesTest {
   private static void assertDenied(StatusRuntimeException failure, String stream) {
     assertThat(failure).isNotNull();
     assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
-    assertThat(failure).hasMessageContaining(stream).hasMessageContaining("name one of those");
+    assertThat(failure)
+        .hasMessageContaining(stream)
+        .hasMessageContaining("write to one of those streams");
   }
 
   @ParameterizedTest

@@ -146,13 +146,13 @@ final class OtherMachinesTest {
   void aNodeThatListensOnAnAddressOfItsNetworkIsServedFromItsOwnMachine() {
     to = "192.0.2.1";
     served("192.0.2.1", "admin:changeit");
-    refused(OTHER, "admin:changeit", "only after the default password of admin was changed");
+    refused(OTHER, "admin:changeit", "until the default password of admin is changed");
   }
 
   @Test
   @Tag("slow")
   void otherMachinesAreServedOnceTheDefaultPasswordIsChanged() throws IOException {
-    String reason = "only after the default password of admin was changed";
+    String reason = "until the default password of admin is changed";
     assertThat(access.hasDefaultPassword()).isTrue();
     for (String anybody : List.of("", "admin:changeit", "admin:wrong", "ops:changeit")) {
       refused(OTHER, anybody, reason);
@@ -169,7 +169,7 @@ final class OtherMachinesTest {
     served(LOOPBACK, "admin:own");
     assertThat(access.knows(basic("admin:own"))).isTrue();
     refused(OTHER, "ops:changeit", "cannot log in with the default password");
-    refused(LOOPBACK, "admin:changeit", "the login or the password is wrong");
+    refused(LOOPBACK, "admin:changeit", "the login or password is wrong");
 
     access.replaceDefaultPassword("another");
     served(OTHER, "admin:own");

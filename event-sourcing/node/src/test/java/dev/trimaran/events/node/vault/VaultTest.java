@@ -67,7 +67,7 @@ class VaultTest {
     assertThat(key.toString()).doesNotContain("SecretKey");
     String wrong = FIRST + "0";
     assertThatThrownBy(() -> MasterKeys.parse(List.of(wrong)))
-        .hasMessageContaining("line 1 is no key")
+        .hasMessageContaining("line 1 is not a key")
         .hasMessageNotContaining(wrong);
     assertThatThrownBy(() -> MasterKeys.parse(List.of("# none")))
         .hasMessageContaining("there is no key");
@@ -79,7 +79,7 @@ class VaultTest {
     byte[] newer = new KeyCommand.Forget("anna").encode();
     newer[0] |= 0x10;
     assertThatThrownBy(() -> machine.apply(7, 1, newer))
-        .hasMessageContaining("command 7 of the keys' log")
+        .hasMessageContaining("command 7 in the log of encryption keys")
         .hasMessageContaining("version 2")
         .hasMessageContaining("start this node with that release");
     var snapshot = new ByteArrayInputStream(new byte[] {0, 0, 0, 1, 0x10});
@@ -181,11 +181,11 @@ class VaultTest {
     assertThat(subject("\"$subject\"")).isNull();
     assertThat(subject("")).isNull();
     assertThat(subject("{\"$subject\":null}")).isNull();
-    assertThatThrownBy(() -> subject("{\"$subject\":7}")).hasMessageContaining("is a text");
+    assertThatThrownBy(() -> subject("{\"$subject\":7}")).hasMessageContaining("must be a string");
     for (String bad : List.of("{\"$subject\":", "{\"$subject\":\"anna\",\"load\":NaN}")) {
       assertThatThrownBy(() -> subject(bad))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("is no valid JSON");
+          .hasMessageContaining("is not valid JSON");
       assertThat(SubjectDocument.written(bad.getBytes(UTF_8))).as("reads go on").isNull();
     }
     assertThat(subject("{\"load\":NaN}")).as("of nobody").isNull();
