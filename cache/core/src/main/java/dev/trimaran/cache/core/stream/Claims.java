@@ -134,7 +134,8 @@ final class Claims {
       if (idsOnly) {
         Streams.reply(reply, id);
       } else {
-        Streams.reply(reply, Objects.requireNonNull(stream.entries().find(id), "it was claimed"));
+        Streams.reply(
+            reply, Objects.requireNonNull(stream.entries().find(id), "a claimed entry is missing"));
       }
     }
   }

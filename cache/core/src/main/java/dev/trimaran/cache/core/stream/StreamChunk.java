@@ -80,11 +80,12 @@ final class StreamChunk {
     for (long left = names.integer(); left > 0; left--) {
       names.skip();
     }
-    StreamPayload.check(names.integer() == 0, "the names of a chunk");
+    StreamPayload.check(names.integer() == 0, "invalid field names in a stream chunk");
     chunk.headAt = names.position();
     chunk.countEntries();
     StreamPayload.check(
-        chunk.live == live && chunk.deleted == deleted && live + deleted > 0, "a chunk's counts");
+        chunk.live == live && chunk.deleted == deleted && live + deleted > 0,
+        "wrong entry counts in a stream chunk");
     return chunk;
   }
 
@@ -94,11 +95,12 @@ final class StreamChunk {
     for (ChunkReader entry = new ChunkReader(this); entry.nextOfAll(); ) {
       lastId = entry.id();
       StreamPayload.check(
-          entry.isWellFormed() && (lastLive == null || lastId.isAfter(lastLive)), "an entry");
+          entry.isWellFormed() && (lastLive == null || lastId.isAfter(lastLive)),
+          "invalid stream entry");
       if (entry.isDeleted()) {
         deleted++;
       } else {
-        StreamPayload.check(!base.isAfter(lastId), "an id below its chunk's");
+        StreamPayload.check(!base.isAfter(lastId), "entry ID below the base ID of its chunk");
         lastLive = lastId;
         live++;
       }

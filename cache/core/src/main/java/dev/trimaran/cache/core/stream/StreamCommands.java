@@ -46,7 +46,7 @@ public final class StreamCommands {
     table.add(
         spec("xadd", -5, KeyUse.UPDATE, WRITE, DENYOOM, FAST)
             .does(
-                "Appends an entry, and may trim the stream.",
+                "Appends an entry, and optionally trims the stream.",
                 "key [NOMKSTREAM] [MAXLEN "
                     + TRIM
                     + "|MINID "
@@ -59,12 +59,12 @@ public final class StreamCommands {
             .runs(writes::trim));
     table.add(
         spec("xdel", -3, KeyUse.DELETE, WRITE, FAST)
-            .does("Removes entries by their ids.", "key id [id ...]")
+            .does("Removes entries by ID.", "key id [id ...]")
             .runs(writes::delete));
     table.add(
         spec("xsetid", -3, KeyUse.UPDATE, WRITE, DENYOOM, FAST)
             .does(
-                "Sets the id that new entries must be above.",
+                "Sets the stream's last ID. New entries must have a higher ID.",
                 "key last-id [ENTRIESADDED entries-added] [MAXDELETEDID max-deleted-id]")
             .runs(writes::setId));
   }
@@ -76,22 +76,26 @@ public final class StreamCommands {
             .runs(StreamRanges::length));
     table.add(
         spec("xrange", -4, KeyUse.READ, READONLY)
-            .does("Returns the entries from one id to another.", "key first last [COUNT count]")
+            .does("Returns the entries in a range of IDs.", "key first last [COUNT count]")
             .runs(call -> StreamRanges.range(call, false)));
     table.add(
         spec("xrevrange", -4, KeyUse.READ, READONLY)
-            .does("As XRANGE, from the highest id down.", "key last first [COUNT count]")
+            .does(
+                "Returns the entries in a range of IDs, in descending order.",
+                "key last first [COUNT count]")
             .runs(call -> StreamRanges.range(call, true)));
     table.add(
         spec("xread", -4, KeyUse.READ, READONLY, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.after("STREAMS", 1, KeyUse.READ))
-            .does("Returns the entries above an id; may wait for one.", READ + " " + STREAMS)
+            .does(
+                "Returns the entries after an ID, optionally blocking until one is available.",
+                READ + " " + STREAMS)
             .runs(call -> StreamRead.run(call, journal, false)));
     table.add(
         spec("xreadgroup", -7, KeyUse.READ, WRITE, BLOCKING, MOVABLEKEYS)
             .keys(KeySpec.after("STREAMS", 4, KeyUse.READ))
             .does(
-                "Delivers a group's new entries to a consumer, or its pending ones again.",
+                "Delivers new entries to a consumer of a group, or redelivers its pending entries.",
                 "GROUP group consumer " + READ + " [NOACK] " + STREAMS)
             .runs(call -> StreamRead.run(call, journal, true)));
   }
@@ -110,7 +114,7 @@ public final class StreamCommands {
     table.add(
         spec("xclaim", -6, KeyUse.UPDATE, WRITE, FAST)
             .does(
-                "Gives pending entries to another consumer.",
+                "Transfers pending entries to another consumer.",
                 "key group consumer min-idle-time id [id ...] [IDLE milliseconds]"
                     + " [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID]"
                     + " [LASTID last-id]")
@@ -119,7 +123,7 @@ public final class StreamCommands {
         spec("xautoclaim", -6, KeyUse.DELETE, WRITE, FAST)
             .group(Group.STREAM, "6.2.0")
             .does(
-                "Finds pending entries that are idle, and gives them to a consumer.",
+                "Finds idle pending entries and transfers them to a consumer.",
                 "key group consumer min-idle-time first [COUNT count] [JUSTID]")
             .runs(claims::claimIdle));
   }
@@ -128,16 +132,18 @@ public final class StreamCommands {
     return CommandSpec.named("xgroup")
         .arity(-2)
         .group(Group.STREAM, "5.0.0")
-        .does("Changes groups and their consumers.", "")
+        .does("Manages consumer groups and their consumers.", "")
         .with(
             spec("xgroup|create", -5, KeyUse.INSERT, WRITE, DENYOOM)
                 .does(
-                    "Creates a group that reads the entries above an id.",
+                    "Creates a consumer group that reads the entries after an ID.",
                     "key group id [MKSTREAM] [ENTRIESREAD entries-read]")
                 .runs(groups::create))
         .with(
             spec("xgroup|setid", -5, KeyUse.UPDATE, WRITE)
-                .does("Moves a group to an id.", "key group id [ENTRIESREAD entries-read]")
+                .does(
+                    "Sets the last delivered ID of a group.",
+                    "key group id [ENTRIESREAD entries-read]")
                 .runs(groups::setId))
         .with(
             spec("xgroup|destroy", 4, KeyUse.DELETE, WRITE)

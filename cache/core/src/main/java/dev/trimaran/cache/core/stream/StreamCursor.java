@@ -51,7 +51,7 @@ final class StreamCursor {
 
   /** The entry that {@link #next} has found. */
   ChunkReader entry() {
-    return Objects.requireNonNull(entry, "there is an entry");
+    return Objects.requireNonNull(entry, "the cursor has no current entry");
   }
 
   private boolean step() {

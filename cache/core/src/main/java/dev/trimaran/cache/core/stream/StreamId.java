@@ -15,13 +15,13 @@ public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
 
   /** The next higher id; {@link #MAX} has none. */
   StreamId next() {
-    Checks.that(!equals(MAX), "an id follows");
+    Checks.that(!equals(MAX), "the maximum ID has no successor");
     return new StreamId(sequence == -1 ? ms + 1 : ms, sequence + 1);
   }
 
   /** The next lower id; {@link #MIN} has none. */
   StreamId previous() {
-    Checks.that(!equals(MIN), "an id precedes");
+    Checks.that(!equals(MIN), "the minimum ID has no predecessor");
     return new StreamId(sequence == 0 ? ms - 1 : ms, sequence - 1);
   }
 

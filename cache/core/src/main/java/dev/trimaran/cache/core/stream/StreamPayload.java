@@ -90,12 +90,12 @@ public final class StreamPayload {
     StreamEntries entries = stream.entries();
     for (int chunks = in.length(); chunks > 0; chunks--) {
       StreamChunk chunk = StreamChunk.of(base(in.string()), in.string());
-      check(entries.mayEndWith(chunk), "the order of chunks");
+      check(entries.mayEndWith(chunk), "stream chunks out of order");
       entries.add(chunk);
     }
-    check(in.longLength() == entries.length(), "the length of a stream");
+    check(in.longLength() == entries.length(), "wrong stream length");
     StreamId lastId = readId(in);
-    check(!entries.topId().isAfter(lastId), "the last id");
+    check(!entries.topId().isAfter(lastId), "last ID below the last entry");
     if (type == RdbType.STREAM) {
       stream.history(lastId, StreamId.MIN, entries.length());
     } else {
@@ -104,7 +104,7 @@ public final class StreamPayload {
     }
     for (int groups = in.length(); groups > 0; groups--) {
       Name name = new Name(in.string());
-      check(stream.group(name) == null, "a group twice");
+      check(stream.group(name) == null, "duplicate consumer group");
       StreamId id = readId(in);
       ConsumerGroup group = stream.addGroup(name);
       group.moveTo(id, type == RdbType.STREAM ? stream.addedUpTo(id) : in.longLength());
@@ -123,21 +123,21 @@ public final class StreamPayload {
       long deliveries = in.longLength();
       pending.put(id, deliveredMs, deliveries < 0 ? Long.MAX_VALUE : deliveries);
     }
-    check(pending.size() == count, "a pending entry twice");
+    check(pending.size() == count, "duplicate pending entry");
     return pending;
   }
 
   private static void readConsumers(ConsumerGroup group, IdTable unowned, int type, RdbInput in) {
     for (int consumers = in.length(); consumers > 0; consumers--) {
       Name name = new Name(in.string());
-      check(group.consumer(name) == null, "a consumer twice");
+      check(group.consumer(name) == null, "duplicate consumer");
       GroupConsumer consumer = group.addConsumer(name, in.time());
       consumer.active(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? in.time() : consumer.seenMs());
       for (int ids = in.length(); ids > 0; ids--) {
         StreamId id = readFixed(in);
         long[] row = unowned.get(id);
         if (row == null) {
-          throw new BadPayloadException("a consumer's entry that is not pending");
+          throw new BadPayloadException("a consumer has an entry that is not pending in its group");
         }
         unowned.remove(id);
         group.assign(new PendingEntry(id, consumer, row[IdTable.ID], row[IdTable.ID + 1]));
@@ -147,7 +147,7 @@ public final class StreamPayload {
   }
 
   private static StreamId base(byte[] bytes) {
-    check(bytes.length == ID_BYTES, "the id of a chunk");
+    check(bytes.length == ID_BYTES, "invalid stream chunk ID");
     return new StreamId(
         Long.reverseBytes(LittleEndian.getLong(bytes, 0)),
         Long.reverseBytes(LittleEndian.getLong(bytes, Long.BYTES)));

@@ -102,7 +102,7 @@ public final class StreamValue implements CollectionValue {
 
   /** Appends an entry above {@link #lastId}; its names and values begin at {@code first}. */
   void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
-    Checks.that(id.isAfter(lastId), "ids ascend");
+    Checks.that(id.isAfter(lastId), "stream IDs are strictly increasing");
     entries.append(id, fields, first, limits);
     lastId = id;
     entriesAdded++;

@@ -39,13 +39,13 @@ public final class StringCommands {
         spec("delex", -2, "8.4.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
             .does(
-                "Removes a key if its value is as expected.",
+                "Removes a key if its value satisfies a condition.",
                 "key [IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]")
             .runs(values::removeIf));
     table.add(
         spec("delifeq", 3, "9.0.0", WRITE, FAST)
             .key(KeyUse.READ_AND_DELETE)
-            .does("Removes a key if it has that value.", "key value")
+            .does("Removes a key if its value equals the given value.", "key value")
             .runs(values::removeIfEqual));
     table.add(
         spec("digest", 2, "8.4.0", READONLY, FAST)
@@ -68,21 +68,21 @@ public final class StringCommands {
     table.add(
         spec("setex", 4, "2.0.0", STORES)
             .key(KeyUse.OVERWRITE)
-            .does("Sets a value that lives for some seconds.", "key seconds value")
+            .does("Sets a value with a TTL in seconds.", "key seconds value")
             .runs(call -> values.setExpiring(call, 1000, "setex")));
     table.add(
         spec("psetex", 4, "2.6.0", STORES)
             .key(KeyUse.OVERWRITE)
-            .does("Sets a value that lives for some milliseconds.", "key milliseconds value")
+            .does("Sets a value with a TTL in milliseconds.", "key milliseconds value")
             .runs(call -> values.setExpiring(call, 1, "psetex")));
     table.add(
         spec("setnx", 3, "1.0.0", STORES_FAST)
             .key(KeyUse.CREATE)
-            .does("Sets the value of a key that does not exist.", "key value")
+            .does("Sets a value only if the key does not exist.", "key value")
             .runs(values::setNew));
     table.add(
         spec("getset", 3, "1.0.0", STORES_FAST)
-            .does("Sets a value and returns the one before.", "key value")
+            .does("Sets a value and returns the previous value.", "key value")
             .runs(values::getAndSet));
     table.add(
         spec("getdel", 2, "6.2.0", WRITE, FAST)
@@ -92,7 +92,7 @@ public final class StringCommands {
     table.add(
         spec("getex", -2, "6.2.0", WRITE, FAST)
             .does(
-                "Returns a value and sets its key's deadline.",
+                "Returns a value and optionally changes its TTL.",
                 "key [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
                     + "PXAT unix-time-milliseconds|PERSIST]")
             .runs(values::getAndExpire));
@@ -112,30 +112,31 @@ public final class StringCommands {
     table.add(
         spec("msetnx", -3, "1.0.1", STORES)
             .keys(KeySpec.range(1, -1, 2, KeyUse.CREATE))
-            .does("Sets several values where none of the keys exists.", "key value [key value ...]")
+            .does(
+                "Sets several values only if none of the keys exists.", "key value [key value ...]")
             .runs(values::setManyNew));
   }
 
   private static void counters(CommandTable table, IntegerCounter counters) {
     table.add(
         spec("incr", 2, "1.0.0", STORES_FAST)
-            .does("Counts up by one.", "key")
+            .does("Increments an integer value by one.", "key")
             .runs(counters::increment));
     table.add(
         spec("decr", 2, "1.0.0", STORES_FAST)
-            .does("Counts down by one.", "key")
+            .does("Decrements an integer value by one.", "key")
             .runs(counters::decrement));
     table.add(
         spec("incrby", 3, "1.0.0", STORES_FAST)
-            .does("Adds to a number.", "key increment")
+            .does("Increments an integer value by the given amount.", "key increment")
             .runs(counters::incrementBy));
     table.add(
         spec("decrby", 3, "1.0.0", STORES_FAST)
-            .does("Takes from a number.", "key decrement")
+            .does("Decrements an integer value by the given amount.", "key decrement")
             .runs(counters::decrementBy));
     table.add(
         spec("incrbyfloat", 3, "2.6.0", STORES_FAST)
-            .does("Adds to a number with a fraction.", "key increment")
+            .does("Increments a floating-point value by the given amount.", "key increment")
             .runs(new FloatCounter()::incrementBy));
   }
 

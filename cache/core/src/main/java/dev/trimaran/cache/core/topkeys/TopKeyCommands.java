@@ -28,11 +28,11 @@ public final class TopKeyCommands {
   public static void register(CommandTable table, HotKeys hot, BigKeys big) {
     table.add(
         spec("hotkeys", -1)
-            .does("Returns the keys that most requests go to.", "[count]")
+            .does("Returns the most frequently accessed keys.", "[count]")
             .runs(call -> replyHot(call, hot)));
     table.add(
         spec("bigkeys", -1)
-            .does("Returns the keys that hold most.", "[count] [BY BYTES|ELEMENTS]")
+            .does("Returns the largest keys.", "[count] [BY BYTES|ELEMENTS]")
             .runs(call -> replyBig(call, big)));
   }
 

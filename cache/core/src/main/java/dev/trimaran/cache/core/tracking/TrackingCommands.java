@@ -58,10 +58,10 @@ public final class TrackingCommands {
                     + " [OPTOUT] [NOLOOP]")
             .runs(all::tracking),
         spec("caching", 3, "6.0.0")
-            .does("Has what is read next remembered, or not.", "YES|NO")
+            .does("Controls whether the keys read by the next command are tracked.", "YES|NO")
             .runs(all::caching),
         spec("getredir", 2, "6.0.0")
-            .does("Returns which connection gets the invalidation messages.", "")
+            .does("Returns the ID of the client that receives the invalidation messages.", "")
             .runs(call -> call.reply().integer(current.get().redirection())),
         spec("trackinginfo", 2, "6.2.0")
             .does("Returns the tracking options of the connection.", "")
