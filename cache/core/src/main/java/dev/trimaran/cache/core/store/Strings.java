@@ -5,8 +5,8 @@ import dev.trimaran.cache.core.keyspace.StringValue;
 import java.util.Arrays;
 
 /**
- * Reads and writes the strings of a database. The record holds a short string; a long one is an
- * {@link OverflowValue}. An edited string gets room to grow.
+ * Reads and writes the strings of a database. A short string is stored inline in its record, and a
+ * long string in an {@link OverflowValue}. An edited string is given spare room to grow.
  */
 final class Strings {
 
@@ -26,8 +26,8 @@ final class Strings {
   }
 
   /**
-   * Allocates the record of a string, as {@link RecordAllocator#replacing} prepared it; the caller
-   * puts it into the index.
+   * Allocates and fills the record for a string, using the log selected by {@link
+   * RecordAllocator#replacing}. The caller adds it to the index.
    */
   long make(byte[] key, int offset, int length, StringValue value, long deadlineMs) {
     int flags = value.raw() ? Records.EDITED : 0;
@@ -49,7 +49,10 @@ final class Strings {
     return made;
   }
 
-  /** Writes a string over another, if it fits into the same record and wastes little. */
+  /**
+   * Overwrites a string in place if the new value fits in the record without wasting much space.
+   * Returns whether it did.
+   */
   boolean overwrite(long place, StringValue value, long deadlineMs) {
     long meta = records.meta(place);
     if (!fitsOver(place, meta, value.length())) {
@@ -62,13 +65,16 @@ final class Strings {
     return true;
   }
 
-  /** Changes the length of a string in place, if there is room for it and not much more. */
+  /**
+   * Changes the length of a string in place if the new length fits without wasting much space.
+   * Returns whether it did.
+   */
   private boolean fitsOver(long place, long meta, int length) {
     if (Records.kind(meta) == Records.INLINE) {
       long shape = records.shape(place);
       int room = Records.valuePart(shape) + Records.slack(shape);
       int slack = room - length;
-      // With its slack a record may have more room than its length has bits for.
+      // Including its slack, a record may have more room than the length field can represent.
       if (length > Records.LONGEST_VALUE
           || slack < 0
           || slack > Math.min(Math.max(NARROW_SLACK, room / 4), Records.MOST_SLACK)) {
@@ -130,7 +136,7 @@ final class Strings {
     return place;
   }
 
-  /** Allocates another record for an edited string, with room to grow. */
+  /** Moves an edited string to a new record with room to grow. */
   private long reallocate(long place, int length) {
     long hash = records.hash(place, state.hasher);
     byte[] key = records.keyArray(place);
@@ -176,7 +182,10 @@ final class Strings {
     entries.overflowTable.account(overflow);
   }
 
-  /** As Redis does: twice the length, above 1 MB one MB more. */
+  /**
+   * Returns the capacity to allocate. As in Redis, this is twice the length, or 1 MiB more for a
+   * string above 1 MiB.
+   */
   private static int roomFor(int length) {
     return (int) Math.min(Integer.MAX_VALUE - 16L, length + Math.min((long) length, LARGE_STEP));
   }

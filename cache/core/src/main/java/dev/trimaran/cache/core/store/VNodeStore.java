@@ -11,26 +11,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store as a cluster sees it: virtual nodes, of which this node owns some and has copies of
- * others. Each is divided into ranges of hashes, in which two nodes compare it.
+ * The cluster's view of the store as a set of virtual nodes. This node is the primary of some
+ * virtual nodes and holds replicas of others. Each virtual node is divided into hash ranges, which
+ * are the unit in which two nodes compare their data.
  *
- * <p>Nothing here lets an entry expire, counts as a use, or is reported to the store's listener.
+ * <p>Except for explicit eviction, these operations do not expire entries, update access statistics
+ * or notify the store's listener.
  */
 public final class VNodeStore {
 
-  /** The scope of all virtual nodes that this node owns. */
+  /** The scope that covers all virtual nodes that this node owns. */
   public static final int OWNED = -1;
 
   /**
-   * A cursor of {@code SCAN} is the virtual node before the first bits of the hash. It drops some,
-   * and stays below 2^53: clients in JavaScript keep it in a double.
+   * The number of hash bits omitted from a {@code SCAN} cursor, which consists of the virtual node
+   * followed by the high bits of the hash. This keeps cursors below 2^53, because JavaScript
+   * clients store them in a double.
    */
   static final int DROPPED_BITS = 4;
 
   private static final int HASH_BITS = 48 - DROPPED_BITS;
   private static final long LEAST_RESERVE = 4 << 20;
 
-  /** Sees an entry; it must not change the store. */
+  /** Receives entries. It must not modify the store. */
   public interface EntryVisitor {
     void visit(Keyspace keys, long place);
   }
@@ -49,7 +52,10 @@ public final class VNodeStore {
     this.adoption = adoption;
   }
 
-  /** The virtual node in which a scan of spread keys goes on; may be one that does not exist. */
+  /**
+   * Returns the virtual node in which a scan of a sharded cluster continues. The result is not
+   * validated.
+   */
   public static int vnodeOfCursor(long cursor) {
     return (int) (cursor >>> HASH_BITS);
   }
@@ -79,24 +85,29 @@ public final class VNodeStore {
   }
 
   /**
-   * Sets what {@code DBSIZE}, {@code SCAN}, {@code FLUSHDB} and their like work on.
+   * Sets the keys that whole-database commands such as {@code DBSIZE}, {@code SCAN} and {@code
+   * FLUSHDB} apply to.
    *
-   * @param vnode or {@link #OWNED}
-   * @param fullElsewhere whether a copy has no room, so that there is none here either
+   * @param vnode a virtual node, or {@link #OWNED}
+   * @param fullElsewhere whether a replica is out of memory, in which case this store reports that
+   *     it is full too
    */
   public void scope(int vnode, boolean fullElsewhere) {
     state.scope = vnode;
     state.fullElsewhere = fullElsewhere;
   }
 
-  /** Sets the time that an effect sees, and returns the one before. No timer follows it. */
+  /**
+   * Overrides the time that a replicated effect sees, and returns the previous time. Timers are not
+   * affected.
+   */
   public long pretend(long nowMs) {
     long before = state.now;
     state.now = nowMs;
     return before;
   }
 
-  /** A number that grows whenever an entry is removed. */
+  /** Returns a counter that increases whenever an entry is removed. */
   public long removals() {
     return state.removals;
   }
@@ -105,7 +116,7 @@ public final class VNodeStore {
     return Arrays.stream(databases).filter(Objects::nonNull);
   }
 
-  /** The entries of a virtual node, in all databases. */
+  /** Returns the number of entries of a virtual node across all databases. */
   public long count(int vnode) {
     long sum = 0;
     for (Database database : databases) {
@@ -114,7 +125,7 @@ public final class VNodeStore {
     return sum;
   }
 
-  /** All entries, copies included. */
+  /** Returns the total number of entries, including replicated entries. */
   public long count() {
     return inUse().mapToLong(database -> database.entries().count()).sum();
   }
@@ -123,7 +134,7 @@ public final class VNodeStore {
     return inUse().mapToLong(database -> database.entries().ownedCount()).sum();
   }
 
-  /** The place of a key, even if it has expired; or {@link Keyspace#ABSENT}. */
+  /** Returns the handle of a key even if it has expired, or {@link Keyspace#ABSENT}. */
   public long peek(int database, View key) {
     Database of = databases[database];
     long hash = state.hasher.hash(key.array(), key.offset(), key.length());
@@ -132,13 +143,13 @@ public final class VNodeStore {
         : of.entries().index(hash).find(key.array(), key.offset(), key.length(), hash);
   }
 
-  /** The version of a key, even if it has expired; 0 where it is absent. */
+  /** Returns the version of a key even if it has expired, or 0 if the key is absent. */
   public long version(int database, View key) {
     long place = peek(database, key);
     return place == Keyspace.ABSENT ? 0 : store.database(database).version(place);
   }
 
-  /** How many ranges a virtual node has: as many as slots. */
+  /** Returns the number of hash ranges per virtual node, which equals its number of slots. */
   public int ranges() {
     return state.slots.width();
   }
@@ -152,7 +163,7 @@ public final class VNodeStore {
     return Index.END / ranges() * range;
   }
 
-  /** The hash of an entry's key; the same on every node. */
+  /** Returns the hash of an entry's key, which is the same on every node. */
   public long hash(Keyspace keys, long place) {
     return state.hasher.hash(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
   }
@@ -174,9 +185,9 @@ public final class VNodeStore {
   }
 
   /**
-   * Removes the entries of a range whose version {@code goes} accepts.
+   * Removes the entries of a range whose version matches the predicate.
    *
-   * @param visitor sees each before it is removed
+   * @param visitor called for each entry before it is removed
    */
   public void remove(int vnode, int range, LongPredicate goes, EntryVisitor visitor) {
     inUse()
@@ -201,14 +212,14 @@ public final class VNodeStore {
     inUse().forEach(database -> database.entries().clear(vnode));
   }
 
-  /** The bytes by which the store is beyond its limit. */
+  /** Returns the number of bytes by which the store exceeds its limit. */
   public long excess() {
     return evictor.excess();
   }
 
   /**
-   * Whether it is so far beyond its limit that it takes no more copies: a quarter of it, or an
-   * eighth of its heap.
+   * Returns whether the store is too far over its limit to accept more replicated data. The margin
+   * is a quarter of the limit (at least 4 MiB), or an eighth of the heap budget.
    */
   public boolean isPastReserve() {
     long used = state.usedBytes();
@@ -216,7 +227,10 @@ public final class VNodeStore {
         || used - state.memory > state.memory / 8;
   }
 
-  /** Evicts about so many bytes of owned entries, and reports them; false where none can go. */
+  /**
+   * Evicts about {@code bytes} bytes of owned entries and reports them to the listener. Returns
+   * false if nothing could be evicted.
+   */
   public boolean giveUp(long bytes) {
     return evictor.giveUp(bytes);
   }

@@ -4,12 +4,12 @@ import dev.trimaran.cache.core.expiry.TimerWheel;
 import dev.trimaran.cache.core.keyspace.Keyspace;
 
 /**
- * Finds entries with a deadline (Redis calls them volatile) through the timer wheel, which knows
- * their pages.
+ * Finds entries with a TTL, which Redis calls volatile, by using the timer wheel to locate their
+ * pages.
  */
 final class VolatileEntries {
 
-  /** The most pages of one slot of the wheel that are compared. */
+  /** The maximum number of pages that are compared within one slot of the wheel. */
   private static final int COMPARED = 64;
 
   private final StoreState state;
@@ -19,8 +19,8 @@ final class VolatileEntries {
   }
 
   /**
-   * The entry whose deadline is next, or nearly so: in a slot of the wheel with more than {@value
-   * #COMPARED} pages only so many are compared.
+   * Returns the handle of the entry that expires next. The result is approximate if a slot of the
+   * wheel has more than {@value #COMPARED} pages, because only that many are compared.
    */
   long soonest() {
     TimerWheel wheel = state.wheel;
@@ -44,7 +44,10 @@ final class VolatileEntries {
     return Keyspace.ABSENT;
   }
 
-  /** Some volatile entry: the soonest to expire of a random page. The choice is not quite even. */
+  /**
+   * Returns the handle of the entry that expires first in a random page. The choice is not exactly
+   * uniform.
+   */
   long any() {
     TimerWheel wheel = state.wheel;
     while (wheel.armed() > 0) {

@@ -5,7 +5,9 @@ import dev.trimaran.cache.core.rdb.ListpackReader;
 import dev.trimaran.cache.core.rdb.ListpackWriter;
 import java.util.function.Consumer;
 
-/** Stands at one entry of a {@link StreamChunk}; valid until another is appended. */
+/**
+ * A cursor over the entries of a {@link StreamChunk}. It becomes invalid when an entry is appended.
+ */
 final class ChunkReader {
 
   private final StreamChunk chunk;
@@ -21,7 +23,7 @@ final class ChunkReader {
   private long fields;
   private long elements;
 
-  /** Stands before the first entry. */
+  /** Creates a reader positioned before the first entry. */
   ChunkReader(StreamChunk chunk) {
     this.chunk = chunk;
     in = chunk.elements(0);
@@ -30,7 +32,7 @@ final class ChunkReader {
     in.position(chunk.headAt());
   }
 
-  /** Moves to the next live entry; returns whether there is one. */
+  /** Advances to the next entry that is not deleted. Returns false at the end. */
   boolean next() {
     while (nextOfAll()) {
       if (!isDeleted()) {
@@ -40,7 +42,7 @@ final class ChunkReader {
     return false;
   }
 
-  /** Moves to the next entry, even a deleted one. */
+  /** Advances to the next entry, including deleted entries. Returns false at the end. */
   boolean nextOfAll() {
     if (!in.hasNext()) {
       return false;
@@ -76,7 +78,10 @@ final class ChunkReader {
     return (flags & StreamChunk.SAME_NAMES) != 0;
   }
 
-  /** For an entry from outside: its counts agree, and its flags are one byte that can be set. */
+  /**
+   * Validates an imported entry: its counts must be consistent, and its flags must be a single byte
+   * that can be updated in place.
+   */
   boolean isWellFormed() {
     ListpackReader first = chunk.elements(entryAt);
     first.skip();
@@ -102,7 +107,7 @@ final class ChunkReader {
     return (int) fields;
   }
 
-  /** Passes on the name and then the value of each field, through one view. */
+  /** Passes the name and then the value of each field to the visitor, reusing one view. */
   void forEachString(View view, Consumer<View> visitor) {
     ListpackReader values = chunk.elements(fieldsAt);
     ListpackReader fieldNames = hasSameNames() ? chunk.elements(namesAt) : values;

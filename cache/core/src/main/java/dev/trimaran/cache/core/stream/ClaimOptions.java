@@ -8,12 +8,13 @@ import dev.trimaran.cache.core.model.Word;
 /**
  * The options of {@code XCLAIM}.
  *
- * <p>{@code DELIVEREDAT} is the journal's, and Redis lacks it. It is {@code TIME}, except that a
- * time in the future stays: the clock of a replay may be behind that of the delivery.
+ * <p>{@code DELIVEREDAT} is a Trimaran extension for the journal. It works like {@code TIME},
+ * except that it keeps a time in the future, because the clock during a replay may be behind the
+ * time of the delivery.
  *
- * @param deliveries what the count becomes; negative where it is not given
- * @param force whether an entry that is not pending becomes so
- * @param lastId the group moves here if it is not further
+ * @param deliveries the new delivery count, or a negative value if none is given
+ * @param force whether to claim an entry that is not pending
+ * @param lastId the ID to advance the group to, unless the group is already past it
  */
 record ClaimOptions(
     long deliveredMs, long deliveries, boolean force, boolean idsOnly, StreamId lastId) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code XCLAIM} and {@code XAUTOCLAIM}: a consumer takes over the pending entries of others. */
+/** {@code XCLAIM} and {@code XAUTOCLAIM}, which transfer pending entries to another consumer. */
 final class Claims {
 
   private static final Word COUNT = Word.of("COUNT");
@@ -25,7 +25,7 @@ final class Claims {
   private static final long USUAL_COUNT = 100;
   private static final long MOST_COUNT = Long.MAX_VALUE / 16;
 
-  /** {@code XAUTOCLAIM} looks at so many pending entries for each that it may claim. */
+  /** {@code XAUTOCLAIM} examines at most {@code COUNT} times this many pending entries. */
   private static final long LOOKS_PER_CLAIM = 10;
 
   private final StreamJournal journal;
@@ -76,7 +76,10 @@ final class Claims {
     return ids;
   }
 
-  /** The count after a claim. An entry that was not pending counts as delivered once before. */
+  /**
+   * Returns the delivery count after a claim. An entry that was not pending counts as having been
+   * delivered once.
+   */
   private static long deliveries(@Nullable PendingEntry pending, boolean idsOnly) {
     if (pending == null) {
       return idsOnly ? 1 : 2;

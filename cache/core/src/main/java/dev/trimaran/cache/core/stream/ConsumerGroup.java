@@ -13,18 +13,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group: how far it has read its stream, its consumers, and the entries that are pending. Each of
- * those is in the group's table and in that of exactly one consumer.
+ * A consumer group: its position in the stream, its consumers, and its pending entries. Each
+ * pending entry is in the group's table and in the table of exactly one consumer.
  */
 final class ConsumerGroup {
 
-  /** For a number of entries that cannot be known. */
+  /** Marks an entry count that cannot be determined. */
   static final long UNKNOWN = -1;
 
   private static final int OWN_BYTES = 208 + Bytes.ARRAY + Footprint.TREE_NODE;
   private static final int CONSUMER_BYTES = 48 + Bytes.ARRAY + Footprint.TREE_NODE;
 
-  /** A consumer's place in {@link #byNumber}, which stays when the consumer goes. */
+  /** The size of a slot in {@link #byNumber}, which remains after its consumer is removed. */
   private static final int NUMBER_BYTES = 24;
 
   private final Name name;
@@ -33,7 +33,10 @@ final class ConsumerGroup {
   private final List<@Nullable GroupConsumer> byNumber = new ArrayList<>();
   private final Deque<Integer> freeNumbers = new ArrayDeque<>(0);
 
-  /** For each id: the consumer's number, the time of the last delivery, the deliveries. */
+  /**
+   * For each pending ID: the consumer's number, the time of the last delivery, and the delivery
+   * count.
+   */
   private final IdTable pending;
 
   private StreamId lastId = StreamId.MIN;
@@ -50,23 +53,26 @@ final class ConsumerGroup {
     return name;
   }
 
-  /** Entries above this id are new to the group. */
+  /** Returns the last delivered ID. Entries with higher IDs are new to the group. */
   StreamId lastId() {
     return lastId;
   }
 
-  /** How many entries were ever added up to {@link #lastId}, or {@link #UNKNOWN}. */
+  /** Returns the number of entries ever added up to {@link #lastId}, or {@link #UNKNOWN}. */
   long entriesRead() {
     return entriesRead;
   }
 
-  /** Sets both; a count that has overflowed is unknown. */
+  /**
+   * Sets the last delivered ID and the number of entries read. A count that has overflowed becomes
+   * unknown.
+   */
   void moveTo(StreamId id, long read) {
     lastId = id;
     entriesRead = Math.max(UNKNOWN, read);
   }
 
-  /** In the order of their names. */
+  /** Returns the consumers, sorted by name. */
   Collection<GroupConsumer> consumers() {
     return consumers.values();
   }
@@ -75,7 +81,7 @@ final class ConsumerGroup {
     return consumers.get(consumerName);
   }
 
-  /** Adds a consumer of a name that none has. */
+  /** Adds a consumer. The name must not be in use. */
   GroupConsumer addConsumer(Name consumerName, long seenMs) {
     if (freeNumbers.isEmpty()) {
       freeNumbers.push(byNumber.size());
@@ -104,7 +110,7 @@ final class ConsumerGroup {
     footprint.add(-(long) CONSUMER_BYTES - consumer.name().bytes().length);
   }
 
-  /** Gives back all its bytes; it is not used again. */
+  /** Removes this group from the memory accounting. The group must not be used afterward. */
   void release() {
     consumers.values().forEach(this::release);
     pending.release();
@@ -115,7 +121,7 @@ final class ConsumerGroup {
     return pending.size();
   }
 
-  /** The highest pending id, where there is one. */
+  /** Returns the highest pending ID. At least one entry must be pending. */
   StreamId lastPendingId() {
     return pending.lastId();
   }
@@ -125,20 +131,26 @@ final class ConsumerGroup {
     return row == null ? null : entry(row, 0);
   }
 
-  /** The first pending entry from an id on, or null. */
+  /** Returns the first pending entry at or after an ID, or null. */
   @Nullable PendingEntry pendingFrom(StreamId from) {
     List<PendingEntry> first = pending(null, from, 1);
     return first.isEmpty() ? null : first.getFirst();
   }
 
-  /** Up to so many pending entries from an id on, of one consumer or of all. */
+  /**
+   * Returns up to {@code most} pending entries at or after an ID, for one consumer or, if {@code
+   * owner} is null, for all.
+   */
   List<PendingEntry> pending(@Nullable GroupConsumer owner, StreamId from, long most) {
     List<PendingEntry> found = new ArrayList<>();
     walk(owner, from, entry -> found.add(entry) && found.size() < most);
     return found;
   }
 
-  /** Visits the pending entries from an id on, of one consumer or of all, while it returns true. */
+  /**
+   * Visits the pending entries at or after an ID until the visitor returns false. If {@code owner}
+   * is null, visits the entries of all consumers.
+   */
   void walk(@Nullable GroupConsumer owner, StreamId from, Predicate<PendingEntry> visitor) {
     if (owner == null) {
       pending.walk(from, (rows, at) -> visitor.test(entry(rows, at)));
@@ -157,7 +169,7 @@ final class ConsumerGroup {
     return new PendingEntry(IdTable.id(rows, at), consumer, rows[values + 1], rows[values + 2]);
   }
 
-  /** Makes an entry pending for a consumer, whoever had it before. */
+  /** Makes an entry pending for a consumer, removing it from any previous consumer. */
   void assign(PendingEntry entry) {
     PendingEntry before = pending(entry.id());
     if (before != null) {
@@ -167,13 +179,13 @@ final class ConsumerGroup {
     entry.consumer().pending().put(entry.id());
   }
 
-  /** Returns whether the entry was pending. */
+  /** Acknowledges an entry. Returns whether it was pending. */
   boolean acknowledge(StreamId id) {
     PendingEntry entry = pending(id);
     return entry != null && entry.consumer().pending().remove(id) && pending.remove(id);
   }
 
-  /** Makes a new group equal to this one. */
+  /** Copies this group's state into a newly created group. */
   void copyTo(ConsumerGroup copy) {
     copy.moveTo(lastId, entriesRead);
     consumers

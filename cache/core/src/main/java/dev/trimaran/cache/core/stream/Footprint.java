@@ -1,9 +1,12 @@
 package dev.trimaran.cache.core.stream;
 
-/** The bytes of heap of one stream. Each of its parts adds what it takes and gives back. */
+/**
+ * The heap usage of one stream, in bytes. Each part of the stream reports its own allocations and
+ * releases.
+ */
 final class Footprint {
 
-  /** A node of a {@code TreeMap}, with the id or name that is its key. */
+  /** The size of a {@code TreeMap} node, including the ID or name that is its key. */
   static final int TREE_NODE = 72;
 
   private long bytes;

@@ -6,21 +6,24 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Name;
 
 /**
- * A group that a call names, with its stream.
+ * A consumer group named by a call, together with its stream.
  *
- * @param key the argument that is the stream's key
+ * @param key the index of the stream's key argument
  */
 record GroupAtKey(int key, StreamValue stream, ConsumerGroup group) {
 
-  /** The group that the second argument names at the first; or the call is refused. */
+  /**
+   * Returns the group named by argument 2 in the stream at argument 1, or throws the error reply.
+   */
   static GroupAtKey require(Call call) {
     return require(call, 1, 2, "");
   }
 
   /**
-   * The group that one argument names at the key of another; or the call is refused.
+   * Returns the group named by argument {@code name} in the stream at argument {@code key}, or
+   * throws the error reply.
    *
-   * @param context ends the error
+   * @param context text to append to the error message
    */
   static GroupAtKey require(Call call, int key, int name, String context) {
     StreamValue stream = Streams.find(call, key, Access.READ);

@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Name;
 import dev.trimaran.cache.core.model.Word;
 
-/** The subcommands of {@code XGROUP}. Each names a key, and then a group. */
+/** The subcommands of {@code XGROUP}. Each takes a key followed by a group name. */
 final class GroupCommands {
 
   private static final int KEY = 2;

@@ -25,18 +25,19 @@ final class GroupConsumer {
     return name;
   }
 
-  /** Stands for it in the rows of its group. */
+  /** Returns the number that identifies this consumer in its group's table of pending entries. */
   int number() {
     return number;
   }
 
-  /** The ids of the group's pending entries that are this consumer's; only the group changes it. */
+  /** Returns the IDs of this consumer's pending entries. Only the group may modify the table. */
   IdTable pending() {
     return pending;
   }
 
   /**
-   * When it last tried to read or claim, with or without success. The journal does not have this.
+   * Returns the time of the last read or claim attempt, whether or not it succeeded. This time is
+   * not journaled.
    */
   long seenMs() {
     return seenMs;
@@ -46,7 +47,10 @@ final class GroupConsumer {
     seenMs = nowMs;
   }
 
-  /** When it last received a new or a claimed entry, or {@link #NEVER}. No file has this. */
+  /**
+   * Returns the time at which the consumer last received a new or claimed entry, or {@link #NEVER}.
+   * This time is not persisted.
+   */
   long activeMs() {
     return activeMs;
   }

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one call changes in one group on behalf of one consumer. Reads and claims change a group
- * only through this, so each change is journalled: entries that follow each other with the same
- * time and count share a request.
+ * The changes that one call makes to one consumer group on behalf of one consumer. Reads and claims
+ * modify a group only through this class, which ensures that every change is journaled. Consecutive
+ * deliveries with the same time and delivery count are journaled as one request.
  */
 final class GroupUpdate {
 
-  /** The most ids in one request of the journal. */
+  /** The maximum number of IDs in one journaled request. */
   private static final int MOST_IDS = 1000;
 
   private final Call call;
@@ -23,14 +23,14 @@ final class GroupUpdate {
   private final Name consumerName;
   private final StreamId lastIdBefore;
 
-  /** Deliveries that are not journalled yet; they differ only in their ids. */
+  /** Deliveries that have not been journaled yet. They differ only in their IDs. */
   private final List<PendingEntry> delivered = new ArrayList<>();
 
   private final GroupConsumer consumer;
   private final boolean createdConsumer;
   private long changes;
 
-  /** Marks the consumer as seen now; creates it if the group has none of that name. */
+  /** Starts an update. Creates the consumer if necessary, and marks it as seen now. */
   GroupUpdate(Call call, StreamJournal journal, GroupAtKey found, Name consumerName) {
     this.call = call;
     this.journal = journal;
@@ -53,7 +53,7 @@ final class GroupUpdate {
     return consumer;
   }
 
-  /** Makes an entry that the stream has pending for the consumer. */
+  /** Makes an existing stream entry pending for the consumer. */
   void deliver(StreamId id, long deliveredMs, long deliveries) {
     PendingEntry entry = new PendingEntry(id, consumer, deliveredMs, deliveries);
     group.assign(entry);
@@ -67,7 +67,7 @@ final class GroupUpdate {
     delivered.add(entry);
   }
 
-  /** Removes a pending entry that the stream no longer has. */
+  /** Removes a pending entry that has been deleted from the stream. */
   void forget(StreamId id) {
     if (group.acknowledge(id)) {
       changes++;
@@ -75,7 +75,10 @@ final class GroupUpdate {
     }
   }
 
-  /** Journals the rest, with the group's position if it has moved, and touches the key. */
+  /**
+   * Journals the remaining deliveries and any change of the group's position, and updates the key's
+   * version.
+   */
   void finish() {
     journalDeliveries();
     if (!group.lastId().equals(lastIdBefore)) {
@@ -88,7 +91,10 @@ final class GroupUpdate {
     }
   }
 
-  /** Reports the events. Call this once the reply is complete: its client may be a subscriber. */
+  /**
+   * Publishes the events. Must be called after the reply is complete, because the client may itself
+   * be a subscriber.
+   */
   void announce() {
     if (createdConsumer) {
       call.event(call.keys(), KeyEvent.STREAM, "xgroup-createconsumer", key);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads ids from the arguments of a call. Like Redis, it ignores what follows a zero byte. */
+/**
+ * Parses stream IDs from the arguments of a call. Like Redis, it ignores anything after a zero
+ * byte.
+ */
 final class IdArguments {
 
   static final CommandException INVALID =
@@ -23,7 +26,7 @@ final class IdArguments {
 
   private IdArguments() {}
 
-  /** Whether an argument is this one sign, such as {@code $}. */
+  /** Returns whether an argument is the given single character, such as {@code $}. */
   static boolean is(Call call, int index, char sign) {
     Arguments all = call.arguments();
     int length = all.length(index);
@@ -31,7 +34,7 @@ final class IdArguments {
     return length > 0 && all.array()[at] == sign && (length == 1 || all.array()[at + 1] == 0);
   }
 
-  /** An id, whose sequence is 0 where it is left out; or the call is refused. */
+  /** Parses an ID, or throws the error reply. An omitted sequence number is 0. */
   static StreamId id(Call call, int index) {
     return required(idOrNull(call, index));
   }
@@ -40,7 +43,7 @@ final class IdArguments {
     return parse(text(call, index, 0), 0);
   }
 
-  /** The ids from one argument to the last. */
+  /** Parses all arguments from {@code first} onward as IDs. */
   static List<StreamId> ids(Call call, int first) {
     List<StreamId> ids = new ArrayList<>(call.count() - first);
     for (int i = first; i < call.count(); i++) {
@@ -49,14 +52,14 @@ final class IdArguments {
     return ids;
   }
 
-  /** For {@code 17-*} the id 17-0; null for an argument of another form. */
+  /** Parses an argument such as {@code 17-*} as the ID 17-0. Returns null for any other form. */
   static @Nullable StreamId withOpenSequence(Call call, int index) {
     String text = text(call, index, 0);
     boolean isOpen = text.endsWith("-*") && text.indexOf('-') == text.length() - 2;
     return isOpen ? required(parse(text.substring(0, text.length() - 2), 0)) : null;
   }
 
-  /** An id, or {@code -} for the lowest, or {@code +} for the highest. */
+  /** Parses an ID, or {@code -} for the lowest ID, or {@code +} for the highest. */
   static StreamId idOrEdge(Call call, int index, long missingSequence) {
     String text = text(call, index, 0);
     return switch (text) {
@@ -66,7 +69,7 @@ final class IdArguments {
     };
   }
 
-  /** The lowest id of a range; {@code (} before an id excludes it. */
+  /** Parses the start of a range. A leading {@code (} makes it exclusive. */
   static StreamId start(Call call, int index) {
     if (!isExclusive(call, index)) {
       return idOrEdge(call, index, 0);
@@ -78,7 +81,7 @@ final class IdArguments {
     return before.next();
   }
 
-  /** The highest id of a range; without a sequence it includes the whole millisecond. */
+  /** Parses the end of a range. An ID without a sequence number includes the whole millisecond. */
   static StreamId end(Call call, int index) {
     if (!isExclusive(call, index)) {
       return idOrEdge(call, index, -1);
@@ -95,7 +98,10 @@ final class IdArguments {
     return all.length(index) > 1 && all.array()[all.offset(index)] == '(';
   }
 
-  /** An argument without its first bytes; empty where it is too long for an id. */
+  /**
+   * Returns an argument without its first {@code skipped} bytes, or an empty string if it is too
+   * long to be an ID.
+   */
   private static String text(Call call, int index, int skipped) {
     Arguments all = call.arguments();
     int length = all.length(index) - skipped;
@@ -126,8 +132,9 @@ final class IdArguments {
   }
 
   /**
-   * Reads as C's {@code strtoull} does: blanks, a sign and zeros may lead, and a minus counts back
-   * from 2^64. Only a negative number in its plain form is refused.
+   * Parses a number like C's {@code strtoull}: leading whitespace, a sign and leading zeros are
+   * allowed, and a negative number wraps around from 2^64. Only a negative number in canonical form
+   * is rejected.
    */
   private static long unsigned(String text, int from, int end) {
     int at = from;

@@ -7,19 +7,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of numbers in the order of their ids. A row is the two parts of its id and a fixed number of
- * values; blocks of rows are arrays of longs in a tree, so no row is an object.
+ * A table of rows sorted by stream ID. A row consists of the two parts of the ID and a fixed number
+ * of {@code long} values. Rows are stored in blocks of {@code long} arrays in a tree, so there is
+ * no object per row.
  */
 final class IdTable {
 
-  /** The numbers of a row before its values. */
+  /** The number of array elements that the ID occupies at the start of a row. */
   static final int ID = 2;
 
   private static final int BLOCK_ROWS = 64;
   private static final int OWN_BYTES = 80;
   private static final int BLOCK_BYTES = 24 + Bytes.ARRAY + Footprint.TREE_NODE;
 
-  /** A block's key is at most its first id, and above the last id of the block before it. */
+  /**
+   * The blocks. A block's key is at most its first ID, and greater than the last ID of the previous
+   * block.
+   */
   private final TreeMap<StreamId, RowBlock> blocks = new TreeMap<>();
 
   private final Footprint footprint;
@@ -32,10 +36,10 @@ final class IdTable {
     footprint.add(OWN_BYTES);
   }
 
-  /** Meets rows; must not change the table. */
+  /** Receives rows. It must not modify the table. */
   @FunctionalInterface
   interface RowVisitor {
-    /** Meets the row that begins at {@code at}; returns whether to go on. */
+    /** Visits the row that starts at {@code at}. Returns whether to continue. */
     boolean visit(long[] rows, int at);
   }
 
@@ -47,13 +51,13 @@ final class IdTable {
     return size;
   }
 
-  /** The highest id of a table that is not empty. */
+  /** Returns the highest ID. The table must not be empty. */
   StreamId lastId() {
     RowBlock block = blocks.lastEntry().getValue();
     return id(block.rows, (block.count - 1) * width);
   }
 
-  /** A copy of the row of an id, or null. */
+  /** Returns a copy of the row with the given ID, or null. */
   long @Nullable [] get(StreamId id) {
     Map.Entry<StreamId, RowBlock> floor = blocks.floorEntry(id);
     int row = floor == null ? -1 : search(floor.getValue(), id);
@@ -62,7 +66,7 @@ final class IdTable {
         : Arrays.copyOfRange(floor.getValue().rows, row * width, (row + 1) * width);
   }
 
-  /** Visits the rows from an id on. */
+  /** Visits the rows at or after an ID. */
   void walk(StreamId from, RowVisitor visitor) {
     StreamId floor = blocks.floorKey(from);
     for (RowBlock block : blocks.tailMap(floor == null ? from : floor, true).values()) {
@@ -75,7 +79,7 @@ final class IdTable {
     }
   }
 
-  /** Adds a row, or replaces the values of one. */
+  /** Adds a row, or replaces the values of an existing row. */
   void put(StreamId id, long... values) {
     RowBlock block = blockFor(id);
     int row = search(block, id);
@@ -119,7 +123,10 @@ final class IdTable {
     return block;
   }
 
-  /** Makes room for an id at a row of a full block. Ids that ascend leave full blocks behind. */
+  /**
+   * Splits a full block to make room for an ID. Appending to the last block starts a new block
+   * instead, so that ascending IDs produce full blocks.
+   */
   private void split(RowBlock block, int row, StreamId id) {
     if (row == BLOCK_ROWS && block == blocks.lastEntry().getValue()) {
       addBlock(id);
@@ -133,7 +140,7 @@ final class IdTable {
     block.count = half;
   }
 
-  /** Returns whether there was such a row. */
+  /** Removes a row. Returns whether it existed. */
   boolean remove(StreamId id) {
     Map.Entry<StreamId, RowBlock> floor = blocks.floorEntry(id);
     int row = floor == null ? -1 : search(floor.getValue(), id);
@@ -155,7 +162,7 @@ final class IdTable {
     return true;
   }
 
-  /** Gives back all its bytes; it is not used again. */
+  /** Removes this table from the memory accounting. The table must not be used afterward. */
   void release() {
     for (RowBlock block : blocks.values()) {
       footprint.add(-BLOCK_BYTES - (long) Long.BYTES * block.rows.length);
@@ -168,7 +175,7 @@ final class IdTable {
     block.rows = Arrays.copyOf(block.rows, rows * width);
   }
 
-  /** The row of an id, or the complement of the row before which it belongs. */
+  /** Returns the row index of an ID, or the bitwise complement of its insertion point. */
   private int search(RowBlock block, StreamId id) {
     int low = 0;
     int high = block.count;

@@ -1,24 +1,25 @@
 package dev.trimaran.cache.core.stream;
 
 /**
- * An entry that a group has delivered and nobody has acknowledged; made for a moment from its row.
+ * An entry that a group has delivered but that has not been acknowledged. Instances are temporary
+ * copies of a table row.
  *
  * @param deliveredMs the time of the last delivery
- * @param deliveries how often it was delivered, never negative
+ * @param deliveries the number of deliveries; never negative
  */
 record PendingEntry(StreamId id, GroupConsumer consumer, long deliveredMs, long deliveries) {
 
-  /** Milliseconds since the last delivery; 0 where the clock has gone back. */
+  /** Returns the milliseconds since the last delivery, or 0 if the clock has gone backward. */
   long idleMs(long nowMs) {
     return Math.max(0, nowMs - deliveredMs);
   }
 
-  /** Whether it has waited so long; 0 or less holds for every entry. */
+  /** Returns whether the entry has been idle for at least {@code ms} milliseconds. */
   boolean isIdleFor(long ms, long nowMs) {
     return idleMs(nowMs) >= ms;
   }
 
-  /** The count after another delivery; it stays at the largest number. */
+  /** Returns the delivery count plus one, saturating at {@link Long#MAX_VALUE}. */
   long oneMoreDelivery() {
     return deliveries == Long.MAX_VALUE ? deliveries : deliveries + 1;
   }

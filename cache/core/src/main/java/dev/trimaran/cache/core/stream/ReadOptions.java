@@ -10,10 +10,12 @@ import dev.trimaran.cache.core.model.Word;
 /**
  * The options of {@code XREAD} and {@code XREADGROUP}.
  *
- * @param count the most entries of each stream; 0 for all
- * @param deadlineMs the end of the wait; 0 for none, {@link #NO_WAIT} without {@code BLOCK}
- * @param groupAt the argument that names the group, followed by the consumer; 0 for {@code XREAD}
- * @param firstKey the argument that is the first key; the ids follow the keys
+ * @param count the maximum number of entries per stream, or 0 for all
+ * @param deadlineMs the end of the wait; 0 to wait indefinitely, or {@link #NO_WAIT} without {@code
+ *     BLOCK}
+ * @param groupAt the index of the group name, which is followed by the consumer name; 0 for {@code
+ *     XREAD}
+ * @param firstKey the index of the first key; the IDs follow the keys
  * @param streams the number of keys
  */
 record ReadOptions(
@@ -87,7 +89,7 @@ record ReadOptions(
     return groupAt > 0;
   }
 
-  /** The argument that is the key of a stream, counted from 0. */
+  /** Returns the argument index of a stream's key. Streams are numbered from 0. */
   int key(int stream) {
     return firstKey + stream;
   }

@@ -8,23 +8,24 @@ import dev.trimaran.cache.core.rdb.ListpackWriter;
 import java.util.Arrays;
 
 /**
- * Entries that follow each other, as the elements of a listpack.
+ * Consecutive stream entries, encoded as the elements of a listpack.
  *
  * <pre>
  *   chunk   number of names | name ... | 0 | entry ...
- *   entry   flags | ms | sequence | value ...                           | elements before this
- *           flags | ms | sequence | number of fields | name | value ... | elements before this
+ *   entry   flags | ms | sequence | value ...                           | element count
+ *           flags | ms | sequence | number of fields | name | value ... | element count
  * </pre>
  *
- * <p>The names are those of the first entry; an entry that has the same leaves them out. Ids are
- * distances from {@link #base}. A deleted entry only gets a flag, and leaves with its chunk.
+ * <p>The chunk starts with the field names of its first entry. An entry with the same names omits
+ * them. IDs are stored as offsets from {@link #base}. Deleting an entry only sets a flag, and its
+ * space is freed when the whole chunk is removed.
  */
 final class StreamChunk {
 
   static final int DELETED = 1;
   static final int SAME_NAMES = 2;
 
-  /** Flags and the two parts of the id. */
+  /** The number of elements in an entry's header: the flags and the two parts of the ID. */
   private static final int HEAD_ELEMENTS = 3;
 
   private static final int OWN_BYTES = 112 + Bytes.ARRAY + Footprint.TREE_NODE;
@@ -32,10 +33,10 @@ final class StreamChunk {
   private final StreamId base;
   private final ListpackWriter elements;
 
-  /** The id of the last entry, even if that is deleted. */
+  /** The ID of the last entry, even if that entry is deleted. */
   private StreamId lastId;
 
-  /** The offset of an entry; all before it are deleted. */
+  /** The offset at which readers start. All entries before it are deleted. */
   private int headAt;
 
   private int live;
@@ -47,7 +48,10 @@ final class StreamChunk {
     lastId = base;
   }
 
-  /** A chunk for an entry that is appended next: its names and values begin at {@code first}. */
+  /**
+   * Creates an empty chunk for the entry that will be appended next, whose fields start at argument
+   * {@code first}.
+   */
   static StreamChunk startingWith(StreamId id, Arguments fields, int first) {
     StreamChunk chunk = new StreamChunk(id, new ListpackWriter());
     View view = new View();
@@ -61,10 +65,10 @@ final class StreamChunk {
   }
 
   /**
-   * The chunk for a node of Redis, whose listpack begins with the numbers of live and of deleted
-   * entries.
+   * Creates a chunk from a Redis stream node, whose listpack starts with the numbers of live and
+   * deleted entries.
    *
-   * @throws BadPayloadException unless it is well formed and its ids ascend
+   * @throws BadPayloadException if the node is malformed or its IDs are not ascending
    */
   static StreamChunk of(StreamId base, byte[] pack) {
     ListpackReader in = ListpackReader.of(pack);
@@ -89,7 +93,10 @@ final class StreamChunk {
     return chunk;
   }
 
-  /** A deleted entry may be above those behind it: {@code XSETID} can take the last id back. */
+  /**
+   * Counts and validates the entries. A deleted entry may have a higher ID than later entries,
+   * because {@code XSETID} can lower the last ID.
+   */
   private void countEntries() {
     StreamId lastLive = null;
     for (ChunkReader entry = new ChunkReader(this); entry.nextOfAll(); ) {
@@ -107,7 +114,7 @@ final class StreamChunk {
     }
   }
 
-  /** The listpack of Redis's node. */
+  /** Returns the listpack of the equivalent Redis stream node. */
   byte[] pack() {
     ListpackWriter counts = new ListpackWriter();
     counts.integer(live);
@@ -115,13 +122,16 @@ final class StreamChunk {
     return counts.pack(elements);
   }
 
-  /** The length of {@link #pack}. */
+  /** Returns the length of {@link #pack}. */
   int packBytes() {
     int counts = ListpackWriter.integerBytes(live) + ListpackWriter.integerBytes(deleted);
     return ListpackReader.HEAD_BYTES + counts + elements.length() + 1;
   }
 
-  /** No entry of the chunk is below it, and no live entry of an earlier chunk reaches it. */
+  /**
+   * Returns the base ID. No live entry of this chunk has a lower ID, and all live entries of
+   * earlier chunks do.
+   */
   StreamId base() {
     return base;
   }
@@ -134,7 +144,7 @@ final class StreamChunk {
     return live;
   }
 
-  /** The number of entries, the deleted ones included. */
+  /** Returns the number of entries, including deleted entries. */
   int written() {
     return live + deleted;
   }
@@ -147,7 +157,7 @@ final class StreamChunk {
     return OWN_BYTES + (long) elements.array().length;
   }
 
-  /** Reads the elements from an offset on. */
+  /** Returns a reader for the elements starting at an offset. */
   ListpackReader elements(int at) {
     return new ListpackReader(elements.array(), at, elements.length());
   }
@@ -170,7 +180,7 @@ final class StreamChunk {
     live++;
   }
 
-  /** The last element of an entry, by which Redis walks backwards. */
+  /** Returns the element count that ends an entry, which Redis uses to iterate backward. */
   static long elementsOfEntry(long fields, boolean sameNames) {
     return HEAD_ELEMENTS + (sameNames ? fields : 1 + 2 * fields);
   }
@@ -190,20 +200,20 @@ final class StreamChunk {
     return true;
   }
 
-  /** Flags the live entry at which a reader stands. */
+  /** Marks the reader's current entry as deleted. The entry must be live. */
   void delete(ChunkReader entry) {
     elements.array()[entry.position()] |= (byte) DELETED;
     live--;
     deleted++;
   }
 
-  /** Flags the first live entry; later readers begin there. */
+  /** Marks the first live entry as deleted, and lets future readers skip the entries before it. */
   void deleteFirst(ChunkReader entry) {
     delete(entry);
     headAt = entry.position();
   }
 
-  /** No entry will be appended. */
+  /** Frees the spare capacity once no more entries will be appended. */
   void seal() {
     elements.shrink();
   }

@@ -15,7 +15,7 @@ import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** The commands on streams. */
+/** Registers the stream commands. */
 public final class StreamCommands {
 
   private static final String TRIM = "[=|~] threshold [LIMIT count]";
@@ -33,7 +33,7 @@ public final class StreamCommands {
     table.add(info());
   }
 
-  /** The key of a subcommand is its second argument. */
+  /** Starts a specification whose key is argument 1, or argument 2 for a subcommand. */
   private static CommandSpec.Draft spec(String name, int arity, KeyUse use, Flag... flags) {
     return CommandSpec.named(name)
         .arity(arity)

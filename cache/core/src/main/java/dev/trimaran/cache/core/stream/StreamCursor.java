@@ -5,7 +5,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Walks over the entries of a range of ids, in either direction, while none is changed. */
+/**
+ * Iterates over the entries in a range of IDs, in either direction. The stream must not be modified
+ * while the cursor is in use.
+ */
 final class StreamCursor {
 
   private final TreeMap<StreamId, StreamChunk> chunks;
@@ -18,7 +21,7 @@ final class StreamCursor {
 
   private @Nullable ChunkReader entry;
 
-  /** In reverse: the positions of the chunk's entries that are still to come. */
+  /** For reverse iteration, the offsets of the current chunk's remaining entries. */
   private int[] positions = new int[0];
 
   private int left;
@@ -33,7 +36,7 @@ final class StreamCursor {
     enter(floor == null && !reverse ? chunks.firstEntry() : floor);
   }
 
-  /** Moves to the next entry; returns whether there is one. */
+  /** Advances to the next entry. Returns false at the end. */
   boolean next() {
     while (chunk != null) {
       StreamId base = chunk.base();
@@ -49,7 +52,7 @@ final class StreamCursor {
     return false;
   }
 
-  /** The entry that {@link #next} has found. */
+  /** Returns the current entry. */
   ChunkReader entry() {
     return Objects.requireNonNull(entry, "the cursor has no current entry");
   }

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a stream: a tree of chunks, in which an id is found in O(log n). */
+/** The entries of a stream, stored as a tree of chunks. Lookup by ID takes O(log n). */
 final class StreamEntries {
 
-  /** The most bytes of one entry, and the bytes at which a chunk ends whatever the limits say. */
+  /** The maximum size of one entry, and of one chunk regardless of the configured limits. */
   static final long MOST_BYTES = 1 << 30;
 
   private final TreeMap<StreamId, StreamChunk> chunks = new TreeMap<>();
   private final Footprint footprint;
   private long length;
 
-  /** The result of {@link #firstId}, until an entry is removed. */
+  /** The cached result of {@link #firstId}. Cleared when an entry is removed. */
   private @Nullable StreamId firstId;
 
   StreamEntries(Footprint footprint) {
@@ -29,12 +29,12 @@ final class StreamEntries {
     return length;
   }
 
-  /** In the order of their ids. */
+  /** Returns the chunks in ID order. */
   Collection<StreamChunk> chunks() {
     return chunks.values();
   }
 
-  /** The id of the first entry; {@link StreamId#MIN} where there is none. */
+  /** Returns the ID of the first entry, or {@link StreamId#MIN} if the stream is empty. */
   StreamId firstId() {
     if (length == 0) {
       return StreamId.MIN;
@@ -45,7 +45,7 @@ final class StreamEntries {
     return firstId;
   }
 
-  /** The id of the last entry; {@link StreamId#MIN} where there is none. */
+  /** Returns the ID of the last entry, or {@link StreamId#MIN} if the stream is empty. */
   StreamId topId() {
     return length == 0 ? StreamId.MIN : edge(true);
   }
@@ -56,12 +56,12 @@ final class StreamEntries {
     return cursor.entry().id();
   }
 
-  /** The entries from one id to another, both included. */
+  /** Returns a cursor over an inclusive range of IDs. */
   StreamCursor range(StreamId start, StreamId end, boolean reverse) {
     return new StreamCursor(chunks, start, end, reverse);
   }
 
-  /** A reader that stands at the entry with that id, or null. */
+  /** Returns a reader positioned at the entry with the given ID, or null. */
   @Nullable ChunkReader find(StreamId id) {
     Map.Entry<StreamId, StreamChunk> floor = chunks.floorEntry(id);
     if (floor == null) {
@@ -76,7 +76,7 @@ final class StreamEntries {
     return null;
   }
 
-  /** The bytes of the names and values from argument {@code first} on. */
+  /** Returns the total size of the field names and values, starting at argument {@code first}. */
   static long bytesOf(Arguments fields, int first) {
     long bytes = 0;
     for (int i = first; i < fields.count(); i++) {
@@ -85,11 +85,12 @@ final class StreamEntries {
     return bytes;
   }
 
-  /** Appends an entry whose id is above those of all others. */
+  /** Appends an entry, whose ID must be higher than all existing IDs. */
   void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
     StreamChunk tail = tail();
     while (tail != null && !id.isAfter(tail.base())) {
-      remove(tail); // It has only deleted entries, and XSETID has gone back before them.
+      // The chunk has only deleted entries, and XSETID has moved the last ID below them.
+      remove(tail);
       tail = tail();
     }
     if (tail == null || isFull(tail, bytesOf(fields, first), limits)) {
@@ -118,7 +119,10 @@ final class StreamEntries {
         || (entries > 0 && chunk.written() >= entries);
   }
 
-  /** Whether a chunk from outside may be {@link #add added} behind the others. */
+  /**
+   * Returns whether an imported chunk is in order, so that it may be {@link #add added} after the
+   * existing chunks.
+   */
   boolean mayEndWith(StreamChunk chunk) {
     StreamChunk tail = tail();
     if (tail == null) {
@@ -146,7 +150,7 @@ final class StreamEntries {
     firstId = null;
   }
 
-  /** Returns whether there was an entry with that id. */
+  /** Deletes an entry. Returns whether it existed. */
   boolean delete(StreamId id) {
     ChunkReader entry = find(id);
     if (entry == null) {
@@ -164,10 +168,10 @@ final class StreamEntries {
   }
 
   /**
-   * Removes entries from the beginning. As in Redis, a chunk whose last entry is deleted and not
-   * below the trim's id stays, even without a live entry.
+   * Removes entries from the start of the stream. As in Redis, a chunk without live entries is kept
+   * if the ID of its last, deleted entry is not below the trim threshold.
    *
-   * @return whether an entry or a chunk was removed
+   * @return whether any entry or chunk was removed
    */
   boolean trim(Trim trim) {
     long before = length;
@@ -186,7 +190,10 @@ final class StreamEntries {
     return length < before || chunks.size() < chunksBefore;
   }
 
-  /** Trims within the first chunk; removes it if that has emptied it and the next must go on. */
+  /**
+   * Trims within the first chunk. If that empties it and trimming must continue in the next chunk,
+   * removes it and returns true.
+   */
   private boolean empties(StreamChunk chunk, Trim trim) {
     ChunkReader entry = new ChunkReader(chunk);
     while (entry.next() && trim.removes(entry, length)) {
@@ -198,7 +205,7 @@ final class StreamEntries {
     if (next == null || chunk.lastId().compareTo(next) < 0) {
       return false;
     }
-    // XSETID has gone back, so the deleted entries here say nothing about the next chunk.
+    // XSETID has lowered the last ID, so this chunk's deleted IDs do not bound the next chunk.
     remove(chunk);
     return true;
   }

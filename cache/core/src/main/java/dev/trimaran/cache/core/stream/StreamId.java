@@ -5,21 +5,21 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** The id of an entry: two unsigned numbers, written as {@code 1700000000000-0}. */
+/** The ID of a stream entry: two unsigned numbers, written as in {@code 1700000000000-0}. */
 public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
 
-  /** No entry has it. */
+  /** The lowest ID, which no entry can have. */
   static final StreamId MIN = new StreamId(0, 0);
 
   static final StreamId MAX = new StreamId(-1, -1);
 
-  /** The next higher id; {@link #MAX} has none. */
+  /** Returns the next higher ID. Must not be called on {@link #MAX}. */
   StreamId next() {
     Checks.that(!equals(MAX), "the maximum ID has no successor");
     return new StreamId(sequence == -1 ? ms + 1 : ms, sequence + 1);
   }
 
-  /** The next lower id; {@link #MIN} has none. */
+  /** Returns the next lower ID. Must not be called on {@link #MIN}. */
   StreamId previous() {
     Checks.that(!equals(MIN), "the minimum ID has no predecessor");
     return new StreamId(sequence == 0 ? ms - 1 : ms, sequence - 1);
@@ -40,7 +40,7 @@ public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
         : Long.compareUnsigned(ms, otherMs);
   }
 
-  /** As clients see it, in ASCII. */
+  /** Returns the ID in its ASCII text form. */
   byte[] text() {
     if (ms < 0 || sequence < 0) {
       return toString().getBytes(US_ASCII);

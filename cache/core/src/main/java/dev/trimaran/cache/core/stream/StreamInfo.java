@@ -15,14 +15,14 @@ final class StreamInfo {
   private static final Word FULL = Word.of("FULL");
   private static final Word COUNT = Word.of("COUNT");
 
-  /** The most entries of each list in the full form, unless the request has a count. */
+  /** The maximum length of each list in a {@code FULL} reply, unless the request gives a count. */
   private static final long USUAL_COUNT = 10;
 
   private final Call call;
   private final Reply reply;
   private final StreamValue stream;
 
-  /** Refuses a call whose key has no stream. */
+  /** Looks up the stream, and throws the error reply if it does not exist. */
   StreamInfo(Call call) {
     this.call = call;
     reply = call.reply();
@@ -77,7 +77,10 @@ final class StreamInfo {
     return count < 0 ? USUAL_COUNT : count == 0 ? Long.MAX_VALUE : count;
   }
 
-  /** The tree of chunks is no radix tree: its nodes are one for each chunk, and a root. */
+  /**
+   * Writes the counters. There is no radix tree, so its fields report one node per chunk plus a
+   * root.
+   */
   private void counts() {
     StreamEntries entries = stream.entries();
     field("length", entries.length());

@@ -7,10 +7,11 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.util.Arrays;
 
 /**
- * Writes the effects of stream commands as requests, in memory that it uses again.
+ * Journals the effects of stream commands as the following requests, which are built in a reusable
+ * buffer.
  *
  * <pre>
- *   XADD key [trim] id name value ...       the id is explicit, the trim exact
+ *   XADD key [trim] id name value ...       with an explicit ID and an exact trim
  *   XTRIM key trim
  *   XGROUP CREATE key group id ENTRIESREAD n MKSTREAM
  *   XGROUP SETID key group id ENTRIESREAD n
@@ -19,7 +20,7 @@ import java.util.Arrays;
  *   XACK key group id ...
  * </pre>
  *
- * <p>The other commands that write are journalled as they came.
+ * <p>Other stream writes are journaled as the client sent them.
  */
 final class StreamJournal {
 
@@ -29,14 +30,14 @@ final class StreamJournal {
   private byte[] array = new byte[0];
   private int length;
 
-  /** Begins a request. */
+  /** Starts a request. */
   StreamJournal begin(String command) {
     length = 0;
     request.begin(array);
     return word(command);
   }
 
-  /** Adds a word in ASCII. */
+  /** Adds an ASCII word. */
   StreamJournal word(String word) {
     reserve(word.length());
     for (int i = 0; i < word.length(); i++) {
@@ -64,7 +65,7 @@ final class StreamJournal {
     return bytes(all.array(), all.offset(index), all.length(index));
   }
 
-  /** Adds the arguments of a call from one to the last. */
+  /** Adds all arguments of a call, starting at {@code first}. */
   StreamJournal arguments(Call call, int first) {
     reserve((int) StreamEntries.bytesOf(call.arguments(), first));
     for (int i = first; i < call.count(); i++) {
@@ -73,7 +74,7 @@ final class StreamJournal {
     return this;
   }
 
-  /** Adds the exact trim that does what a trim has just done to these entries. */
+  /** Adds the exact trim options that reproduce the trim just applied to these entries. */
   StreamJournal trim(Trim trim, StreamEntries entries, long removed) {
     StreamId minId = trim.minId();
     if (minId != null && !trim.approximate()) {
@@ -82,17 +83,17 @@ final class StreamJournal {
     if (removed > 0) {
       return word("MAXLEN").number(entries.length());
     }
-    // Only a chunk of deleted entries went.
+    // Only a chunk of deleted entries was removed.
     return word("MINID").id(entries.length() == 0 ? StreamId.MAX : entries.firstId());
   }
 
-  /** Begins an {@code XGROUP} request that gives a group its position. */
+  /** Starts an {@code XGROUP} request that sets a group's position. */
   StreamJournal position(String subcommand, Call call, int key, ConsumerGroup group) {
     begin("XGROUP").word(subcommand).argument(call, key).name(group.name()).id(group.lastId());
     return word("ENTRIESREAD").number(group.entriesRead());
   }
 
-  /** Journals the request in place of the call's own. */
+  /** Journals the request instead of the client's request. */
   void end(Call call) {
     call.journal(request);
     if (array.length > KEPT_BYTES) {

@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.rdb.RdbType;
 
 /**
- * A stream in the bytes of Redis's snapshots and of {@code DUMP}.
+ * Serializes streams in the format of Redis's snapshots and {@code DUMP}.
  *
  * <pre>
  *   stream    chunks: (id, listpack) ... | length | last id
@@ -17,8 +17,8 @@ import dev.trimaran.cache.core.rdb.RdbType;
  *             | consumers: (name, time seen, 7.2: time active, ids ...) ...
  * </pre>
  *
- * <p>A count precedes each list. An id within a list takes 16 bytes, big-endian; any other is two
- * lengths.
+ * <p>Each list is preceded by its length. An ID within a list is 16 bytes, big-endian. Any other ID
+ * is encoded as two RDB lengths.
  */
 public final class StreamPayload {
 
@@ -26,7 +26,7 @@ public final class StreamPayload {
 
   private StreamPayload() {}
 
-  /** Writes the form of Redis 7.0, with its type. */
+  /** Writes a stream in the format of Redis 7.0, starting with its type byte. */
   public static void write(StreamValue stream, RdbOutput out) {
     StreamEntries entries = stream.entries();
     out.type(RdbType.STREAM_WITH_COUNTS).length(entries.chunks().size());
@@ -81,9 +81,9 @@ public final class StreamPayload {
   }
 
   /**
-   * Reads a stream of Redis 5 to 7.2, whose type was read already.
+   * Reads a stream written by Redis 5 to 7.2. The type byte must already have been read.
    *
-   * @throws BadPayloadException where the bytes are none, or contradict each other
+   * @throws BadPayloadException if the payload is malformed or inconsistent
    */
   public static StreamValue read(int type, RdbInput in) {
     StreamValue stream = new StreamValue();
@@ -99,7 +99,7 @@ public final class StreamPayload {
     if (type == RdbType.STREAM) {
       stream.history(lastId, StreamId.MIN, entries.length());
     } else {
-      readId(in); // The entries show their first id.
+      readId(in); // Skip the first ID, which is derived from the entries.
       stream.history(lastId, readId(in), in.longLength());
     }
     for (int groups = in.length(); groups > 0; groups--) {
@@ -113,7 +113,10 @@ public final class StreamPayload {
     return stream;
   }
 
-  /** For each id the time and the deliveries; their consumers follow later. */
+  /**
+   * Reads the delivery time and count of each pending ID. The owning consumers come later in the
+   * payload.
+   */
   private static IdTable readPending(RdbInput in) {
     IdTable pending = new IdTable(2, new Footprint());
     int count = in.length();

@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One {@code XREAD} or {@code XREADGROUP}. It outlives its call where that blocks, because {@code
- * $} means the last id at the moment of the request.
+ * One {@code XREAD} or {@code XREADGROUP} request. The object is kept while the request is blocked,
+ * because {@code $} refers to the last ID at the time of the original request.
  */
 final class StreamRead {
 
-  /** In a group this id stands for {@code >}, the entries that the group has not delivered. */
+  /**
+   * In {@code XREADGROUP}, represents {@code >}: the entries that the group has not delivered yet.
+   */
   private static final StreamId NEW_ENTRIES = StreamId.MAX;
 
-  /** The most entries for a request that has waited, unless it has a count. */
+  /** The maximum number of entries returned after blocking, unless the request gives a count. */
   private static final long COUNT_AFTER_WAIT = 1000;
 
   private static final CommandException LAST_IN_GROUP =
@@ -41,7 +43,7 @@ final class StreamRead {
   private final StreamJournal journal;
   private final ReadOptions options;
 
-  /** For each stream, the id above which entries are wanted. */
+  /** For each stream, the ID after which to read. */
   private final StreamId[] ids;
 
   private final List<GroupUpdate> updates = new ArrayList<>();
@@ -60,7 +62,7 @@ final class StreamRead {
     read.first(call);
   }
 
-  /** Checks a stream's key and group, and reads its id. */
+  /** Validates a stream's key and group, and parses its ID argument. */
   private StreamId id(Call call, int index) {
     int key = options.key(index);
     int id = options.id(index);
@@ -81,7 +83,9 @@ final class StreamRead {
     return IdArguments.id(call, id);
   }
 
-  /** Replies with all streams that have something, or begins to wait. */
+  /**
+   * Replies with all streams that have matching entries. If none has, blocks or replies with null.
+   */
   private void first(Call call) {
     int mark = call.reply().length();
     long most = options.count() == 0 ? Long.MAX_VALUE : options.count();
@@ -107,8 +111,8 @@ final class StreamRead {
   }
 
   /**
-   * After a change of a key. Like Redis it replies with one stream only: of several, the one whose
-   * last change is the oldest.
+   * Retries after a key has changed. Like Redis, replies with only one stream. If several have new
+   * entries, chooses the stream that was modified least recently.
    */
   private void again(Call call) {
     int chosen = -1;
@@ -161,7 +165,7 @@ final class StreamRead {
     }
   }
 
-  /** Writes a stream's key and entries; returns false where it has nothing for the reply. */
+  /** Writes a stream's key and entries. Returns false if the stream has nothing to return. */
   private boolean serve(Call call, int index, StreamValue stream, long most) {
     ConsumerGroup group = options.inGroup() ? group(call, stream) : null;
     if (group == null) {
@@ -179,7 +183,8 @@ final class StreamRead {
       history(call, found, ids[index].next(), most);
       return true;
     }
-    GroupUpdate update = update(call, found); // An attempt that finds nothing also ends idleness.
+    // Marks the consumer as seen, even if there is no entry.
+    GroupUpdate update = update(call, found);
     StreamCursor entries = stream.after(group.lastId());
     if (entries == null || !entries.next()) {
       update.finish();
@@ -208,7 +213,7 @@ final class StreamRead {
     call.reply().bulk(call.arguments().copy(options.key(index)));
   }
 
-  /** Writes the entry at which a cursor stands, and those behind it. */
+  /** Writes the cursor's current entry and the entries after it. */
   private static void replyEntries(
       Reply reply, StreamCursor entries, long most, Consumer<StreamId> written) {
     int mark = reply.length();
@@ -220,7 +225,7 @@ final class StreamRead {
     reply.arrayFrom(mark, count);
   }
 
-  /** Delivers the consumer's pending entries again; one that was deleted comes without fields. */
+  /** Redelivers the consumer's pending entries. A deleted entry is returned without fields. */
   private void history(Call call, GroupAtKey found, StreamId from, long most) {
     GroupUpdate update = update(call, found);
     List<PendingEntry> pending = found.group().pending(update.consumer(), from, most);

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream: its entries, its groups, and what it remembers of entries that are gone. For that
- * memory it stays a key when it is empty.
+ * The value of a stream: its entries, its consumer groups, and metadata about removed entries, such
+ * as the last ID. To preserve that metadata, the key continues to exist when the stream is empty.
  */
 public final class StreamValue implements CollectionValue {
 
@@ -24,10 +24,10 @@ public final class StreamValue implements CollectionValue {
   private final StreamEntries entries = new StreamEntries(footprint);
   private final TreeMap<Name, ConsumerGroup> groups = new TreeMap<>();
 
-  /** No entry is above it, and each new one is. */
+  /** The last generated ID. No entry has a higher ID, and every new entry must have one. */
   private StreamId lastId = StreamId.MIN;
 
-  /** The highest id that {@code XDEL} has removed; trimming does not count. */
+  /** The highest ID that {@code XDEL} has removed. Trimming does not update it. */
   private StreamId maxDeletedId = StreamId.MIN;
 
   private long entriesAdded;
@@ -68,7 +68,7 @@ public final class StreamValue implements CollectionValue {
     return copy;
   }
 
-  /** Passes on the id of each entry, and behind it the name and the value of each of its fields. */
+  /** Visits each entry: first its ID, and then the name and value of each field. */
   public void forEach(Consumer<StreamId> ids, Consumer<View> strings) {
     View view = new View();
     for (StreamCursor all = entries.range(StreamId.MIN, StreamId.MAX, false); all.next(); ) {
@@ -93,14 +93,17 @@ public final class StreamValue implements CollectionValue {
     return entriesAdded;
   }
 
-  /** Sets what it remembers of its past. */
+  /** Sets the last ID, the highest deleted ID, and the number of entries ever added. */
   void history(StreamId last, StreamId maxDeleted, long added) {
     lastId = last;
     maxDeletedId = maxDeleted;
     entriesAdded = added;
   }
 
-  /** Appends an entry above {@link #lastId}; its names and values begin at {@code first}. */
+  /**
+   * Appends an entry with an ID higher than {@link #lastId}. Its fields start at argument {@code
+   * first}.
+   */
   void append(StreamId id, Arguments fields, int first, ValueLimits limits) {
     Checks.that(id.isAfter(lastId), "stream IDs are strictly increasing");
     entries.append(id, fields, first, limits);
@@ -108,7 +111,7 @@ public final class StreamValue implements CollectionValue {
     entriesAdded++;
   }
 
-  /** Returns whether there was an entry with that id. */
+  /** Deletes an entry. Returns whether it existed. */
   boolean delete(StreamId id) {
     boolean deleted = entries.delete(id);
     if (deleted && id.isAfter(maxDeletedId)) {
@@ -117,14 +120,14 @@ public final class StreamValue implements CollectionValue {
     return deleted;
   }
 
-  /** The entries above an id; null where the last id shows that there are none. */
+  /** Returns a cursor over the entries after an ID, or null if the ID is not below the last ID. */
   @Nullable StreamCursor after(StreamId id) {
     return lastId.isAfter(id) ? entries.range(id.next(), StreamId.MAX, false) : null;
   }
 
   // Groups.
 
-  /** In the order of their names. */
+  /** Returns the consumer groups, sorted by name. */
   Collection<ConsumerGroup> groups() {
     return groups.values();
   }
@@ -133,7 +136,7 @@ public final class StreamValue implements CollectionValue {
     return groups.get(name);
   }
 
-  /** Adds a group of a name that none has. */
+  /** Adds a consumer group. The name must not be in use. */
   ConsumerGroup addGroup(Name name) {
     ConsumerGroup group = new ConsumerGroup(name, footprint);
     groups.put(name, group);
@@ -145,22 +148,26 @@ public final class StreamValue implements CollectionValue {
     group.release();
   }
 
-  /** A group cannot have read more entries than were ever added; its lag would be negative. */
+  /**
+   * Caps a group's count of entries read at the number ever added, so that its lag cannot be
+   * negative.
+   */
   void limitEntriesRead(ConsumerGroup group) {
     group.moveTo(group.lastId(), Math.min(group.entriesRead(), entriesAdded));
   }
 
-  /** Moves a group to the next entry, which it delivers. */
+  /** Advances a group to the next entry, which is being delivered. */
   void advance(ConsumerGroup group, StreamId id) {
-    // At the last entry the count is known, which repairs a wrong count of an earlier release.
+    // At the last entry the count is known exactly, which repairs wrong counts in older data.
     boolean counts = isCountValid(group) && !id.equals(lastId);
     group.moveTo(id, counts ? group.entriesRead() + 1 : addedUpTo(id));
     limitEntriesRead(group);
   }
 
   /**
-   * How many entries a group has yet to read; null where deletions hide it. The rules are those of
-   * Redis 8: Redis 7.0 also counts unread entries that were trimmed or deleted.
+   * Returns the number of entries that a group has not read yet, or null if deletions make that
+   * unknown. This follows Redis 8; Redis 7.0 also counts unread entries that were trimmed or
+   * deleted.
    */
   @Nullable Long lag(ConsumerGroup group) {
     if (entriesAdded == 0 || entries.length() == 0) {
@@ -170,14 +177,20 @@ public final class StreamValue implements CollectionValue {
     return read == ConsumerGroup.UNKNOWN ? null : entriesAdded - read;
   }
 
-  /** Whether the group has a count, and no entry that it has not read can have been removed. */
+  /**
+   * Returns whether the group's count is known and none of its unread entries can have been
+   * removed.
+   */
   private boolean isCountValid(ConsumerGroup group) {
     return group.entriesRead() != ConsumerGroup.UNKNOWN
         && !entries.firstId().isAfter(group.lastId())
         && !hasGapFrom(group.lastId());
   }
 
-  /** How many entries were ever added up to an id. That is known only at the stream's ends. */
+  /**
+   * Returns the number of entries ever added up to an ID. This is known only at the ends of the
+   * stream.
+   */
   long addedUpTo(StreamId id) {
     if (entriesAdded == 0) {
       return 0;
@@ -194,7 +207,9 @@ public final class StreamValue implements CollectionValue {
     return entriesAdded - entries.length() + (id.equals(entries.firstId()) ? 1 : 0);
   }
 
-  /** Whether an entry was deleted behind the first one, at this id or above. */
+  /**
+   * Returns whether an entry may have been deleted at or after both this ID and the first entry.
+   */
   private boolean hasGapFrom(StreamId id) {
     return entries.length() > 0
         && !id.isAfter(maxDeletedId)

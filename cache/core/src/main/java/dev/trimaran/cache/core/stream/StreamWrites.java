@@ -79,7 +79,8 @@ final class StreamWrites {
       return now.isAfter(last) ? now : last.next();
     }
     if (options.isSequenceOpen() && id.ms() == last.ms()) {
-      id = new StreamId(id.ms(), last.sequence() + 1); // 0 after the highest, which is refused
+      // On overflow this wraps to 0, which is rejected below.
+      id = new StreamId(id.ms(), last.sequence() + 1);
     }
     if (!id.isAfter(last)) {
       throw NOT_ABOVE;
@@ -88,9 +89,9 @@ final class StreamWrites {
   }
 
   /**
-   * Trims, and adds that to the request that the journal has begun.
+   * Trims the stream, and adds the trim to the journal request that is being built.
    *
-   * @return the number of entries removed; -1 where nothing has changed
+   * @return the number of entries removed, or -1 if nothing changed
    */
   private long trim(StreamEntries entries, @Nullable Trim trim) {
     long before = entries.length();

@@ -11,18 +11,20 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** The streams at keys, and the parts of replies and errors that their commands share. */
+/** Lookup, reply and error helpers shared by the stream commands. */
 final class Streams {
 
   private Streams() {}
 
-  /** The stream at a key, or null; refused where something else is there. */
+  /**
+   * Returns the stream at a key, or null. Throws the error reply if the key has a different type.
+   */
   static @Nullable StreamValue find(Call call, int key, Access access) {
     long place = call.find(key, access, ValueType.STREAM);
     return place == Keyspace.ABSENT ? null : (StreamValue) call.keys().collection(place);
   }
 
-  /** The stream at a key that must have one. */
+  /** Returns the stream at a key, or throws the error reply if the key does not exist. */
   static StreamValue require(Call call, int key, Access access) {
     StreamValue stream = find(call, key, access);
     if (stream == null) {
@@ -38,15 +40,15 @@ final class Streams {
     return stream;
   }
 
-  /** Reports a change of entries. */
+  /** Reports a change to the stream's entries. */
   static void changed(Call call, int key, String event) {
     call.changed(KeyEvent.STREAM, event, key);
     touch(call, key);
   }
 
   /**
-   * Reports a change that leaves the entries as they are. As in Redis, it fails no transaction and
-   * invalidates no client's copy.
+   * Reports a change that affects only metadata, not entries. As in Redis, it does not abort
+   * watching transactions or invalidate client-side caches.
    */
   static void changedBesideEntries(Call call, int key, String event) {
     call.dirty(1);
@@ -54,19 +56,19 @@ final class Streams {
     call.event(call.keys(), KeyEvent.STREAM, event, key);
   }
 
-  /** Counts the memory of a stream anew, and gives it the next version. */
+  /** Updates the stream's memory accounting and version. */
   static void touch(Call call, int key) {
     call.keys().touch(call.find(key, Access.PEEK));
   }
 
-  /** The error of {@code XGROUP} and {@code XINFO} for a stream without the group. */
+  /** Returns the error of {@code XGROUP} and {@code XINFO} for a group that does not exist. */
   static CommandException noSuchGroup(Call call, int key, int group) {
     return new CommandException(
         "NOGROUP No such consumer group '%s' for key name '%s'"
             .formatted(shown(call, group), shown(call, key)));
   }
 
-  /** The error for options of a subcommand. */
+  /** Returns the error for invalid options of a subcommand. */
   static CommandException badSubcommand(Call call, String container) {
     String name = shown(call, 1);
     return new CommandException(
@@ -74,7 +76,7 @@ final class Streams {
             .formatted(name, container));
   }
 
-  /** An argument as an error repeats it: up to its first zero byte. */
+  /** Returns an argument as an error message quotes it, truncated at its first zero byte. */
   static String shown(Call call, int index) {
     String text = call.arguments().text(index);
     int zero = text.indexOf(0);
@@ -85,7 +87,7 @@ final class Streams {
     reply.bulk(id.text());
   }
 
-  /** Writes an entry: its id, and its names and values in turn. */
+  /** Writes an entry: its ID, followed by an array of alternating field names and values. */
   static void reply(Reply reply, ChunkReader entry) {
     reply.array(2);
     reply(reply, entry.id());
@@ -93,7 +95,7 @@ final class Streams {
     entry.forEachString(new View(), each -> reply.bulk(each.array(), each.offset(), each.length()));
   }
 
-  /** Writes an array of up to so many entries. */
+  /** Writes an array of up to {@code most} entries. */
   static void reply(Reply reply, StreamCursor entries, long most) {
     int mark = reply.length();
     int count = 0;

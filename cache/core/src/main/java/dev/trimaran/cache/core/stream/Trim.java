@@ -3,12 +3,12 @@ package dev.trimaran.cache.core.stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries to remove from the beginning of a stream.
+ * Specifies which entries to remove from the start of a stream.
  *
- * @param maxLength so many stay at least; 0 where {@code minId} decides
- * @param minId entries from this id on stay; null where {@code maxLength} decides
+ * @param maxLength the number of entries to keep; 0 when trimming by {@code minId}
+ * @param minId the lowest ID to keep; null when trimming by {@code maxLength}
  * @param approximate whether only whole chunks are removed
- * @param limit the most entries to remove, 0 for any number; only where it is approximate
+ * @param limit the maximum number of entries that an approximate trim removes, or 0 for no limit
  */
 record Trim(long maxLength, @Nullable StreamId minId, boolean approximate, long limit) {
 
@@ -24,14 +24,14 @@ record Trim(long maxLength, @Nullable StreamId minId, boolean approximate, long 
     return new Trim(maxLength, minId, true, mostEntries);
   }
 
-  /** Whether the first chunk of a stream of that length goes as a whole. */
+  /** Returns whether to remove the whole first chunk of a stream with this length. */
   boolean removes(StreamChunk chunk, long length) {
     return minId == null
         ? length > maxLength && length - chunk.live() >= maxLength
         : minId.isAfter(chunk.lastId());
   }
 
-  /** Whether the first entry of a stream of that length goes. */
+  /** Returns whether to remove the first entry of a stream with this length. */
   boolean removes(ChunkReader entry, long length) {
     return minId == null ? length > maxLength : entry.isBefore(minId);
   }

@@ -9,13 +9,13 @@ import dev.trimaran.cache.core.packed.ValueLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of {@code XTRIM}, and those of {@code XADD} with its id.
+ * The options of {@code XTRIM}, or the options and ID of {@code XADD}.
  *
- * @param trim null where none is asked for
- * @param creates false with {@code NOMKSTREAM}
- * @param idAt the argument that follows the options
- * @param id null for {@code *}
- * @param isSequenceOpen whether the id was given as {@code 17-*}
+ * @param trim the requested trim, or null
+ * @param creates false if {@code NOMKSTREAM} was given
+ * @param idAt the index of the argument after the options
+ * @param id the requested ID, or null for {@code *}
+ * @param isSequenceOpen whether the ID has the form {@code 17-*}
  */
 record TrimOptions(
     @Nullable Trim trim, boolean creates, int idAt, @Nullable StreamId id, boolean isSequenceOpen) {
@@ -42,13 +42,16 @@ record TrimOptions(
 
   private static final long NO_LIMIT_GIVEN = -1;
 
-  /** Without {@code LIMIT} one approximate trim removes the entries of so many full chunks. */
+  /**
+   * Without {@code LIMIT}, an approximate trim removes at most the entries of this many full
+   * chunks.
+   */
   private static final long USUAL_CHUNKS = 100;
 
   private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;
   private static final long MOST_USUAL_LIMIT = 1_000_000;
 
-  /** Reads from the second argument on; {@code adds} for {@code XADD}. */
+  /** Parses the options, starting at argument 2. {@code adds} is true for {@code XADD}. */
   static TrimOptions read(Call call, boolean adds, ValueLimits limits) {
     Arguments all = call.arguments();
     Trim trim = null;

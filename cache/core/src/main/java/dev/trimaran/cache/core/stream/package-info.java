@@ -1,20 +1,22 @@
 /**
- * Streams: entries in the order of their ids, and groups of consumers that share them.
+ * The stream type and its commands. A stream is a sequence of entries ordered by ID, with consumer
+ * groups that distribute the entries among their consumers.
  *
  * <pre>
- *   StreamValue -+- StreamEntries   first id -&gt; StreamChunk   names | entry | entry | ...
- *                +- ConsumerGroup -+- IdTable         id -&gt; consumer, time, deliveries
- *                                  +- GroupConsumer   IdTable of its own ids
+ *   StreamValue -+- StreamEntries   first ID -&gt; StreamChunk   names | entry | entry | ...
+ *                +- ConsumerGroup -+- IdTable         ID -&gt; consumer, time, deliveries
+ *                                  +- GroupConsumer   IdTable of the consumer's IDs
  * </pre>
  *
- * <p>A chunk has the bytes of Redis's node, and ends where that would. So trimming by whole chunks
- * removes what Redis removes, and {@code DUMP} copies the bytes.
+ * <p>A chunk has the same encoding and the same boundaries as a Redis stream node. Trimming by
+ * whole chunks therefore removes the same entries as in Redis, and {@code DUMP} can copy the bytes
+ * unchanged.
  *
- * <p>The journal gets only requests whose result depends on neither the clock nor the borders of
- * chunks, each about one key ({@link dev.trimaran.cache.core.stream.StreamJournal}). The one thing
- * that changes without it is the time at which a consumer was last seen.
+ * <p>Changes are journaled as single-key requests whose results depend on neither the clock nor the
+ * chunk boundaries ({@link dev.trimaran.cache.core.stream.StreamJournal}). The times at which a
+ * consumer was last seen and last active are the only state that changes without being journaled.
  *
- * <p>More in docs/internals/cache.md.
+ * <p>See docs/internals/cache.md.
  */
 @NullMarked
 package dev.trimaran.cache.core.stream;

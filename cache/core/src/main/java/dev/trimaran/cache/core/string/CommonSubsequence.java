@@ -13,13 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The longest common subsequence of two strings, by the table of those of all their beginnings.
- * Redis's command also where it is odd: of ranges that follow one another without a gap in only one
- * of the strings, the match in the second one lacks its last byte.
+ * {@code LCS}, which finds the longest common subsequence of two strings by dynamic programming
+ * over their prefixes. It reproduces a quirk of Redis: if two ranges are adjacent in only one of
+ * the strings, the match in the second range is missing its last byte.
  */
 final class CommonSubsequence {
 
-  /** The table's most cells, of 4 bytes each. */
+  /** The maximum number of table cells, each of which takes 4 bytes. */
   private static final long MOST_CELLS = 64L << 20;
 
   private static final Word IDX = Word.of("IDX");
@@ -37,7 +37,7 @@ final class CommonSubsequence {
   /** The options of the reply. */
   private record Options(boolean ranges, boolean length, boolean lengths, long shortest) {}
 
-  /** Bytes that both strings have in a row, each range with both ends. */
+  /** A run of bytes common to both strings, given as an inclusive range in each. */
   private record Match(int from, int to, int otherFrom, int otherTo) {
     int length() {
       return to - from + 1;
@@ -123,7 +123,10 @@ final class CommonSubsequence {
     return new Options(ranges, length, lengths, shortest);
   }
 
-  /** The lengths for all beginnings of both, one row for each of the first's. */
+  /**
+   * Computes the subsequence length for every pair of prefixes, with one row per prefix of the
+   * first string.
+   */
   private static int[] table(byte[] one, byte[] other) {
     int width = other.length + 1;
     int[] table = new int[(one.length + 1) * width];
@@ -139,7 +142,10 @@ final class CommonSubsequence {
     return table;
   }
 
-  /** Fills in the common bytes from the end, and returns where they lie, the last first. */
+  /**
+   * Backtracks through the table to fill in {@code common}, and returns the matches from last to
+   * first.
+   */
   private static List<Match> walkBack(byte[] one, byte[] other, int[] table, byte[] common) {
     List<Match> matches = new ArrayList<>();
     int width = other.length + 1;

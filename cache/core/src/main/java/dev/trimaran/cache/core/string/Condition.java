@@ -9,7 +9,7 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A comparison with the string that a key holds, for {@code SET} and {@code DELEX}. */
+/** A condition on the current string value of a key, for {@code SET} and {@code DELEX}. */
 enum Condition {
   IFEQ(false, true),
   IFNE(false, false),
@@ -22,7 +22,7 @@ enum Condition {
   private final boolean byDigest;
   private final boolean wantsEqual;
 
-  @SuppressWarnings("ImmutableEnumChecker") // Nothing changes a word.
+  @SuppressWarnings("ImmutableEnumChecker") // Word is effectively immutable.
   private final Word word = Word.of(name());
 
   Condition(boolean byDigest, boolean wantsEqual) {
@@ -30,7 +30,7 @@ enum Condition {
     this.wantsEqual = wantsEqual;
   }
 
-  /** The condition that an argument names, or null. */
+  /** Returns the condition named by an argument, or null. */
   static @Nullable Condition at(Arguments all, int index) {
     for (Condition each : ALL) {
       if (all.is(index, each.word)) {
@@ -40,7 +40,7 @@ enum Condition {
     return null;
   }
 
-  /** Whether it holds for a string, or for an absent key, which is equal to nothing. */
+  /** Evaluates the condition. An absent key is not equal to any value. */
   boolean holds(Call call, long place, int operand) {
     if (place == Keyspace.ABSENT) {
       return !wantsEqual;
@@ -57,7 +57,7 @@ enum Condition {
     return digest(keys, place).equalsIgnoreCase(all.text(operand)) == wantsEqual;
   }
 
-  /** The XXH3 hash of a string, as 16 hexadecimal digits. */
+  /** Returns the XXH3 hash of a string as 16 hexadecimal digits. */
   static String digest(Keyspace keys, long place) {
     long hash = Xxh3.hash(keys.array(place), keys.offset(place), keys.length(place));
     String digits = Long.toHexString(hash);

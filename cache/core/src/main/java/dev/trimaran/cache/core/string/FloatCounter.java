@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.text.LongDouble;
 import java.math.BigDecimal;
 
-/** Strings that are numbers with a fraction, counted in long doubles. */
+/** Floating-point increments of string values, computed with {@code long double} precision. */
 final class FloatCounter {
 
   private static final byte[] SET = "SET".getBytes(US_ASCII);
@@ -21,7 +21,10 @@ final class FloatCounter {
 
   private final StringValue value = new StringValue();
 
-  /** {@code INCRBYFLOAT}; journalled as the result, which another machine might round otherwise. */
+  /**
+   * Runs {@code INCRBYFLOAT}. The result is journaled as {@code SET}, because another machine might
+   * round differently.
+   */
   void incrementBy(Call call) {
     Keyspace keys = call.keys();
     Arguments all = call.arguments();

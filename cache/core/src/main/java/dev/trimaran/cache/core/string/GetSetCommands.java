@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 
-/** {@code GET}, {@code SET} and their variants: whole values with their deadlines. */
+/** {@code GET}, {@code SET} and their variants, which operate on whole values and their TTLs. */
 final class GetSetCommands {
 
   private static final byte[] SET = "SET".getBytes(US_ASCII);
@@ -69,7 +69,10 @@ final class GetSetCommands {
     }
   }
 
-  /** Stores an argument; {@code expiring}: with a deadline of its own, which is journalled. */
+  /**
+   * Stores an argument as the value. If {@code expiring} is true, the command set a new TTL, which
+   * is journaled as an absolute time.
+   */
   private static void store(Call call, int argument, long deadline, boolean expiring) {
     call.set(1, argument, deadline);
     call.changed(KeyEvent.STRING, "set", 1);

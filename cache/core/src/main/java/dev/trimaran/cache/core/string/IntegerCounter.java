@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.text.Numbers;
 
-/** Strings that are integers of 64 bits, counted up and down. */
+/** The commands that increment and decrement strings as 64-bit integers. */
 final class IntegerCounter {
 
   private static final CommandException DECREMENT_OVERFLOW =

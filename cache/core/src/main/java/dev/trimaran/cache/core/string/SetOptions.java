@@ -30,14 +30,17 @@ final class SetOptions {
   boolean persist;
   @Nullable Condition condition;
 
-  /** The argument with which {@link #condition} compares. */
+  /** The index of the argument that {@link #condition} compares with. */
   int operand;
 
   private int deadlineArgument;
   private long unitMs;
   private boolean relative;
 
-  /** Reads the options from argument {@code first} on; {@code setting}: those of {@code SET}. */
+  /**
+   * Parses the options, starting at argument {@code first}. {@code setting} is true for {@code SET}
+   * and false for {@code GETEX}.
+   */
   SetOptions read(Call call, int first, boolean setting) {
     nx = false;
     xx = false;
@@ -74,14 +77,16 @@ final class SetOptions {
     return this;
   }
 
-  /** One of the four; once more only the same one, and then the last counts. */
+  /**
+   * Parses a condition option. Only the same option may be repeated, and its last value applies.
+   */
   private boolean isCondition(Arguments all, int i) {
     Condition before = condition;
     condition = Condition.at(all, i);
     return condition != null && (before == null || before == condition);
   }
 
-  /** One of the four; once more only the same one, and then the last counts. */
+  /** Parses an expiry option. Only the same option may be repeated, and its last value applies. */
   private boolean isDeadline(Arguments all, int i) {
     boolean ex = all.is(i, EX);
     boolean px = all.is(i, PX);
@@ -102,7 +107,10 @@ final class SetOptions {
     return deadlineArgument != 0;
   }
 
-  /** The deadline that was given, in milliseconds since the epoch, or none. */
+  /**
+   * Returns the requested expiry time in milliseconds since the epoch, or {@link
+   * Keyspace#NO_DEADLINE}.
+   */
   long deadline(Call call, String command) {
     return deadlineArgument == 0
         ? Keyspace.NO_DEADLINE

@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.command.KeySpec;
 import dev.trimaran.cache.core.command.KeyUse;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** The commands on strings. */
+/** Registers the string commands. */
 public final class StringCommands {
 
   private static final Flag[] STORES = {WRITE, DENYOOM};

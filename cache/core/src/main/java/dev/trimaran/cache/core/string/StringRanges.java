@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
-/** Parts of strings. */
+/** {@code STRLEN}, {@code APPEND}, {@code GETRANGE} and {@code SETRANGE}. */
 final class StringRanges {
 
   private static final CommandException OFFSET = new CommandException("ERR offset is out of range");

@@ -6,8 +6,8 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.HexFormat;
 
 /**
- * The 64-bit hash XXH3 without a seed, after the xxHash specification 0.2.0. Clients compute it
- * too, for {@code IFDEQ}. It is written out because a core uses no library.
+ * The 64-bit XXH3 hash without a seed, following the xxHash specification 0.2.0. Clients compute
+ * the same hash for {@code IFDEQ}. It is implemented here because the core does not use libraries.
  */
 final class Xxh3 {
 

@@ -1,4 +1,4 @@
-/** The commands on strings. */
+/** The string commands. */
 @NullMarked
 package dev.trimaran.cache.core.string;
 

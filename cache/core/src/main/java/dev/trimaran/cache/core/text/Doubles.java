@@ -2,10 +2,10 @@ package dev.trimaran.cache.core.text;
 
 import java.nio.charset.StandardCharsets;
 
-/** Doubles in bytes, read as C's {@code strtod} does, without making a string where it can. */
+/** Parses doubles from bytes like C's {@code strtod}. Common cases do not allocate a string. */
 public final class Doubles {
 
-  /** As many digits as a double holds exactly, whatever they are. */
+  /** The maximum number of decimal digits that a double always represents exactly. */
   private static final int EXACT_DIGITS = 15;
 
   private static final double[] POWERS = {
@@ -15,8 +15,8 @@ public final class Doubles {
   private Doubles() {}
 
   /**
-   * A double that Redis accepts as an argument; not a number for all else: what is none, a number
-   * with a space around it, one too large for a double or too close to zero.
+   * Parses a double as Redis parses an argument. Returns NaN if the text is not a number, has
+   * surrounding whitespace, or overflows or underflows a double.
    */
   public static double parse(byte[] array, int offset, int length) {
     double value = parseWide(array, offset, length);
@@ -27,7 +27,10 @@ public final class Doubles {
     return value;
   }
 
-  /** The same, but what is too large is infinite, and what is too close to zero is zero. */
+  /**
+   * Parses a double like {@link #parse}, except that overflow gives infinity and underflow gives
+   * zero.
+   */
   public static double parseWide(byte[] array, int offset, int length) {
     double exact = parseShort(array, offset, length);
     if (!Double.isNaN(exact)) {
@@ -43,7 +46,7 @@ public final class Doubles {
     return text.charAt(0) == '-' ? -value : value;
   }
 
-  /** Whether the mantissa has a digit that is {@code least} or higher. */
+  /** Returns whether the mantissa has a digit that is {@code least} or higher. */
   private static boolean hasDigit(byte[] array, int offset, int length, char least) {
     boolean hex = false;
     for (int i = offset; i < offset + length; i++) {
@@ -59,7 +62,10 @@ public final class Doubles {
     return false;
   }
 
-  /** Few digits with or without a point, exactly; not a number for all else. */
+  /**
+   * The exact fast path for short decimal numbers without an exponent. Returns NaN for any other
+   * input.
+   */
   private static double parseShort(byte[] array, int offset, int length) {
     boolean negative = length > 0 && array[offset] == '-';
     int at = negative ? offset + 1 : offset;
@@ -110,7 +116,10 @@ public final class Doubles {
     return Double.parseDouble(hex && mantissa == digits.length() ? text + "p0" : text);
   }
 
-  /** Whether the text ends at {@code at}, or a whole exponent and nothing else follows. */
+  /**
+   * Returns whether the rest of the text, starting at {@code at}, is empty or exactly one valid
+   * exponent.
+   */
   private static boolean isExponent(String text, int at, char mark) {
     if (at == text.length()) {
       return true;

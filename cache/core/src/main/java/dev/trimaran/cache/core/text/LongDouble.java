@@ -8,9 +8,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Arithmetic as C does it with {@code long double} on x86: 64 bits of mantissa, 15 of exponent,
- * rounded to the nearest, to even in the middle. A number is a {@link BigDecimal} that is exactly
- * one of those. {@code INCRBYFLOAT} and {@code HINCRBYFLOAT} count so.
+ * Emulates C's {@code long double} arithmetic on x86, as used by {@code INCRBYFLOAT} and {@code
+ * HINCRBYFLOAT}: a 64-bit mantissa, a 15-bit exponent, and rounding to nearest with ties to even.
+ * Each number is represented by a {@link BigDecimal} with exactly the value of a {@code long
+ * double}.
  */
 public final class LongDouble {
 
@@ -24,12 +25,12 @@ public final class LongDouble {
 
   private LongDouble() {}
 
-  /** Whether the bytes are an infinity by name. */
+  /** Returns whether the bytes spell infinity, such as {@code inf}. */
   public static boolean isInfinite(byte[] array, int offset, int length) {
     return length <= 9 && Double.isInfinite(Doubles.parse(array, offset, length));
   }
 
-  /** The number that the bytes are; null where they are none, or one beyond the range. */
+  /** Parses a number. Returns null if the text is invalid or out of range. */
   public static @Nullable BigDecimal parse(byte[] array, int offset, int length) {
     if (length == 0 || length >= MOST_LENGTH) {
       return null;
@@ -82,19 +83,19 @@ public final class LongDouble {
     return negative ? value.negate() : value;
   }
 
-  /** The sum; null where it is infinite. */
+  /** Returns the rounded sum, or null if it overflows. */
   public static @Nullable BigDecimal add(BigDecimal one, BigDecimal other) {
     return round(one.add(other));
   }
 
-  /** With 17 digits after the point and without zeros at the end ({@code %.17Lf}, trimmed). */
+  /** Formats a number like {@code %.17Lf}, with trailing zeros removed. */
   public static byte[] text(BigDecimal number) {
     BigDecimal rounded = number.setScale(SHOWN_FRACTION, RoundingMode.HALF_EVEN);
     String text = rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The nearest number of 64 bits. */
+  /** Rounds to the nearest number with a 64-bit mantissa. Returns null on overflow. */
   private static @Nullable BigDecimal round(BigDecimal exact) {
     if (exact.signum() == 0) {
       return BigDecimal.ZERO;
@@ -119,7 +120,9 @@ public final class LongDouble {
     return exact.signum() < 0 ? value.negate() : value;
   }
 
-  /** {@code over / under / 2^exponent}, rounded to the nearest integer, to even in the middle. */
+  /**
+   * Returns {@code over / under / 2^exponent}, rounded to the nearest integer with ties to even.
+   */
   private static BigInteger quotient(BigInteger over, BigInteger under, int exponent) {
     BigInteger scaledOver = exponent < 0 ? over.shiftLeft(-exponent) : over;
     BigInteger scaledUnder = exponent > 0 ? under.shiftLeft(exponent) : under;

@@ -7,16 +7,16 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers in bytes, as Redis 7.0 reads and writes them. Integers are read strictly: one optional
- * minus, no leading zero, no space, and within 64 bits ({@code string2ll}). Doubles are written
- * with 17 significant digits ({@code %.17g}).
+ * Parses and formats numbers in byte arrays as Redis 7.0 does. Integer parsing is strict, as in
+ * {@code string2ll}: an optional minus sign, no leading zeros, no whitespace, and a value that fits
+ * in 64 bits. Doubles are formatted with 17 significant digits ({@code %.17g}).
  */
 public final class Numbers {
 
-  /** The longest integer: a minus and 19 digits. */
+  /** The maximum length of an integer: a minus sign and 19 digits. */
   public static final int MAX_DIGITS = 20;
 
-  /** So many digits are within 64 bits, whatever they are. */
+  /** Any number with this many digits fits in 64 bits. */
   private static final int SAFE_DIGITS = 18;
 
   private static final int SIGNIFICANT = 17;
@@ -25,7 +25,7 @@ public final class Numbers {
 
   private Numbers() {}
 
-  /** Whether these bytes are an integer that {@link #parse} reads. */
+  /** Returns whether the bytes are an integer that {@link #parse} accepts. */
   public static boolean isInteger(byte[] array, int offset, int length) {
     if (length == 0 || length > MAX_DIGITS) {
       return false;
@@ -68,7 +68,7 @@ public final class Numbers {
     return true;
   }
 
-  /** The integer in bytes for which {@link #isInteger} holds. */
+  /** Parses an integer. {@link #isInteger} must be true for the bytes. */
   public static long parse(byte[] array, int offset, int length) {
     int at = offset;
     int end = offset + length;
@@ -83,7 +83,7 @@ public final class Numbers {
     return negative ? value : -value;
   }
 
-  /** How many bytes {@link #write} takes. */
+  /** Returns the number of bytes that {@link #write} produces for a value. */
   public static int digits(long value) {
     if (value == Long.MIN_VALUE) {
       return MAX_DIGITS;
@@ -113,7 +113,7 @@ public final class Numbers {
     }
     long rest = Math.abs(value);
     int at = offset + length;
-    // Two digits a division, and divisions of integers as soon as they do.
+    // Produce two digits per division, and switch to cheaper int division as soon as possible.
     while (rest > Integer.MAX_VALUE) {
       long shorter = rest / 100;
       at = pair(array, at, (int) (rest - shorter * 100));
@@ -138,18 +138,20 @@ public final class Numbers {
     return end - 2;
   }
 
-  /** A double as {@link Doubles#parse} reads it; null for what is none. */
+  /** Parses a double like {@link Doubles#parse}, but returns null for invalid input. */
   public static @Nullable Double parseDouble(byte[] array, int offset, int length) {
     double value = Doubles.parse(array, offset, length);
     return Double.isNaN(value) ? null : value;
   }
 
-  /** A double with 17 significant digits, {@code inf} and {@code nan} by name ({@code %.17g}). */
+  /** Formats a double like {@code %.17g}, including {@code inf} and {@code nan}. */
   public static byte[] format(double value) {
     return format(value, SIGNIFICANT).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** A double as C's {@code %g} writes it with so many significant digits, 1 to 17. */
+  /**
+   * Formats a double like C's {@code %g} with the given number of significant digits, from 1 to 17.
+   */
   public static String format(double value, int significant) {
     if (Double.isNaN(value)) {
       return "nan";

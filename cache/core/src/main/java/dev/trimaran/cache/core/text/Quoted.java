@@ -1,13 +1,13 @@
 package dev.trimaran.cache.core.text;
 
-/** Bytes as a quoted text that can be read, as Redis's {@code sdscatrepr} writes them. */
+/** Formats bytes as a readable quoted string, like Redis's {@code sdscatrepr}. */
 public final class Quoted {
 
   private static final String HEX = "0123456789abcdef";
 
   private Quoted() {}
 
-  /** In quotes; what is not printable ASCII is escaped. */
+  /** Returns the bytes in double quotes, escaping everything that is not printable ASCII. */
   public static String of(byte[] bytes) {
     StringBuilder text = new StringBuilder(bytes.length + 2).append('"');
     for (byte each : bytes) {

@@ -1,4 +1,4 @@
-/** Numbers as Redis reads and writes them, on bytes. */
+/** Parsing and formatting of numbers and quoted strings on byte arrays, compatible with Redis. */
 @NullMarked
 package dev.trimaran.cache.core.text;
 

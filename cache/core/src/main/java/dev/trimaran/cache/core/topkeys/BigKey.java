@@ -3,8 +3,8 @@ package dev.trimaran.cache.core.topkeys;
 import dev.trimaran.cache.core.model.ValueType;
 
 /**
- * A key that holds much.
+ * A key with a large value.
  *
- * @param elements of a collection; 0 of a string
+ * @param elements the number of elements in a collection, or 0 for a string
  */
 public record BigKey(int database, byte[] key, ValueType type, long bytes, long elements) {}

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The keys that hold most bytes. The store reports an entry that is at least as big as the smallest
- * of this list, and again each time that it has grown by an eighth, so most writes cost nothing
- * here. Entries that have shrunk or were removed are found before the list is shown, and once a
- * second while it is full.
+ * Tracks the keys that use the most memory. The store reports an entry when it reaches the size of
+ * the smallest tracked key, and again each time it has grown by an eighth, so most writes cause no
+ * work here. Entries that have shrunk or been deleted are detected before the list is returned, and
+ * once per second while the list is full.
  */
 public final class BigKeys {
 
-  /** How many are kept. */
+  /** The maximum number of tracked keys. */
   static final int CAPACITY = 128;
 
-  /** What is smaller is never kept: it lies within its record. */
+  /** The minimum size of a tracked key. Smaller values are stored inline in their records. */
   static final long LEAST_BYTES = 4096;
 
   private static final long LOOK_AGAIN_MS = 1000;
@@ -36,7 +36,7 @@ public final class BigKeys {
     databases.reportFrom(LEAST_BYTES);
   }
 
-  /** An entry has become that big. */
+  /** Called when the store reports a large entry. */
   public void grew(Keyspace keys, long place) {
     DatabaseKey key =
         DatabaseKey.of(
@@ -60,7 +60,7 @@ public final class BigKeys {
     databases.reportFrom(bytes.size() < CAPACITY ? LEAST_BYTES : smallest().getValue());
   }
 
-  /** Updates a full list, if the last time was long ago: there may be room for other keys. */
+  /** Refreshes a full list at most once per second, which may make room for other keys. */
   public void lookAgain(long nowMs) {
     if (bytes.size() == CAPACITY && Math.abs(nowMs - lookedMs) >= LOOK_AGAIN_MS) {
       lookedMs = nowMs;
@@ -68,7 +68,10 @@ public final class BigKeys {
     }
   }
 
-  /** Everything that is kept, as it is now. */
+  /**
+   * Refreshes the sizes of all tracked keys, drops those that no longer qualify, and returns the
+   * rest.
+   */
   private List<BigKey> look() {
     List<BigKey> found = new ArrayList<>();
     for (DatabaseKey key : List.copyOf(bytes.keySet())) {
@@ -87,7 +90,7 @@ public final class BigKeys {
     return found;
   }
 
-  /** The biggest, biggest first: by bytes, or those of most elements among them. */
+  /** Returns the largest tracked keys in descending order of bytes or of elements. */
   public List<BigKey> biggest(int most, boolean byElements) {
     List<BigKey> all = look();
     Comparator<BigKey> order =

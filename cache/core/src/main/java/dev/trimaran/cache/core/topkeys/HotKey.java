@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.topkeys;
 
 /**
- * A key that many requests go to.
+ * A frequently accessed key.
  *
- * @param perSecond requests that name it, estimated
- * @param error by how much that may be too high, but for the chance of the sample
- * @param percent of all uses of keys
+ * @param perSecond the estimated number of requests per second for the key
+ * @param error the maximum overestimate of {@code perSecond}, excluding sampling error
+ * @param percent the key's share of all key accesses, in percent
  */
 public record HotKey(int database, byte[] key, long perSecond, long error, double percent) {}

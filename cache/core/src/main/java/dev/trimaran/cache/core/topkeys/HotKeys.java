@@ -13,20 +13,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which keys requests go to, in the last one to two minutes. One of so many requests is looked at,
- * by chance, so that no rhythm of the load escapes it; its keys are counted for all that were not.
- * Two sketches take turns: one fills, the other holds the minute before.
+ * Tracks the most frequently accessed keys of the last one to two minutes. One in N requests is
+ * sampled, and its keys are counted with a weight of N. The sampling intervals are random, so that
+ * periodic workloads cannot bias the result. Two sketches alternate: one collects the current
+ * minute while the other holds the previous minute.
  */
 public final class HotKeys {
 
-  /** One request of so many is looked at by default ({@code hotkeys-sample}). */
+  /** The default sampling interval: one in this many requests ({@code hotkeys-sample}). */
   public static final int USUAL_SAMPLE = 64;
 
   static final int CAPACITY = 256;
   private static final long WINDOW_MS = 60_000;
   private static final int LEAST_SEEN = 2;
 
-  /** Keys with a smaller part of all requests than one in {@value} are not shown. */
+  /** Keys with less than 1/{@value} of all accesses are not reported. */
   private static final int SMALLEST_PART = 1000;
 
   private SpaceSaving current = new SpaceSaving(CAPACITY);
@@ -45,14 +46,14 @@ public final class HotKeys {
     return every;
   }
 
-  /** Looks at one of so many from now on; 0: at none. */
+  /** Sets the sampling interval to one in this many requests. 0 disables sampling. */
   public void sample(int one) {
     every = one;
     untilNext = one == 0 ? 0 : 1;
     clear();
   }
 
-  /** Counts down to the next request that is to be {@link #look}ed at. */
+  /** Counts a request, and returns whether it should be passed to {@link #look}. */
   public boolean isDue() {
     return untilNext > 0 && --untilNext == 0;
   }
@@ -85,7 +86,7 @@ public final class HotKeys {
     previous = filled;
     previousSinceMs = currentSinceMs;
     currentSinceMs = nowMs;
-    if (silent) { // what was counted before a long silence is no news
+    if (silent) { // After a long idle period, the previous counts are out of date.
       previous.clear();
       previousSinceMs = nowMs;
     }
@@ -98,7 +99,7 @@ public final class HotKeys {
     previousSinceMs = -1;
   }
 
-  /** The hottest, hottest first. */
+  /** Returns the hottest keys in descending order of access rate. */
   public List<HotKey> hottest(int most, long nowMs) {
     turn(nowMs);
     long total = current.total() + previous.total();

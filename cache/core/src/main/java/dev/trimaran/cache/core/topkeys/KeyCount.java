@@ -1,10 +1,10 @@
 package dev.trimaran.cache.core.topkeys;
 
 /**
- * How often a key was seen, by a sketch.
+ * A sketch's estimate of how often a key was seen.
  *
- * @param count never less than the truth
- * @param error by how much it may be more
+ * @param count the estimate, which is never less than the true count
+ * @param error the maximum overestimate
  */
 record KeyCount(int database, byte[] key, long count, long error) {
 

@@ -6,15 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The most frequent keys of a stream in memory of fixed size (Metwally, Agrawal and El Abbadi,
- * Efficient computation of frequent and top-k elements in data streams, ICDT 2005: Space-Saving). A
- * key that is not among those counted takes the place of the one with the lowest count, and
- * inherits that as its error; so any key that makes up more than one part in {@code capacity} of
- * the stream is counted, and no count is off by more than that part.
+ * The Space-Saving algorithm, which finds the most frequent keys of a stream in fixed memory
+ * (Metwally, Agrawal and El Abbadi, "Efficient computation of frequent and top-k elements in data
+ * streams", ICDT 2005). An untracked key replaces the key with the lowest count, and inherits that
+ * count as its error. Every key that makes up more than {@code 1/capacity} of the stream is
+ * therefore tracked, and no count is off by more than that fraction of the stream.
  */
 final class SpaceSaving {
 
-  /** A key that is counted; {@code at} is its place in the heap, {@code next} in its chain. */
+  /**
+   * A tracked key. {@code at} is its index in the heap, and {@code next} is the next slot in its
+   * hash chain.
+   */
   private static final class Slot {
     int database;
     byte[] key;
@@ -39,7 +42,7 @@ final class SpaceSaving {
     chains = new Slot[Integer.highestOneBit(capacity) * 4];
   }
 
-  /** The weight of all that was added. */
+  /** Returns the total weight added. */
   long total() {
     return total;
   }
@@ -84,13 +87,14 @@ final class SpaceSaving {
     Slot slot = new Slot(key);
     slot.at = size;
     heap[size++] = slot;
-    for (int at = slot.at; at > 0; at = (at - 1) / 2) { // its count is 0, nobody's is less
+    // A count of 0 moves to the top of the min-heap.
+    for (int at = slot.at; at > 0; at = (at - 1) / 2) {
       swap(at, (at - 1) / 2);
     }
     return slot;
   }
 
-  /** The one with the lowest count, which is another key from now on. */
+  /** Reassigns the slot with the lowest count to a new key. */
   private Slot replace(byte[] key) {
     Slot lowest = heap[0];
     unchain(lowest);
@@ -135,7 +139,7 @@ final class SpaceSaving {
     heap[other].at = other;
   }
 
-  /** What is counted, in no order. */
+  /** Returns the tracked keys and their counts, in no particular order. */
   List<KeyCount> counted() {
     List<KeyCount> all = new ArrayList<>(size);
     for (int i = 0; i < size; i++) {

@@ -1,7 +1,7 @@
 /**
- * Hot keys, to which most requests go, and big keys, which hold most bytes. Neither needs a scan: a
- * sketch of fixed size counts a sample of all requests, and the store reports values that have
- * grown.
+ * Detection of hot keys, which receive the most requests, and big keys, which use the most memory.
+ * Neither requires scanning the keyspace. Hot keys are counted in a fixed-size sketch over a sample
+ * of requests, and big keys are reported by the store as their values grow.
  */
 @NullMarked
 package dev.trimaran.cache.core.topkeys;

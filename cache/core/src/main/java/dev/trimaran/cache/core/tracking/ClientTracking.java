@@ -12,22 +12,22 @@ public final class ClientTracking {
   boolean on;
   TrackingOptions options = TrackingOptions.NONE;
 
-  /** {@code CLIENT CACHING} was given for the next request or transaction. */
+  /** Whether {@code CLIENT CACHING} applies to the next request or transaction. */
   boolean caching;
 
-  /** The client that it redirects to was gone when a message was due. */
+  /** Whether a message could not be delivered because the redirection target had disconnected. */
   boolean broken;
 
   public ClientTracking(Session session) {
     this.session = session;
   }
 
-  /** Whether tracking is on. */
+  /** Returns whether tracking is enabled. */
   public boolean isOn() {
     return on;
   }
 
-  /** Whether what it reads now is remembered. */
+  /** Returns whether the keys read by the current request should be tracked. */
   boolean remembers() {
     return on
         && !options.broadcast()
@@ -35,12 +35,15 @@ public final class ClientTracking {
         && (!options.optOut() || !caching);
   }
 
-  /** The client that gets its messages, 0 for itself, -1 when tracking is off. */
+  /**
+   * Returns the ID of the client that receives the messages: 0 if they are not redirected, or -1 if
+   * tracking is off.
+   */
   public long redirection() {
     return on ? options.redirect() : -1;
   }
 
-  /** The letters of {@code flags} in {@code CLIENT LIST}. */
+  /** Returns the tracking letters for the {@code flags} field of {@code CLIENT LIST}. */
   public String flags() {
     return (on ? "t" : "") + (broken ? "R" : "") + (on && options.broadcast() ? "B" : "");
   }

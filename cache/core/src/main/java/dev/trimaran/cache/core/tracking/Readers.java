@@ -5,8 +5,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * The clients that have read a key, by their numbers in ascending order. Those that are gone stay
- * until there is no room for another, so that there are never twice as many as clients.
+ * The IDs of the clients that have read a key, in ascending order. IDs of clients that no longer
+ * track are purged only when the array is full, which keeps it below twice the number of clients.
  */
 final class Readers {
 
@@ -17,7 +17,10 @@ final class Readers {
     return count;
   }
 
-  /** Returns by how much there are more of them now; negative when others were found gone. */
+  /**
+   * Adds an ID, and returns the change in the count. The change is negative if several stale IDs
+   * were purged.
+   */
   int add(long id, LongPredicate present) {
     int at = Arrays.binarySearch(ids, 0, count, id);
     if (at >= 0) {

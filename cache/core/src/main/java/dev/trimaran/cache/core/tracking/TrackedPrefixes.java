@@ -10,7 +10,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The prefixes that clients track, and the keys of each that have changed since the last message.
+ * The prefixes that clients track in broadcast mode, each with the keys that have changed since its
+ * last message.
  */
 final class TrackedPrefixes {
 
@@ -19,7 +20,7 @@ final class TrackedPrefixes {
   private static final class Prefix {
     final Set<ClientTracking> trackers = new LinkedHashSet<>();
 
-    /** The keys in their order, each with the client that changed it last. */
+    /** The changed keys in sorted order, each with the ID of the client that changed it last. */
     final TreeMap<Name, Long> changed = new TreeMap<>();
   }
 
@@ -30,7 +31,7 @@ final class TrackedPrefixes {
     return byPrefix.size();
   }
 
-  /** Whether there are changes without a message. */
+  /** Returns whether any changes have not been broadcast yet. */
   boolean isWaiting() {
     return waiting;
   }
@@ -50,7 +51,7 @@ final class TrackedPrefixes {
     tracker.prefixes.clear();
   }
 
-  /** A key was changed, by a client or by time. */
+  /** Records that a client changed a key. */
   void modified(Name key, ClientTracking by) {
     modified(key, by.session.id());
   }
@@ -68,7 +69,7 @@ final class TrackedPrefixes {
     }
   }
 
-  /** Sends what waits: one message for each prefix and client, the keys in their order. */
+  /** Sends the pending invalidations as one message per prefix and client, with the keys sorted. */
   void send(BiConsumer<ClientTracking, Consumer<Reply>> send) {
     waiting = false;
     for (Prefix prefix : byPrefix.values()) {
@@ -87,7 +88,10 @@ final class TrackedPrefixes {
     }
   }
 
-  /** The keys that others than one client have changed; empty where there are none. */
+  /**
+   * Encodes the keys that were not changed by client {@code exceptBy}. The result is empty if there
+   * are none.
+   */
   private static Reply message(Map<Name, Long> changed, long exceptBy) {
     Reply message = new Reply();
     int count = 0;

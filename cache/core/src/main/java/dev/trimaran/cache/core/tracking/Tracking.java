@@ -20,17 +20,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the messages of {@code CLIENT TRACKING}. As in Redis, keys of the same name count as one
- * key, whatever their database, and a client that has read a key gets one message, at its next
- * change.
+ * Sends the invalidation messages of {@code CLIENT TRACKING}. As in Redis, keys are tracked by name
+ * regardless of their database, and a client that has read a key receives one message, at the key's
+ * next change.
  *
- * <p>A message for the client whose request is being run is kept back until its reply is written
- * ({@link #begin}, {@link #end}), so that it stands in no reply, a transaction's included, and
- * follows the reply to the request that made it. Other clients get theirs immediately.
+ * <p>A message for the client whose request is running is held back until the reply has been
+ * written ({@link #begin}, {@link #end}). It therefore follows that reply and never appears inside
+ * it, even in a transaction. Other clients receive their messages immediately.
  */
 public final class Tracking {
 
-  /** How many keys are remembered by default ({@code tracking-table-max-keys}). */
+  /** The default maximum number of tracked keys ({@code tracking-table-max-keys}). */
   public static final long USUAL_LIMIT = 1_000_000;
 
   private static final byte[] INVALIDATE = "invalidate".getBytes(US_ASCII);
@@ -54,7 +54,7 @@ public final class Tracking {
     this.sessions = sessions;
   }
 
-  // What clients ask for.
+  // Enabling and disabling tracking.
 
   void on(ClientTracking tracker, TrackingOptions options) {
     options.check(tracker);
@@ -81,7 +81,9 @@ public final class Tracking {
     }
   }
 
-  /** Its client is gone; with the last that tracks, all that was read is forgotten. */
+  /**
+   * Removes a disconnected client. If no tracking clients remain, clears the table of tracked keys.
+   */
   public void close(ClientTracking tracker) {
     off(tracker);
     if (trackers.isEmpty()) {
@@ -90,19 +92,19 @@ public final class Tracking {
     }
   }
 
-  // What happens.
+  // Requests and key changes.
 
-  /** A request of this client is run from now on. */
+  /** Marks the start of a request from this client. */
   public void begin(ClientTracking tracker) {
     running = tracker;
   }
 
   /**
-   * Ends the request of a client: sends it the messages that have waited for its reply.
+   * Marks the end of a client's request, and sends the messages that were held back for it.
    *
-   * @param queueing whether its transaction is still open; then, and after {@code CLIENT}, {@code
-   *     CLIENT CACHING} still holds
-   * @param spec the command, if there was one by its name
+   * @param queueing whether the client's transaction is still open. {@code CLIENT CACHING} stays in
+   *     effect during a transaction and after a {@code CLIENT} command.
+   * @param spec the request's command, or null if it is unknown
    */
   public void end(ClientTracking tracker, boolean queueing, @Nullable CommandSpec spec) {
     running = null;
@@ -116,7 +118,7 @@ public final class Tracking {
     }
   }
 
-  /** The client has run a command that only reads. */
+  /** Tracks the keys of a read-only command that the client has run. */
   public void read(ClientTracking tracker, CommandSpec spec, Arguments request) {
     if (!tracker.remembers()) {
       return;
@@ -128,7 +130,7 @@ public final class Tracking {
     shrink();
   }
 
-  /** A key was changed, or is gone. */
+  /** Invalidates a key that was changed or deleted. */
   public void modified(byte[] array, int offset, int length) {
     if (!used) {
       return;
@@ -162,7 +164,7 @@ public final class Tracking {
     });
   }
 
-  /** Databases were emptied: all clients that track get a message with null. */
+  /** Sends a null invalidation to all tracking clients after databases were flushed. */
   public void flushed() {
     for (ClientTracking tracker : List.copyOf(trackers.values())) {
       send(tracker, Reply::nil);
@@ -175,22 +177,27 @@ public final class Tracking {
     items = 0;
   }
 
-  /** Ends a burst of requests: sends the broadcasts. */
+  /** Sends the pending broadcasts at the end of a batch of requests. */
   public void burstEnds() {
     if (broadcasts.isWaiting()) {
       broadcasts.send(this::send);
     }
   }
 
-  // Bounds and figures.
+  // Limits and statistics.
 
-  /** Sets how many keys are remembered, 0 for any number; those that are too many give way. */
+  /**
+   * Sets the maximum number of tracked keys, or 0 for no limit. Keys above the limit are evicted.
+   */
   public void limit(long most) {
     limit = most;
     shrink();
   }
 
-  /** Forgets the keys that were read first; their readers get a message as for a change. */
+  /**
+   * Evicts the oldest tracked keys until the table is within its limit, and sends invalidations to
+   * their readers.
+   */
   private void shrink() {
     while (limit > 0 && readers.size() > limit) {
       Iterator<Map.Entry<Name, Readers>> oldest = readers.entrySet().iterator();
@@ -200,22 +207,22 @@ public final class Tracking {
     }
   }
 
-  /** Clients with tracking. */
+  /** Returns the number of clients with tracking enabled. */
   public int clients() {
     return trackers.size();
   }
 
-  /** Keys that are remembered. */
+  /** Returns the number of tracked keys. */
   public int keys() {
     return readers.size();
   }
 
-  /** Clients of all keys that are remembered. */
+  /** Returns the number of tracked pairs of key and client. */
   public long items() {
     return items;
   }
 
-  /** Prefixes that clients track. */
+  /** Returns the number of tracked prefixes. */
   public int prefixes() {
     return broadcasts.prefixes();
   }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The subcommands of {@code CLIENT} that concern tracking. */
+/** The {@code CLIENT} subcommands for client tracking. */
 public final class TrackingCommands {
 
   private static final Word ON = Word.of("ON");
@@ -45,6 +45,8 @@ public final class TrackingCommands {
   }
 
   /**
+   * Returns the specifications of the subcommands.
+   *
    * @param current returns the tracking state of the client whose request is running
    */
   public static List<CommandSpec> of(

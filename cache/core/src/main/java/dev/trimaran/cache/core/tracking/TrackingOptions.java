@@ -12,13 +12,14 @@ import java.util.List;
 /**
  * The options of {@code CLIENT TRACKING}.
  *
- * @param redirect the client that gets the messages, 0 for the one that tracks
- * @param broadcast whether it gets messages for all keys of some prefixes, and not for those that
- *     it has read
- * @param optIn only what is read after {@code CLIENT CACHING YES} is remembered
- * @param optOut what is read after {@code CLIENT CACHING NO} is not
- * @param noLoop whether it gets no messages for its own changes
- * @param prefixes as they were given
+ * @param redirect the ID of the client that receives the messages, or 0 for the tracking client
+ *     itself
+ * @param broadcast whether the client receives messages for all keys with given prefixes instead of
+ *     the keys that it has read
+ * @param optIn whether only reads after {@code CLIENT CACHING YES} are tracked
+ * @param optOut whether reads after {@code CLIENT CACHING NO} are excluded from tracking
+ * @param noLoop whether messages for the client's own changes are suppressed
+ * @param prefixes the prefixes, in the order given
  */
 record TrackingOptions(
     long redirect,
@@ -55,7 +56,7 @@ record TrackingOptions(
           "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and"
               + " then re-enabling it with a different mode.");
 
-  /** Those of a request, from its third argument on. */
+  /** Parses the options of a request, starting at argument 3. */
   static TrackingOptions of(Call call, Sessions sessions) {
     long redirect = 0;
     boolean broadcast = false;
@@ -95,7 +96,10 @@ record TrackingOptions(
     return id;
   }
 
-  /** Refuses what goes neither together nor with what the client has now; in Redis's order. */
+  /**
+   * Rejects options that conflict with each other or with the client's current mode. The checks are
+   * made in the same order as in Redis.
+   */
   void check(ClientTracking tracker) {
     TrackingOptions now = tracker.options;
     if (!broadcast && !prefixes.isEmpty()) {

@@ -1,7 +1,7 @@
 /**
- * Client-side caching ({@code CLIENT TRACKING}): clients that keep copies of keys get a message
- * when a key changes. These are the clients that have read the key, or that ask for all keys of a
- * prefix.
+ * Client-side caching ({@code CLIENT TRACKING}). A client that caches values locally receives an
+ * invalidation message when a key changes, either because it has read that key or because it tracks
+ * a matching prefix.
  */
 @NullMarked
 package dev.trimaran.cache.core.tracking;
