@@ -158,13 +158,13 @@ final class LoadLogTest {
         CacheNode node = start(disk, false);
         PlainClient client = new PlainClient(node.addresses().getFirst())) {
       client.ask("SET first 1");
-      assertThat(client.ask("DEBUG LOADAOF")).startsWith("-ERR the append log is off");
+      assertThat(client.ask("DEBUG LOADAOF")).startsWith("-ERR the append-only log is disabled");
       assertThat(client.ask("DBSIZE")).isEqualTo(":1");
       assertThat(client.ask("CONFIG SET appendonly yes")).isEqualTo("+OK");
       assertThat(client.ask("DEBUG LOADAOF")).isEqualTo("+OK");
       assertThat(client.ask("DBSIZE")).isEqualTo(":1");
       assertThat(client.ask("CONFIG SET appendonly no")).isEqualTo("+OK");
-      assertThat(client.ask("DEBUG LOADAOF")).startsWith("-ERR the append log is off");
+      assertThat(client.ask("DEBUG LOADAOF")).startsWith("-ERR the append-only log is disabled");
     }
   }
 }

@@ -140,14 +140,14 @@ public final class Controller {
       notices.warn(
           "all in-sync replicas of virtual nodes "
               + Notices.ranges(recovered)
-              + " have stopped or restarted; recovering from the newest replica on disk or in"
+              + " have stopped or restarted; they reopen from the newest replica on disk or in"
               + " memory, so more recent writes may be lost");
     }
     if (!empty.isEmpty()) {
       notices.warn(
           "no replica of virtual nodes "
               + Notices.ranges(empty)
-              + " remains; their data is lost and they start empty");
+              + " remains; their data is lost and they reopen empty");
     }
     if (!found.isEmpty()) {
       proposals.accept(new TableCommand.SetRows(found));

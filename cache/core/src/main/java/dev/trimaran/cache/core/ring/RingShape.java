@@ -13,7 +13,9 @@ public record RingShape(Slots slots, int copies, int founders) {
   public static final int MOST_COPIES = 7;
 
   public RingShape {
-    Checks.argument(copies >= 1 && copies <= MOST_COPIES, "copies: 1 to 7, not " + copies);
+    Checks.argument(
+        copies >= 1 && copies <= MOST_COPIES,
+        "the replication factor must be between 1 and 7, but is " + copies);
   }
 
   public int vnodes() {

@@ -21,7 +21,7 @@ final class ClusterErrors {
   /** A plain error, which no client takes as a reason to send an {@code INCR} again. */
   static final CommandException UNSURE =
       new CommandException(
-          "ERR the outcome of the write is unknown: its primary or replicas failed before"
+          "ERR the write may or may not last: its primary or replicas failed before"
               + " acknowledging it");
 
   static final CommandException NOT_IN_A_CLUSTER =
@@ -45,8 +45,8 @@ final class ClusterErrors {
 
   static final CommandException NO_TABLE =
       new CommandException(
-          "ERR the outcome of the change is unknown: a majority of the ownership table's voters has"
-              + " not confirmed it");
+          "ERR the change may or may not last: the Raft group that stores the ownership table"
+              + " has no majority and has not confirmed it");
 
   static final CommandException LIBRARY_TOO_NEW =
       new CommandException(

@@ -126,6 +126,6 @@ public interface HostProcess {
    * @throws CommandException if writing fails, in which case the previous contents remain
    */
   default void writeText(String name, String text) {
-    throw new CommandException("ERR this cache has no data directory to save to");
+    throw new CommandException("ERR this cache has no directory to save to");
   }
 }

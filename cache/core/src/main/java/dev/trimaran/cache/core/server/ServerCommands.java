@@ -36,7 +36,7 @@ public final class ServerCommands {
   private static final Word NO = Word.of("NO");
   private static final Word ONE = Word.of("ONE");
   private static final CommandException NO_DISK =
-      new CommandException("ERR this cache has no data directory to save to");
+      new CommandException("ERR this cache has no directory to save to");
   private static final CommandException NO_SHUTDOWN =
       new CommandException("ERR No shutdown in progress.");
   private static final CommandException BAD_PORT = new CommandException("ERR Invalid master port");

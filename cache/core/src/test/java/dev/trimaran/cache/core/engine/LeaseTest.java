@@ -148,8 +148,9 @@ class LeaseTest {
 
   @Test
   void wrongArgumentsAreRefused() {
-    assertThat(one.run("GETLEASE k 0")).startsWith("-ERR a lease lasts from 1 to 3600000");
-    assertThat(one.run("GETLEASE k 3600001")).startsWith("-ERR a lease lasts");
+    assertThat(one.run("GETLEASE k 0"))
+        .startsWith("-ERR the lease duration must be between 1 and 3600000");
+    assertThat(one.run("GETLEASE k 3600001")).startsWith("-ERR the lease duration must be");
     assertThat(one.run("GETLEASE k x")).startsWith("-ERR value is not an integer");
     assertThat(one.run("GETLEASE k 1 WAIT")).isEqualTo("-ERR syntax error");
     assertThat(one.run("GETLEASE k 1 WHAT 1")).isEqualTo("-ERR syntax error");
