@@ -129,7 +129,7 @@ public final class TextInput implements Closeable {
     } catch (CharacterCodingException _) {
       throw unreadable(
           isUtf16
-              ? "is not valid UTF-16, although the file has a UTF-16 byte order mark"
+              ? "is not UTF-16, although the file has a UTF-16 byte order mark"
               : "is not UTF-8 (another encoding, such as Windows-1252?)");
     }
   }
