@@ -169,6 +169,6 @@ class DashboardTest {
         .hasMessageContaining("other machines can reach");
     assertThatThrownBy(() -> config(Map.of(), "--trace-bytes=5")).hasMessageContaining("128kb");
     assertThatThrownBy(() -> RunningRoles.start(config(Map.of(), "--consensus=java.lang.String")))
-        .hasMessageContaining("name a public ConsensusFactory");
+        .hasMessageContaining("specify a public ConsensusFactory");
   }
 }

@@ -44,13 +44,13 @@ class RunningRolesTest {
     ServerConfig existing = config("--roles=kv,cache", "--initial-cluster-state=existing");
     assertThatThrownBy(() -> RunningRoles.start(existing).close())
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("is empty, and the cluster is said to exist already");
+        .hasMessageContaining("is empty, but --initial-cluster-state is existing");
     assertThat(directory.resolve("n1")).doesNotExist();
 
     RunningRoles.start(config("--roles=cache")).close();
     assertThat(Files.list(directory.resolve("n1"))).isNotEmpty();
     assertThatThrownBy(() -> RunningRoles.start(existing).close())
-        .hasMessageContaining("is empty, and the cluster is said to exist already");
+        .hasMessageContaining("is empty, but --initial-cluster-state is existing");
 
     try (RunningRoles first = RunningRoles.start(config("--roles=kv,cache"))) {
       first.ready().orTimeout(20, TimeUnit.SECONDS).join();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Week 9: an event store's append. */
 final class StoreWeek {
 
-  private static final String SOURCE = "docs/internals/events.md, on how an append is decided.";
+  private static final String SOURCE = "docs/internals/events.md, \"Deciding on an append\".";
 
   private static final Rule NO_GAPS =
       new Rule(
@@ -30,7 +30,7 @@ final class StoreWeek {
               + " a stream return?",
           "append assigns the numbers. The constructor must recover the same numbers from the"
               + " journal.",
-          "docs/events/README.md, on positions and revisions.");
+          "docs/events/README.md, \"Appending and reading events\".");
 
   private static final Rule EXPECTED =
       new Rule(
@@ -58,7 +58,7 @@ final class StoreWeek {
           "Once append has returned, its events survive a crash.",
           "Where is a frame after write, and where is it after sync?",
           "Look at the last call that append makes to the journal.",
-          "The Javadoc of Journal, and docs/internals/storage.md.");
+          "The Javadoc of Journal; ARCHITECTURE.md, design rule 2.");
 
   private static final Rule ATOMIC =
       new Rule(

@@ -99,14 +99,14 @@ class ConfigTest {
   void unknownNamesAreRefusedWithTheNearest() throws IOException {
     assertThatThrownBy(() -> read("--data-dri", "x"))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("unknown flag --data-dri; the nearest is --data-dir");
+        .hasMessageContaining("unknown flag --data-dri; did you mean --data-dir?");
     Path file = Files.writeString(directory.resolve("t.toml"), "[raft]\nelection-timeout = 5\n");
     assertThatThrownBy(() -> read("--config", file.toString()))
         .hasMessageContaining("unknown key raft.election-timeout in")
-        .hasMessageContaining("the nearest is raft.election-timeout-ms");
+        .hasMessageContaining("did you mean raft.election-timeout-ms?");
     assertThat(resolve(Map.of("TRIMARAN_NMAE", "x")).warnings())
         .containsExactly(
-            "unknown environment variable TRIMARAN_NMAE is ignored; the nearest is TRIMARAN_NAME");
+            "ignoring unknown environment variable TRIMARAN_NMAE; did you mean TRIMARAN_NAME?");
   }
 
   /** A shell that has them for the command may start a server too. */
@@ -134,16 +134,16 @@ class ConfigTest {
     assertThatThrownBy(() -> read("--listen-peer", "127.0.0.1:70000"))
         .hasMessageContaining("from 0 to 65535");
     assertThatThrownBy(() -> read("--election-timeout-ms", "400"))
-        .hasMessageContaining("less than five heartbeats of 100 ms");
+        .hasMessageContaining("less than five heartbeat intervals of 100 ms");
     assertThatThrownBy(() -> read("--name", "a", "--initial-cluster", "b=127.0.0.1:1"))
-        .hasMessageContaining("does not name this node, 'a'");
+        .hasMessageContaining("does not list this node, 'a'");
     assertThatThrownBy(
             () -> read("--name", "a", "--initial-cluster", "a=127.0.0.1:1,b=127.0.0.1:1"))
         .hasMessageContaining("two members the same address");
     assertThatThrownBy(() -> read("--name")).hasMessage("flag --name needs a value");
     assertThatThrownBy(() -> read("stray")).hasMessageContaining("'stray' is not a flag");
     assertThatThrownBy(() -> read("--config", directory.resolve("none").toString()))
-        .hasMessageContaining("cannot be read");
+        .hasMessageContaining("cannot read the configuration file");
     Path file = Files.writeString(directory.resolve("bad.toml"), "[raft\n");
     assertThatThrownBy(() -> read("--config", file.toString()))
         .hasMessageContaining("is not well-formed");
@@ -193,21 +193,21 @@ class ConfigTest {
   @Test
   void etcdsUnservedFlagsAreRefusedByName() {
     assertThatThrownBy(() -> readEtcd("--cert-file", "x"))
-        .hasMessage("--cert-file is not supported yet (given: 'x'); leave it out");
+        .hasMessage("--cert-file is not supported (given: 'x'); remove it");
     assertThatThrownBy(() -> readEtcd("--auto-tls")).hasMessageContaining("--auto-tls is not");
     assertThatThrownBy(() -> readEtcd("--listen-client-urls", "https://127.0.0.1:1"))
-        .hasMessageContaining("TLS and unix sockets are not supported yet");
+        .hasMessageContaining("TLS and Unix sockets are not supported");
     assertThatThrownBy(
             () -> ResolvedSettings.of(Dialect.ETCD, List.of(), Map.of("ETCD_CERT_FILE", "x")))
-        .hasMessageContaining("ETCD_CERT_FILE is not supported yet");
+        .hasMessageContaining("ETCD_CERT_FILE is not supported");
     assertThatThrownBy(() -> readEtcd("--listen-client", "x"))
-        .hasMessageContaining("the nearest is --listen-client-urls");
+        .hasMessageContaining("did you mean --listen-client-urls?");
     assertThatThrownBy(() ->
             readEtcd(
                 "--name=a",
                 "--initial-cluster=a=http://127.0.0.1:1",
                 "--initial-advertise-peer-urls=http://127.0.0.1:2"))
-        .hasMessageContaining("make them equal");
+        .hasMessageContaining("use the same addresses in both");
   }
 
   @Test
@@ -231,7 +231,7 @@ class ConfigTest {
             new CacheConfig.Durability(true, SyncPolicy.ALWAYS, List.of(new SavePoint(60, 5))));
     assertThat(read().roles()).containsExactly(ServerConfig.Role.KV);
     assertThatThrownBy(() -> read("--roles", "cash"))
-        .hasMessageContaining("kv, events, cache, or several");
+        .hasMessageContaining("a comma-separated list of kv, events and cache");
     assertThatThrownBy(() -> read("--cache-max-memory", "lots")).hasMessageContaining("512mb");
     assertThatThrownBy(() -> read("--cache-save", "60")).hasMessageContaining("in turn");
   }
@@ -262,9 +262,9 @@ class ConfigTest {
   @Test
   void aCacheThatOthersReachHasAPassword() throws IOException {
     assertThatThrownBy(() -> read("--cache-listen", "0.0.0.0:6379"))
-        .hasMessageContaining("nobody needs a password");
+        .hasMessageContaining("no password is required");
     assertThatThrownBy(() -> read("--cache-password", "sesame"))
-        .hasMessageContaining("can be read by everybody");
+        .hasMessageContaining("visible to every user");
     ResolvedSettings secret =
         resolve(Map.of("TRIMARAN_CACHE_PASSWORD", "sesame"), "--cache-listen", "0.0.0.0:6379");
     assertThat(ConfigReader.read(secret).cache().config().password()).contains("sesame");
@@ -313,14 +313,14 @@ class ConfigTest {
   @Test
   void anEventStoreThatOthersReachIsEncryptedAndAsksForPasswords() {
     assertThatThrownBy(() -> read("--events-listen=0.0.0.0:2113"))
-        .hasMessageContaining("in clear")
+        .hasMessageContaining("without TLS")
         .hasMessageContaining("--insecure-bind");
     assertThatThrownBy(() -> read("--events-tls-cert=c.pem"))
         .hasMessageContaining("TLS needs both");
     String[] tls = {"--events-listen=0.0.0.0:2113", "--events-tls-cert=c", "--events-tls-key=k"};
     assertThat(read(tls).events().authentication()).isTrue();
     assertThatThrownBy(() -> read(tls[0], tls[1], tls[2], "--events-authentication=off"))
-        .hasMessageContaining("nobody needs a password");
+        .hasMessageContaining("without a password");
     assertThat(read("--events-listen=0.0.0.0:2113", "--insecure-bind").events().tls()).isEmpty();
   }
 }

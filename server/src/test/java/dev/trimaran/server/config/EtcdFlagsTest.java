@@ -237,7 +237,7 @@ class EtcdFlagsTest {
     assertThat(config.cluster().token()).isEqualTo("etcd-cluster");
     assertThat(config.log().level()).isEqualTo("error");
     assertThat(resolution.warnings())
-        .containsExactly("accepted, but nothing here is set by ETCD_ENABLE_V2");
+        .containsExactly("these options are accepted but have no effect: ETCD_ENABLE_V2");
   }
 
   @Test
@@ -246,11 +246,11 @@ class EtcdFlagsTest {
             resolve("--experimental-initial-corrupt-check", "--name=n", "--max-wals", "3")
                 .warnings())
         .containsExactly(
-            "accepted, but nothing here is set by --experimental-initial-corrupt-check,"
+            "these options are accepted but have no effect: --experimental-initial-corrupt-check,"
                 + " --max-wals");
     assertThat(
             ResolvedSettings.of(Dialect.ETCD, List.of(), Map.of("ETCD_MAX_WALS", "3")).warnings())
-        .containsExactly("accepted, but nothing here is set by ETCD_MAX_WALS");
+        .containsExactly("these options are accepted but have no effect: ETCD_MAX_WALS");
     assertThat(resolve("--name=n").warnings()).isEmpty();
   }
 
@@ -264,7 +264,7 @@ class EtcdFlagsTest {
             "--experimental-enable-v2v3=/v2",
             "--experimental-peer-skip-client-san-verification")) {
       assertThatThrownBy(() -> resolve(flag))
-          .hasMessageContaining(flag.split("=")[0] + " is not supported yet");
+          .hasMessageContaining(flag.split("=")[0] + " is not supported");
     }
   }
 
@@ -276,8 +276,8 @@ class EtcdFlagsTest {
     assertThat(notices("1ms")).isEqualTo(Duration.ofMillis(100));
     assertThatThrownBy(() -> notices("5"))
         .hasMessage(
-            "--experimental-watch-progress-notify-interval is '5'; it is a duration, such as 500ms,"
+            "--experimental-watch-progress-notify-interval is '5'; expected a duration, such as 500ms,"
                 + " 10s or 1h30m");
-    assertThatThrownBy(() -> notices("-5s")).hasMessageContaining("it is a duration");
+    assertThatThrownBy(() -> notices("-5s")).hasMessageContaining("expected a duration");
   }
 }

@@ -68,7 +68,7 @@ final class EventsPasswordTest {
         .hasMessageNotContaining("secret");
     String good = file("secret".getBytes(UTF_8));
     assertThatThrownBy(() -> read(Map.of("TRIMARAN_EVENTS_ADMIN_PASSWORD", "secret"), good))
-        .hasMessageContaining("leave one out");
+        .hasMessageContaining("set only one of them");
   }
 
   /** Whatever else was allowed, as a cluster needs it for the port of its nodes. */

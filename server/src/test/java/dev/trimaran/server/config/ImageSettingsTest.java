@@ -80,24 +80,24 @@ class ImageSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          sh|''|the image runs etcd
+          sh|''|command must be etcd
           ''|ETCD_NAME=a;REDIS_PASSWORD=hush|variables for [ETCD, REDIS]
-          ''|ETCD_ROOT_PASSWORD=hush|has no login
-          redis-server|''|nobody needs a password
-          ''|ALLOW_EMPTY_PASSWORD=no|nobody needs a password
-          ''|ALLOW_EMPTY_PASSWORD=perhaps|it is yes or no
+          ''|ETCD_ROOT_PASSWORD=hush|has no authentication
+          redis-server|''|no password is required
+          ''|ALLOW_EMPTY_PASSWORD=no|no password is required
+          ''|ALLOW_EMPTY_PASSWORD=perhaps|expected yes or no
           redis-server --requirepass hush|''|set REDIS_PASSWORD
-          redis-server /etc/redis.conf|''|reads no configuration file
-          --appendonly yes|''|nobody needs a password
+          redis-server /etc/redis.conf|''|does not read a configuration file
+          --appendonly yes|''|no password is required
           --requirepass hush|''|set REDIS_PASSWORD
           --hz 20|REDIS_PASSWORD=hush|--hz is not supported
-          /etc/redis.conf|''|reads no configuration file
+          /etc/redis.conf|''|does not read a configuration file
           redis-server --masterauth hush|''|--masterauth is not supported
           ''|REDIS_PASSWORD=hush;REDIS_REPLICATION_MODE=slave|TRIMARAN_CACHE_VNODES
           ''|REDIS_PASSWORD=hush;REDIS_DISABLE_COMMANDS=FLUSHALL|users.acl
           ''|REDIS_PASSWORD=hush;REDIS_TLS_ENABLED=yes|needs REDIS_TLS_CERT_FILE
           ''|KURRENTDB_NODE_PORT=2113|KURRENTDB_INSECURE=true
-          --insecure --cluster-size 3 --gossip-seed a:2113|''|name all others as seeds
+          --insecure --cluster-size 3 --gossip-seed a:2113|''|list all other nodes as seeds
           """)
   void isRefused(String command, String variables, String message) {
     assertThatThrownBy(() -> config(command, variables))
@@ -138,6 +138,7 @@ class ImageSettingsTest {
     assertThat(image.settings().text(Setting.EVENTS_ADMIN_PASSWORD)).isEqualTo("hush");
     assertThat(image.settings().describe()).doesNotContain("hush");
     assertThat(image.settings().warnings())
-        .containsExactly("accepted, but nothing here is set by environment KURRENTDB_MEM_DB");
+        .containsExactly(
+            "these options are accepted but have no effect: environment KURRENTDB_MEM_DB");
   }
 }

@@ -143,7 +143,7 @@ class RingConfigTest {
     assertThat(ConfigReader.read(settings).cache().ring().toString()).doesNotContain("sesame");
     Path empty = Files.writeString(directory.resolve("empty"), "\n");
     assertThatThrownBy(() -> read(NODE + "--cache-cluster-secret-file " + empty))
-        .hasMessageContaining("holds no secret");
+        .hasMessageContaining("contains no secret");
   }
 
   @ParameterizedTest
@@ -152,28 +152,28 @@ class RingConfigTest {
       quoteCharacter = '"',
       textBlock =
           """
-          --cache-vnodes 16                       | it is one of [1, 256]
-          --cache-vnodes= --cache-copies 3        | --cache-copies is for a cache in a cluster
+          --cache-vnodes 16                       | expected one of [1, 256]
+          --cache-vnodes= --cache-copies 3        | --cache-copies applies only to a cache cluster
           --roles kv                              | add cache to --roles
-          --roles kv,cache --cache-seeds [::1]:1  | runs only the cache
-          --initial-cluster n2=127.0.0.1:2        | does not name this node
+          --roles kv,cache --cache-seeds [::1]:1  | can run only the cache
+          --initial-cluster n2=127.0.0.1:2        | does not list this node
           --cache-copies 8                        | a number from 1 to 7
-          --cache-min-copies 3                    | every write would be refused
+          --cache-min-copies 3                    | every write would be rejected
           --cache-weight 0                        | a number from 1 to 100
-          --cache-failure-timeout 10ms            | from 200ms to 1m
-          --cache-failure-timeout 5               | it is a duration
+          --cache-failure-timeout 10ms            | between 200ms and 1m
+          --cache-failure-timeout 5               | expected a duration
           --cache-move-rate 0                     | at least 64kb
           --cache-backlog 9tb                     | a quarter of the heap
           --cache-read-consistency all            | one of [one, quorum]
           --cache-cluster-listen 127.0.0.1:0      | other nodes must know this port
-          --cache-cluster-listen 127.0.0.1:6379   | give each its own
-          --cache-cluster-listen 127.0.0.1:60000  | choose one by --cache-bus-listen
-          --cache-listen=                         | needs this port
-          --cache-bus-advertise :17001            | name a host
+          --cache-cluster-listen 127.0.0.1:6379   | give them different ports
+          --cache-cluster-listen 127.0.0.1:60000  | set --cache-bus-listen
+          --cache-listen=                         | must listen on this port
+          --cache-bus-advertise :17001            | specify a host
           --cache-seeds 192.0.2.1:17001           | which a node at 192.0.2.1 cannot reach
-          --cache-cluster-secret sesame           | can be read by everybody
+          --cache-cluster-secret sesame           | visible to every user
           --cache-bus-listen 192.0.2.1:1 --insecure-bind | there is no cluster secret
-          --cache-cluster-listen 192.0.2.1:1 --cache-bus-listen [::1]:2 | nobody needs a password
+          --cache-cluster-listen 192.0.2.1:1 --cache-bus-listen [::1]:2 | no password is required
           """)
   void whatCannotWorkIsRefusedWithItsRemedy(String flags, String message) {
     assertThatThrownBy(() -> read(NODE + flags))
@@ -184,6 +184,6 @@ class RingConfigTest {
   @Test
   void aNodeThatJoinsNeedsAName() {
     assertThatThrownBy(() -> read("--cache-vnodes 1 --cache-seeds 127.0.0.1:1"))
-        .hasMessageContaining("by --name");
+        .hasMessageContaining("set --name");
   }
 }

@@ -65,7 +65,7 @@ class FailedIndexIT {
       assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
       assertThat(process.exitValue()).isEqualTo(1);
       assertThat(Files.readAllLines(log).getLast())
-          .contains("n1 has stopped by a fault")
+          .contains("n1 has failed with a fatal error")
           .contains(inTheWay);
     } finally {
       process.destroyForcibly();

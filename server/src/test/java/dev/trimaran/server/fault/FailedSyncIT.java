@@ -92,7 +92,8 @@ class FailedSyncIT {
       assertThatThrownBy(() -> ask(cluster, 0, kv -> kv.put(put("after"))))
           .isInstanceOf(StatusRuntimeException.class);
       assertThat(cluster.awaitEnd(0, END_LIMIT)).isEqualTo(FAULT);
-      assertThat(cluster.awaitLine(0, "has stopped by a fault")).contains("ends this process");
+      assertThat(cluster.awaitLine(0, "has failed with a fatal error"))
+          .contains("ends this process");
     }
   }
 

@@ -173,7 +173,7 @@ class Http2RequestsTest {
     assertThat(head.status()).isEqualTo("200");
     assertThat(head.body()).isEmpty();
     assertThat(head.headers().get("content-length")).hasToString("6");
-    assertThat(ask("GET", "/x").body()).contains("served: /broken /hello");
+    assertThat(ask("GET", "/x").body()).contains("available paths: /broken /hello");
     assertThat(ask("GET", "/broken").status()).isEqualTo("500");
     assertThat(ask("DELETE", "/hello").status()).isEqualTo("405");
   }

@@ -141,7 +141,7 @@ class SharedPortTest {
   void unknownPathsAndFaults() throws IOException {
     assertThat(talk("GET /x HTTP/1.0\r\n\r\n"))
         .startsWith("HTTP/1.1 404")
-        .contains("served: /broken /hello");
+        .contains("available paths: /broken /hello");
     assertThat(talk("GET /broken HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 500");
   }
 

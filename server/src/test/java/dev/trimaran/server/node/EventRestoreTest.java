@@ -149,7 +149,7 @@ class EventRestoreTest {
     Path rest = Files.createDirectories(data.resolve("group-0000000000000002/wal"));
     assertThatThrownBy(() -> RaftHost.open(config))
         .hasMessageContainingAll(
-            "was not restored to the end", "Run the same command with --restore-events");
+            "a restore was interrupted", "Run the same command with --restore-events");
     DataDirectory.beginRestore(data);
     assertThat(rest.getParent()).as("begins anew").doesNotExist();
     DataDirectory.endRestore(data);
@@ -170,10 +170,10 @@ class EventRestoreTest {
           new byte[0]);
     }
     assertThatThrownBy(() -> EventRestore.run(config, backup))
-        .hasMessageContaining("was broken off; run trimaran stream backup again");
+        .hasMessageContaining("is incomplete; run trimaran stream backup again");
     Files.createDirectories(config.member().dataDir());
     Files.writeString(config.member().dataDir().resolve("mine"), "mine");
     assertThatThrownBy(() -> EventRestore.run(config, backup))
-        .hasMessageContaining("is not empty; a backup is restored into a new cluster");
+        .hasMessageContaining("is not empty, and a backup can be restored only into a new cluster");
   }
 }

@@ -229,7 +229,7 @@ class EventSubjectsTest {
     try (RaftHost host = RaftHost.open(without)) {
       assertThatThrownBy(() -> EventServer.start(host, without, List.of()))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("has keys of subjects and no master key");
+          .hasMessageContaining("stores encryption keys for data subjects, but no master key");
     }
   }
 

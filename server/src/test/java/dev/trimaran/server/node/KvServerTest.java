@@ -280,7 +280,7 @@ class KvServerTest {
   void refusesWhatItCannotHave() throws Exception {
     assertThatThrownBy(() -> RunningStore.start(config("--initial-cluster-state=existing")))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("is empty, and the cluster is said to exist already");
+        .hasMessageContaining("is empty, but --initial-cluster-state is existing");
     try (RunningStore store = RunningStore.start(config())) {
       KvServer node = store.node();
       int taken = node.clientPorts().getFirst();
