@@ -39,7 +39,7 @@ final class HuntCommand extends Verb {
   @Option(
       names = "--line",
       paramLabel = "N",
-      description = "Your answer: the number of the line in which that rule is first violated.")
+      description = "Your answer: the number of the line in which a rule is first violated.")
   private @Nullable Integer line;
 
   @Option(names = "--reveal", description = "Shows the answer and explains the bug.")

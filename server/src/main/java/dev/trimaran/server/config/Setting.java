@@ -322,7 +322,7 @@ public enum Setting {
       "events.advertise",
       "events-advertise",
       "",
-      "Address to which other nodes send the clients of this node's event store. Default: the"
+      "Address of this node's event store that the cluster advertises to clients. Default: the"
           + " --events-listen address."),
   EVENTS_TLS_CERT(
       "events.tls-cert",
