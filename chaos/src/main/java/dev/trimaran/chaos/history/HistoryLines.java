@@ -137,7 +137,7 @@ public final class HistoryLines {
   private static JsonNode required(JsonNode node, String name) {
     JsonNode value = node.get(name);
     if (value == null) {
-      throw new IllegalArgumentException("it has no " + name);
+      throw new IllegalArgumentException("it has no field " + name);
     }
     return value;
   }

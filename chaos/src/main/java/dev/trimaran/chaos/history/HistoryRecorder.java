@@ -85,7 +85,7 @@ public final class HistoryRecorder {
   private Call end(long id) {
     Call call = open.remove(id);
     if (call == null) {
-      throw new IllegalArgumentException("operation " + id + " is not under way");
+      throw new IllegalArgumentException("operation " + id + " is not in progress");
     }
     return call;
   }

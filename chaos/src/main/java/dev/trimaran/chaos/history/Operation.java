@@ -29,9 +29,13 @@ public record Operation(
   public static final long NEVER = Long.MAX_VALUE;
 
   public Operation {
-    Checks.argument(invoked < ended, "an operation ends after it was invoked");
-    Checks.argument((outcome == Outcome.OK) == (answer != null), "OK, and only OK, has an answer");
-    Checks.argument((outcome == Outcome.INFO) == (ended == NEVER), "INFO, and only INFO, is open");
+    Checks.argument(invoked < ended, "an operation must end after it was invoked");
+    Checks.argument(
+        (outcome == Outcome.OK) == (answer != null),
+        "an operation must have an answer if and only if its outcome is OK");
+    Checks.argument(
+        (outcome == Outcome.INFO) == (ended == NEVER),
+        "an operation must be open if and only if its outcome is INFO");
   }
 
   /** The same call, whose outcome nobody knows. */
@@ -43,7 +47,7 @@ public record Operation(
   /** The answer of an operation that has one. */
   public Answer told() {
     if (answer == null) {
-      throw new IllegalStateException("nobody knows how operation " + id + " ended");
+      throw new IllegalStateException("operation " + id + " has no answer");
     }
     return answer;
   }

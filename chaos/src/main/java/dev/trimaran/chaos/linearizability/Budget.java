@@ -15,6 +15,6 @@ public record Budget(long configurations, Duration time) {
 
   public Budget {
     Checks.argument(configurations > 0, "a search needs at least one configuration");
-    Checks.argument(time.isPositive(), "a search needs time");
+    Checks.argument(time.isPositive(), "the timeout of a search must be positive");
   }
 }

@@ -23,8 +23,8 @@ final class Explanation {
     for (Operation one : partial.subList(Math.max(0, partial.size() - SHOWN), partial.size())) {
       words.append("\n  ").append(describe(one));
     }
-    words.append("\nwhich leaves ").append(state);
-    words.append("; then none of these could come next:");
+    words.append("\nwhich results in ").append(state);
+    words.append("; none of these operations can come next:");
     for (Operation one : stuck.subList(0, Math.min(SHOWN, stuck.size()))) {
       words.append("\n  ").append(describe(one));
     }

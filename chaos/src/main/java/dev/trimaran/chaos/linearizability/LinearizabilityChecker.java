@@ -63,7 +63,7 @@ public final class LinearizabilityChecker<S> {
           new Verdict.Unknown(
               "key "
                   + key
-                  + ": given up after "
+                  + ": the search gave up after "
                   + search.configurations()
                   + " configurations of "
                   + history.operations().size()

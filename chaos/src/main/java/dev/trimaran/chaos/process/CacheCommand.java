@@ -21,8 +21,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cache",
     mixinStandardHelpOptions = true,
-    description =
-        "Kills, freezes and cuts off nodes of the cache while it grows from three to five and back.")
+    description = {
+      "Injects faults into a cache cluster while it grows and shrinks.",
+      "Kills, pauses and partitions nodes while the cluster grows from three nodes to five and"
+          + " shrinks back to three."
+    },
+    footer = {"", "Example:", "  trimaran chaos cache --faults kill,cut --seconds 120"})
 final class CacheCommand implements Callable<Integer> {
 
   @Mixin private final RunOptions options = new RunOptions();
@@ -31,7 +35,9 @@ final class CacheCommand implements Callable<Integer> {
       names = "--vnodes",
       paramLabel = "N",
       defaultValue = "256",
-      description = "1 for a whole cluster, 256 for a spread one (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of virtual nodes: 1 for an unsharded cluster, or 256 for a sharded cluster"
+              + " (default: ${DEFAULT-VALUE}).")
   private int vnodes;
 
   @Option(
@@ -39,16 +45,18 @@ final class CacheCommand implements Callable<Integer> {
       paramLabel = "FAULT",
       split = ",",
       defaultValue = "kill,hang,cut",
-      description = "In this order, in each stage (default: ${DEFAULT-VALUE}).")
+      description =
+          "Faults to inject in each stage, in order: kill, hang (pause) or cut (network partition)."
+              + " The default is ${DEFAULT-VALUE}.")
   private List<Fault> faults = List.of();
 
-  @Option(names = "--keep", description = "Leave logs and data even when nothing is wrong.")
+  @Option(names = "--keep", description = "Keep the logs and data even if the run passes.")
   private boolean keep;
 
   @Parameters(
       arity = "0..*",
       paramLabel = "FLAG",
-      description = "After --: further flags for every node.")
+      description = "Extra server flags for every node. Put them after --.")
   private List<String> flags = List.of();
 
   @Spec private CommandSpec spec = CommandSpec.create();

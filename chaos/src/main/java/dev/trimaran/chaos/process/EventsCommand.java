@@ -18,8 +18,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "events",
     mixinStandardHelpOptions = true,
-    description =
-        "SIGKILLs leaders of the event store and wipes followers while it is written and followed.")
+    description = {
+      "Kills nodes of the event store under load.",
+      "Alternately kills the leader and wipes a follower while clients append and subscribe."
+          + " Finally kills all nodes at the same time."
+    },
+    footer = {"", "Example:", "  trimaran chaos events --seconds 120"})
 final class EventsCommand implements Callable<Integer> {
 
   @Mixin private final RunOptions options = new RunOptions();
@@ -29,10 +33,11 @@ final class EventsCommand implements Callable<Integer> {
       converter = Durations.Millis.class,
       paramLabel = "MS",
       defaultValue = "10",
-      description = "Milliseconds between a writer's appends (default: ${DEFAULT-VALUE}).")
+      description =
+          "Pause between the appends of each writer, in milliseconds (default: ${DEFAULT-VALUE}).")
   private Duration pause = Duration.ZERO;
 
-  @Option(names = "--keep", description = "Leave logs and data even when nothing is wrong.")
+  @Option(names = "--keep", description = "Keep the logs and data even if the run passes.")
   private boolean keep;
 
   @Spec private CommandSpec spec = CommandSpec.create();

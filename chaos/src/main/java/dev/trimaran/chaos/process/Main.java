@@ -22,7 +22,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "trimaran chaos",
     mixinStandardHelpOptions = true,
-    description = "Breaks real server processes, and judges what clients were told.",
+    description = {
+      "Injects faults into real server processes and checks the results that clients received.",
+      "Each scenario starts its own temporary cluster. The exit code is 0 if all checks pass and 1"
+          + " otherwise."
+    },
+    footer = {"", "Example:", "  trimaran chaos kill-leader --seconds 60"},
     subcommands = {
       Main.KillLeader.class,
       Main.KillRandom.class,
@@ -60,14 +65,14 @@ public final class Main {
         names = "--target",
         paramLabel = "NAME",
         defaultValue = "trimaran",
-        description = "What is tested: trimaran or etcd (default: ${DEFAULT-VALUE}).")
+        description = "Program to test: trimaran or etcd (default: ${DEFAULT-VALUE}).")
     private Target target = Target.TRIMARAN;
 
     @Option(
         names = "--nodes",
         paramLabel = "N",
         defaultValue = "3",
-        description = "How many (default: ${DEFAULT-VALUE}).")
+        description = "Number of nodes, from 1 to 9 (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
     @Option(
@@ -75,7 +80,8 @@ public final class Main {
         converter = Durations.Seconds.class,
         paramLabel = "S",
         defaultValue = "2",
-        description = "Seconds until a killed node is started again (default: ${DEFAULT-VALUE}).")
+        description =
+            "Time until a killed node is restarted, in seconds (default: ${DEFAULT-VALUE}).")
     private Duration down = Duration.ZERO;
 
     @Option(
@@ -83,25 +89,26 @@ public final class Main {
         converter = Durations.Millis.class,
         paramLabel = "MS",
         defaultValue = "20",
-        description = "Milliseconds between puts of new keys (default: ${DEFAULT-VALUE}).")
+        description =
+            "Interval between puts of new keys, in milliseconds (default: ${DEFAULT-VALUE}).")
     private Duration pace = Duration.ZERO;
 
     @Option(
         names = "--wipe",
         description =
-            "Remove all data when all nodes are killed. The run must fail: this checks the"
-                + " checker.")
+            "Delete all data when all nodes are killed. The run must then fail, which shows that"
+                + " the checker detects data loss.")
     private boolean wipe;
 
     @Option(
         names = "--keep",
-        description = "Leave logs, data and history where they are, even when nothing is wrong.")
+        description = "Keep the logs, data and history even if the run passes.")
     private boolean keep;
 
     @Parameters(
         arity = "0..*",
         paramLabel = "FLAG",
-        description = "After --: further flags of etcd for every node.")
+        description = "Extra etcd flags for every node. Put them after --.")
     private List<String> flags = List.of();
 
     RunPlan plan(Scenario scenario) {
@@ -130,7 +137,11 @@ public final class Main {
   @Command(
       name = "kill-leader",
       mixinStandardHelpOptions = true,
-      description = "SIGKILLs the leader every few seconds, at last all nodes at once.")
+      description = {
+        "Repeatedly kills the leader of the key-value store.",
+        "Uses SIGKILL, and finally kills all nodes at the same time."
+      },
+      footer = {"", "Example:", "  trimaran chaos kill-leader --seconds 60 --every 5"})
   static final class KillLeader implements Callable<Integer> {
 
     @Mixin private final Options options = new Options();
@@ -145,7 +156,11 @@ public final class Main {
   @Command(
       name = "kill-random",
       mixinStandardHelpOptions = true,
-      description = "SIGKILLs any node every few seconds, at last all nodes at once.")
+      description = {
+        "Repeatedly kills a random node of the key-value store.",
+        "Uses SIGKILL, and finally kills all nodes at the same time."
+      },
+      footer = {"", "Example:", "  trimaran chaos kill-random --nodes 5"})
   static final class KillRandom implements Callable<Integer> {
 
     @Mixin private final Options options = new Options();
@@ -160,7 +175,11 @@ public final class Main {
   @Command(
       name = "kill-storm",
       mixinStandardHelpOptions = true,
-      description = "SIGKILLs nodes faster than they return, majorities too.")
+      description = {
+        "Kills nodes of the key-value store faster than they restart.",
+        "Uses SIGKILL. At times, a majority of the nodes is down."
+      },
+      footer = {"", "Example:", "  trimaran chaos kill-storm --seed 7"})
   static final class KillStorm implements Callable<Integer> {
 
     @Mixin private final Options options = new Options();
@@ -175,7 +194,11 @@ public final class Main {
   @Command(
       name = "pause-leader",
       mixinStandardHelpOptions = true,
-      description = "SIGSTOPs the leader for five seconds, again and again; at last kills all.")
+      description = {
+        "Repeatedly pauses the leader of the key-value store.",
+        "Each pause uses SIGSTOP and lasts five seconds. Finally kills all nodes at the same time."
+      },
+      footer = {"", "Example:", "  trimaran chaos pause-leader --target etcd"})
   static final class PauseLeader implements Callable<Integer> {
 
     @Mixin private final Options options = new Options();

@@ -12,7 +12,8 @@ final class RunOptions {
       converter = Durations.Seconds.class,
       paramLabel = "S",
       defaultValue = "60",
-      description = "How long nodes are hit (default: ${DEFAULT-VALUE}).")
+      description =
+          "Duration of the fault injection phase, in seconds (default: ${DEFAULT-VALUE}).")
   private Duration length = Duration.ZERO;
 
   @Option(
@@ -20,28 +21,33 @@ final class RunOptions {
       converter = Durations.Seconds.class,
       paramLabel = "S",
       defaultValue = "5",
-      description = "Seconds from one hit to the next, at least (default: ${DEFAULT-VALUE}).")
+      description = "Minimum interval between faults, in seconds (default: ${DEFAULT-VALUE}).")
   private Duration every = Duration.ZERO;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of the clients' choices (default: ${DEFAULT-VALUE}).")
+      description =
+          "Seed for the random choices of operations and target nodes (default: ${DEFAULT-VALUE}).")
   long seed;
 
   @Option(
       names = "--launcher",
       paramLabel = "PATH",
       defaultValue = "${sys:trimaran.launcher:-trimaran}",
-      description = "The trimaran script that starts nodes (default: the one that runs this).")
+      description =
+          "Path of the trimaran script that starts the nodes (default: the script that started this"
+              + " command).")
   Path launcher = Path.of("trimaran");
 
   @Option(
       names = "--directory",
       paramLabel = "PATH",
       defaultValue = "${sys:java.io.tmpdir}",
-      description = "Where logs and data go; removed unless the run fails (see --keep).")
+      description =
+          "Parent directory for logs and data (default: the system's temporary directory). The"
+              + " files are deleted unless the run fails or --keep is given.")
   Path directory = Path.of("");
 
   Duration length() {

@@ -217,7 +217,7 @@ final class CacheCluster implements AutoCloseable {
     await(() ->
         nodes.subList(0, VOTERS).stream()
             .filter(node -> !"0".equals(info(node).get("ring_vnodes_degraded")))
-            .map(node -> node.name() + " misses copies")
+            .map(node -> node.name() + " reports under-replicated virtual nodes")
             .findAny()
             .orElse(""));
   }
@@ -232,13 +232,13 @@ final class CacheCluster implements AutoCloseable {
         return node.name() + " is not settled: " + info;
       }
       if (!ALARMS.stream().allMatch(field -> "0".equals(info.get(field)))) {
-        throw new NoService(node.name() + " has found copies that differ: " + info);
+        throw new NoService(node.name() + " has found replicas that differ: " + info);
       }
       versions.add(info.get("ring_table_version"));
     }
     for (Node node : nodes.subList(members.size(), NODES)) {
       if (process(node).isAlive()) {
-        return node.name() + " was removed, and has not ended";
+        return node.name() + " was removed but has not exited";
       }
       wires.refuse(node.number());
     }
@@ -251,7 +251,7 @@ final class CacheCluster implements AutoCloseable {
     for (String why = obstacle.get(); !why.isEmpty(); why = obstacle.get()) {
       for (Node node : members) {
         if (!process(node).isAlive()) {
-          throw new NoService(node.name() + " died by itself:\n" + process(node).tail());
+          throw new NoService(node.name() + " exited unexpectedly:\n" + process(node).tail());
         }
       }
       if (System.nanoTime() - deadline > 0) {

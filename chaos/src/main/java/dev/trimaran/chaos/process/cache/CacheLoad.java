@@ -102,7 +102,7 @@ final class CacheLoad implements AutoCloseable {
       if (!list.meter().awaitService(CacheCluster.LIMIT)) {
         throw new NoService(
             list.ledger().key()
-                + " has taken no write for "
+                + " has accepted no write for "
                 + CacheCluster.LIMIT.toSeconds()
                 + " s");
       }
@@ -150,7 +150,9 @@ final class CacheLoad implements AutoCloseable {
         IntStream.range(0, RESTING_KEYS)
             .filter(i -> !values.get(i).equals(restingValue(i)))
             .count();
-    return wrong == 0 ? List.of() : List.of(wrong + " keys that nobody changed are lost or wrong");
+    return wrong == 0
+        ? List.of()
+        : List.of(wrong + " keys that were never modified are lost or wrong");
   }
 
   CacheReport.Writes writes() {

@@ -40,7 +40,7 @@ public record CacheReport(
     public String line() {
       return String.format(
           Locale.ROOT,
-          "%-5s%-52s no writes for %5d ms, later %5d ms",
+          "%-5s%-55s write outage %5d ms, later stall %5d ms",
           name(fault),
           what,
           outage.toMillis(),
@@ -76,16 +76,16 @@ public record CacheReport(
     lines.add(
         "cache, 3, 5 and 3 nodes of %s, %s, seed %s"
             .formatted(
-                plan.program().name(), plan.vnodes() == 1 ? "whole" : "spread", plan.seed()));
+                plan.program().name(), plan.vnodes() == 1 ? "unsharded" : "sharded", plan.seed()));
     lines.add(
-        "writes         %s acknowledged, %s refused, %s of unknown outcome"
+        "writes         %s acknowledged, %s rejected, %s of unknown outcome"
             .formatted(writes.acknowledged(), writes.refused(), writes.unknown()));
     String kinds =
         errors.entrySet().stream()
             .map(kind -> kind.getValue() + " " + kind.getKey())
             .collect(joining(", "));
     lines.add("errors         " + (kinds.isEmpty() ? "none" : kinds));
-    lines.add("CLUSTER SLOTS  " + slotAnswers + " answers");
+    lines.add("CLUSTER SLOTS  " + slotAnswers + " replies checked");
     for (Fault fault : Fault.values()) {
       times(
           lines,
@@ -110,7 +110,7 @@ public record CacheReport(
       lines.add(
           String.format(
               Locale.ROOT,
-              "%-15sno writes: median %d ms, max %d ms, of %d",
+              "%-15sno writes: median %d ms, max %d ms (%d faults)",
               label,
               sorted.get((sorted.size() - 1) / 2).toMillis(),
               sorted.getLast().toMillis(),
