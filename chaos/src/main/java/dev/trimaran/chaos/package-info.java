@@ -1,6 +1,6 @@
 /**
- * Faults on real processes, workloads, histories and checkers. Speaks only the public protocols of
- * what it tests.
+ * Fault injection for real server processes, with workloads, operation histories and checkers. This
+ * module uses only the public protocols of the systems under test.
  */
 @NullMarked
 package dev.trimaran.chaos;

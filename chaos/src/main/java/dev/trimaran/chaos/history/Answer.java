@@ -3,32 +3,33 @@ package dev.trimaran.chaos.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client was told. Numbers that a system does not give are {@link #NOT_GIVEN} and then not
- * judged.
+ * The response to an operation. A number that the system does not report is {@link #NOT_GIVEN} and
+ * is not checked.
  *
- * @param succeeded whether a compare-and-set wrote, a delete removed, a get found something
- * @param value what a get found, else null
- * @param revision revision of the whole store at the answer; of a write, its own
- * @param modRevision revision of the write that a get found
- * @param version how often the key that a get found was written since it was created
+ * @param succeeded whether a compare-and-set wrote, a delete removed the key, or a get found a
+ *     value
+ * @param value the value that a get found, otherwise null
+ * @param revision the store's revision in the response; for a write, the revision of that write
+ * @param modRevision the revision at which the value found by a get was written
+ * @param version the number of writes to the key found by a get since the key was created
  */
 public record Answer(
     boolean succeeded, @Nullable String value, long revision, long modRevision, long version) {
 
   public static final long NOT_GIVEN = -1;
 
-  /** A write that was done. */
+  /** The response to a successful write. */
   public static final Answer DONE = new Answer(true, null, NOT_GIVEN, NOT_GIVEN, NOT_GIVEN);
 
-  /** A condition that did not hold, or a key that was absent. */
+  /** The response for a failed condition or a missing key. */
   public static final Answer NOT_DONE = new Answer(false, null, NOT_GIVEN, NOT_GIVEN, NOT_GIVEN);
 
-  /** A get that found {@code value}, or nothing when null. */
+  /** Returns the response of a get that found {@code value}, or no value if it is null. */
   public static Answer found(@Nullable String value) {
     return new Answer(value != null, value, NOT_GIVEN, NOT_GIVEN, NOT_GIVEN);
   }
 
-  /** A write that was done, or a condition that did not hold, at {@code revision}. */
+  /** Returns the response of a successful write or a failed condition at {@code revision}. */
   public static Answer at(long revision, boolean succeeded) {
     return new Answer(succeeded, null, revision, NOT_GIVEN, NOT_GIVEN);
   }

@@ -1,11 +1,11 @@
 package dev.trimaran.chaos.history;
 
-/** What a client asks of one key. */
+/** A client request on a single key. */
 public sealed interface Command {
 
   String key();
 
-  /** Whether it can change nothing, whatever its outcome. */
+  /** Returns whether the command never changes the key, regardless of its outcome. */
   default boolean readOnly() {
     return false;
   }

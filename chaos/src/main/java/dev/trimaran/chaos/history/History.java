@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that the clients of one run did.
+ * All client operations of one run.
  *
- * @param operations in order of invocation
+ * @param operations the operations in order of invocation
  */
 public record History(List<Operation> operations) {
 
@@ -17,7 +17,7 @@ public record History(List<Operation> operations) {
     operations = operations.stream().sorted(Comparator.comparingLong(Operation::invoked)).toList();
   }
 
-  /** One history for each key, in order of first use. */
+  /** Splits the history by key, in order of first use. */
   public Map<String, History> byKey() {
     Map<String, List<Operation>> keys = new LinkedHashMap<>();
     for (Operation operation : operations) {
@@ -28,7 +28,7 @@ public record History(List<Operation> operations) {
     return histories;
   }
 
-  /** How many operations ended so. */
+  /** Returns the number of operations with the given outcome. */
   public long count(Outcome outcome) {
     return operations.stream().filter(operation -> operation.outcome() == outcome).count();
   }

@@ -10,9 +10,13 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Histories as JSON lines, one operation a line: {@code
+ * Reads and writes histories as JSON lines, with one operation per line. Null and unknown fields
+ * are omitted.
+ *
+ * <pre>{@code
  * {"op":7,"process":2,"f":"put","key":"a","value":"1","invoked":14,"ended":17,"t":[1200,3400],
- * "outcome":"ok","answer":{...}}}. Absent: what is null or not known.
+ *  "outcome":"ok","answer":{...}}
+ * }</pre>
  */
 public final class HistoryLines {
 
@@ -20,15 +24,16 @@ public final class HistoryLines {
 
   private HistoryLines() {}
 
-  /** One line, without its end, for each operation. */
+  /** Returns one line per operation, without line terminators. */
   public static List<String> write(History history) {
     return history.operations().stream().map(HistoryLines::write).toList();
   }
 
   /**
-   * The reverse; empty lines are passed over.
+   * Parses the lines produced by {@link #write(History)}, ignoring blank lines.
    *
-   * @throws IllegalArgumentException that names the line which is not an operation
+   * @throws IllegalArgumentException if a line is not a valid operation; the message has the line
+   *     number
    */
   public static History read(List<String> lines) {
     List<Operation> operations = new ArrayList<>();

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Takes down a history while it happens; any thread may call. Calls are recorded before the request
- * leaves, returns after the answer came: what the recorder orders was so in real time.
+ * Records a history during a run. Invocations are recorded before the request is sent, and
+ * completions after the response has arrived, so the recorded order is consistent with real time.
+ * This class is thread-safe.
  */
 public final class HistoryRecorder {
 
@@ -21,16 +22,18 @@ public final class HistoryRecorder {
   private long nextId;
 
   /**
-   * @param clock nanoseconds since the run began, virtual or real
+   * Creates a recorder.
+   *
+   * @param clock supplies the virtual or real nanoseconds since the start of the run
    */
   public HistoryRecorder(LongSupplier clock) {
     this.clock = clock;
   }
 
   /**
-   * A client is about to send a request.
+   * Records that a client is about to send a request.
    *
-   * @return the operation's id, for the return
+   * @return the operation ID, to be passed to {@link #ok}, {@link #fail} or {@link #info}
    */
   public synchronized long invoke(int process, Command command) {
     long id = nextId++;
@@ -38,7 +41,7 @@ public final class HistoryRecorder {
     return id;
   }
 
-  /** The client was told {@code answer}. */
+  /** Records that the client received {@code answer}. */
   public synchronized void ok(long id, Answer answer) {
     Call call = end(id);
     ended.add(
@@ -54,7 +57,7 @@ public final class HistoryRecorder {
             answer));
   }
 
-  /** It is certain that the operation did not and will not happen. */
+  /** Records that the operation has certainly not taken effect and never will. */
   public synchronized void fail(long id) {
     Call call = end(id);
     ended.add(
@@ -70,12 +73,12 @@ public final class HistoryRecorder {
             null));
   }
 
-  /** The client gave up; the operation may happen at any time, or never. */
+  /** Records that the client gave up. The operation may take effect at any time, or never. */
   public synchronized void info(long id) {
     ended.add(opened(id, end(id)));
   }
 
-  /** What was recorded so far; operations under way have an unknown outcome. */
+  /** Returns the history so far. Operations still in progress have an unknown outcome. */
   public synchronized History history() {
     List<Operation> all = new ArrayList<>(ended);
     open.forEach((id, call) -> all.add(opened(id, call)));

@@ -6,13 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation of one client.
  *
- * @param id unique in its history
- * @param process the client; it has one operation under way at a time
- * @param invoked position of the call among all calls and returns of the history
- * @param ended position of the return, {@link #NEVER} unless the outcome is known
- * @param invokedNanos time of the call, for people
- * @param endedNanos time of the return, for people; -1 when there was none
- * @param answer what the client was told; null unless the outcome is {@link Outcome#OK}
+ * @param id the ID, which is unique within the history
+ * @param process the client, which has at most one operation in progress
+ * @param invoked the position of the invocation among all invocations and completions in the
+ *     history
+ * @param ended the position of the completion, or {@link #NEVER} if the outcome is unknown
+ * @param invokedNanos the time of the invocation, used only for display
+ * @param endedNanos the time of the completion, used only for display, or -1 if there was none
+ * @param answer the response, or null unless the outcome is {@link Outcome#OK}
  */
 public record Operation(
     long id,
@@ -25,7 +26,10 @@ public record Operation(
     Outcome outcome,
     @Nullable Answer answer) {
 
-  /** Later than everything: an operation of unknown outcome stays open to the end. */
+  /**
+   * The completion position of an operation with an unknown outcome, which stays open until the end
+   * of the history.
+   */
   public static final long NEVER = Long.MAX_VALUE;
 
   public Operation {
@@ -38,13 +42,13 @@ public record Operation(
         "an operation must be open if and only if its outcome is INFO");
   }
 
-  /** The same call, whose outcome nobody knows. */
+  /** Returns a copy of this operation with an unknown outcome. */
   public Operation withoutOutcome() {
     return new Operation(
         id, process, command, invoked, NEVER, invokedNanos, -1, Outcome.INFO, null);
   }
 
-  /** The answer of an operation that has one. */
+  /** Returns the response, or throws {@link IllegalStateException} if there is none. */
   public Answer told() {
     if (answer == null) {
       throw new IllegalStateException("operation " + id + " has no answer");

@@ -1,11 +1,14 @@
 package dev.trimaran.chaos.history;
 
-/** How an operation ended, as far as its client can know. */
+/** The outcome of an operation, as far as its client can determine it. */
 public enum Outcome {
-  /** It happened. */
+  /** The operation took effect. */
   OK,
-  /** It certainly did not and will not happen. */
+  /** The operation has certainly not taken effect and never will. */
   FAIL,
-  /** Nobody knows: it may have happened, may happen later, or never. */
+  /**
+   * The outcome is unknown. The operation may have taken effect, may do so later, or may never do
+   * so.
+   */
   INFO
 }

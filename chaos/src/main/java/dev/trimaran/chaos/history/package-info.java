@@ -1,6 +1,6 @@
 /**
- * What clients asked of a system, when, and what they were told: recorded while it runs, judged by
- * checkers afterwards, kept as JSON lines.
+ * Operation histories: the requests that clients sent, their timing and their results. A history is
+ * recorded during a run, verified by checkers afterwards, and stored as JSON lines.
  */
 @NullMarked
 package dev.trimaran.chaos.history;

@@ -4,10 +4,11 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 
 /**
- * How much a search may cost; beyond it the verdict is {@link Verdict.Unknown}.
+ * The resource limits of a search. If a limit is exceeded, the verdict is {@link Verdict.Unknown}.
  *
- * @param configurations remembered for one key: 200 bytes or so each
- * @param time for the whole history
+ * @param configurations the maximum number of configurations stored per key, at about 200 bytes
+ *     each
+ * @param time the timeout for checking the whole history
  */
 public record Budget(long configurations, Duration time) {
 

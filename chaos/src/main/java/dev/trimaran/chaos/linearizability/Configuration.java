@@ -3,12 +3,13 @@ package dev.trimaran.chaos.linearizability;
 import java.util.Arrays;
 
 /**
- * Where a search stands: which operations are linearized, and the state they gave. Two
- * configurations that are equal have the same future.
+ * A point in the search: the set of operations linearized so far and the resulting state. Equal
+ * configurations have the same continuations, so each is explored only once.
  *
- * @param base every closed operation before this index is linearized
- * @param closed bit i: the closed operation {@code base + i} is linearized; no trailing zero words
- * @param open bit i: the open operation i is linearized; no trailing zero words
+ * @param base the index before which every closed operation is linearized
+ * @param closed bit i is set if closed operation {@code base + i} is linearized; has no trailing
+ *     zero words
+ * @param open bit i is set if open operation i is linearized; has no trailing zero words
  */
 record Configuration<S>(int base, long[] closed, long[] open, S state) {
 
@@ -26,7 +27,7 @@ record Configuration<S>(int base, long[] closed, long[] open, S state) {
     return has(open, index);
   }
 
-  /** With one more closed operation. */
+  /** Returns this configuration with one more closed operation linearized. */
   Configuration<S> withClosed(int index, S newState) {
     long[] bits = with(closed, index - base);
     int shift = 0;
@@ -36,7 +37,7 @@ record Configuration<S>(int base, long[] closed, long[] open, S state) {
     return new Configuration<>(base + shift, shifted(bits, shift), open, newState);
   }
 
-  /** With one more open operation. */
+  /** Returns this configuration with one more open operation linearized. */
   Configuration<S> withOpen(int index, S newState) {
     return new Configuration<>(base, closed, with(open, index), newState);
   }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds open operations that nobody can tell apart: puts of values that no get found and no
- * compare-and-set asked for, and deletes. If an order uses a later one of them but not an earlier
- * one, or uses them the other way round, exchanging the two gives another legal order, since the
- * earlier one could happen wherever the later one did.
+ * Finds open operations that are indistinguishable from each other: deletes, and puts whose values
+ * were neither read by a get nor expected by a compare-and-set. If a valid order uses a later such
+ * operation without or before an earlier one, swapping the two gives another valid order, because
+ * the earlier operation can take effect wherever the later one can.
  */
 final class EquivalentOperations {
 
   private EquivalentOperations() {}
 
   /**
-   * For each of {@code open}, which are in order of invocation, the index of the one before it that
-   * is as good as it, or -1.
+   * Returns, for each operation in {@code open}, the index of the previous equivalent operation, or
+   * -1. The list must be in order of invocation.
    */
   static int[] earlier(List<Operation> all, List<Operation> open) {
     Set<String> seen = observed(all);

@@ -5,7 +5,7 @@ import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.Operation;
 import java.util.List;
 
-/** Says in words why a history is illegal. */
+/** Builds a readable explanation of why a history is not linearizable. */
 final class Explanation {
 
   private static final int SHOWN = 8;

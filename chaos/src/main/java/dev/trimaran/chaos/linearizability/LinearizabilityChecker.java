@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks a whole history, key by key: it is linearizable if and only if each key's part is (Herlihy
- * and Wing, theorem 1).
+ * Checks a history key by key. A history is linearizable if and only if its part for each key is
+ * linearizable (Herlihy and Wing, theorem 1).
  *
  * @param <S> the state of one key
  */
@@ -23,17 +23,20 @@ public final class LinearizabilityChecker<S> {
     this.parallel = parallel;
   }
 
-  /** A checker that works on the thread that calls it. */
+  /** Creates a checker that runs on the calling thread. */
   public LinearizabilityChecker(Specification<S> specification, Budget budget) {
     this(specification, budget, false);
   }
 
-  /** The same, for which every key may be judged on a thread of its own. */
+  /** Returns a checker with the same settings that checks the keys in parallel. */
   public LinearizabilityChecker<S> inParallel() {
     return new LinearizabilityChecker<>(specification, budget, true);
   }
 
-  /** Judges; an illegal key outweighs an unknown one, which outweighs all legal ones. */
+  /**
+   * Checks the history. The verdict is illegal if any key is illegal, otherwise unknown if any key
+   * is unknown, and otherwise legal.
+   */
   public Verdict check(History history) {
     long deadline = System.nanoTime() + budget.time().toNanos();
     List<Map.Entry<String, History>> keys = new ArrayList<>(history.byKey().entrySet());

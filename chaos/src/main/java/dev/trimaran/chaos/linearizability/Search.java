@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Depth-first search for an order of one key's operations. An operation may come next if no other
- * that is still to come had returned before it was invoked. Closed operations must all find a
- * place; open ones may, and are tried last, since most of them explain nothing. Open ones that
- * nobody can tell apart ({@link EquivalentOperations}) are placed in order of invocation only:
- * without that, n lost requests mean 2^n configurations.
+ * A depth-first search for a valid order of one key's operations. An operation can come next if no
+ * other remaining operation completed before it was invoked. All closed operations must be placed.
+ * Open operations are optional and are tried last, because most of them are not needed.
+ * Indistinguishable open operations (see {@link EquivalentOperations}) are placed only in order of
+ * invocation; otherwise n lost requests would cause 2^n configurations.
  */
 final class Search<S> {
 
@@ -25,7 +25,7 @@ final class Search<S> {
     GIVEN_UP
   }
 
-  /** One step of the present path, and what remains to be tried after it. */
+  /** One step of the current path, with the successors that remain to be tried. */
   private static final class Step<S> {
     final Configuration<S> at;
     final List<Operation> candidates = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Search<S> {
   private final List<Operation> closed = new ArrayList<>();
   private final List<Operation> open = new ArrayList<>();
 
-  /** For each open operation the one before it that is as good, or -1. */
+  /** For each open operation, the index of the previous equivalent operation, or -1. */
   private final int[] sameAsEarlier;
 
   private final Set<Configuration<S>> seen = new HashSet<>();
@@ -92,12 +92,12 @@ final class Search<S> {
     return seen.size() + 1L;
   }
 
-  /** The longest order found that explains a beginning. */
+  /** Returns the longest valid order found for a prefix of the history. */
   List<Operation> longest() {
     return longest;
   }
 
-  /** The state it ends in. */
+  /** Returns the state after the order returned by {@link #longest()}. */
   S longestState() {
     return longestState;
   }
@@ -152,7 +152,7 @@ final class Search<S> {
     }
   }
 
-  /** Called on a dead end: keeps the path to it if it is the longest so far. */
+  /** Saves the path to a dead end if it is the longest so far. */
   private void remember(Step<S> end) {
     if (end.placed <= longestPlaced) {
       return;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes an illegal history small without making it illegal for another reason: only the end is cut
- * off (what was under way then has no outcome) and reads are left out; a legal history stays legal
- * under both.
+ * Reduces a non-linearizable history to a small counterexample. It only truncates the history
+ * (operations in progress at that point get an unknown outcome) and removes reads. Both steps keep
+ * a legal history legal, so they cannot introduce a new violation.
  */
 final class Shrinker<S> {
 
@@ -41,7 +41,7 @@ final class Shrinker<S> {
         key, window, partial, Explanation.of(key, partial, search.longestState(), stuck));
   }
 
-  /** The operations that ran while, or after, one of the stuck ones did. */
+  /** Returns the operations that ran during or after any operation that could not be placed. */
   private static List<Operation> window(List<Operation> all, List<Operation> stuck) {
     long from = stuck.stream().mapToLong(Operation::invoked).min().orElse(0);
     return all.stream()

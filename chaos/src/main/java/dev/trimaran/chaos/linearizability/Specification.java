@@ -4,25 +4,26 @@ import dev.trimaran.chaos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one key does when one thing happens at a time. Values are opaque to it: it stores them and
- * compares them for equality, nothing else.
+ * The sequential behavior of one key. A specification must treat values as opaque: it may only
+ * store them and compare them for equality.
  *
- * @param <S> the state; immutable, with {@code equals} and {@code hashCode} by content
+ * @param <S> the state, which must be immutable and implement {@code equals} and {@code hashCode}
+ *     by content
  */
 public interface Specification<S> {
 
-  /** The state before anything happened. */
+  /** Returns the initial state. */
   S initial();
 
   /**
-   * The state after {@code operation} happened in {@code state}, or null if it cannot happen there
-   * with the answer it had. An operation without an answer can always happen.
+   * Returns the state after applying {@code operation} to {@code state}, or null if the operation's
+   * response is impossible in that state. An operation without a response is always possible.
    */
   @Nullable S after(S state, Operation operation);
 
   /**
-   * Whether {@code operation}, which has an answer, cannot happen in {@code state} nor in any state
-   * that comes after it. Saying so ends a search early; never saying so is correct too.
+   * Returns whether {@code operation}, which has a response, is impossible in {@code state} and in
+   * all later states. This only prunes the search, so always returning false is also correct.
    */
   default boolean tooLate(S state, Operation operation) {
     return false;

@@ -3,10 +3,10 @@ package dev.trimaran.chaos.linearizability;
 import dev.trimaran.chaos.history.Operation;
 import java.util.List;
 
-/** What a checker found. Only {@link Legal} is green. */
+/** The result of a linearizability check. Only {@link Legal} counts as a pass. */
 public sealed interface Verdict {
 
-  /** Whether the history is certainly legal. */
+  /** Returns whether the history is proven linearizable. */
   default boolean green() {
     return this instanceof Legal;
   }
@@ -14,16 +14,16 @@ public sealed interface Verdict {
   /**
    * The history is linearizable.
    *
-   * @param configurations how many the search visited
+   * @param configurations the number of configurations that the search visited
    */
   record Legal(long configurations) implements Verdict {}
 
   /**
-   * No order explains the history of {@code key}.
+   * The history of {@code key} is not linearizable.
    *
-   * @param window the smallest part found that cannot be explained, in order of invocation
-   * @param partial the longest order that explains a beginning of it
-   * @param words the same for people
+   * @param window the smallest non-linearizable part that was found, in order of invocation
+   * @param partial the longest valid order for a prefix of the history
+   * @param words a readable explanation
    */
   record Illegal(String key, List<Operation> window, List<Operation> partial, String words)
       implements Verdict {
@@ -34,6 +34,6 @@ public sealed interface Verdict {
     }
   }
 
-  /** The search was given up. */
+  /** The search exceeded its budget. */
   record Unknown(String why) implements Verdict {}
 }

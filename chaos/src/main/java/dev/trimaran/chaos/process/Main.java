@@ -18,7 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code trimaran chaos SCENARIO}: exit code 0 when nothing is wrong, 1 when something is. */
+/**
+ * Entry point of {@code trimaran chaos SCENARIO}. The exit code is 0 if the run passes and 1 if it
+ * fails.
+ */
 @Command(
     name = "trimaran chaos",
     mixinStandardHelpOptions = true,
@@ -50,13 +53,13 @@ public final class Main {
     System.exit(line.execute(args));
   }
 
-  /** What can be tested. */
+  /** The programs that can be tested. */
   enum Target {
     TRIMARAN,
     ETCD
   }
 
-  /** What all scenarios take. */
+  /** The options shared by the key-value scenarios. */
   static final class Options {
 
     @Mixin private final RunOptions common = new RunOptions();

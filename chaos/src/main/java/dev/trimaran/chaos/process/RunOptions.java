@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** What all runs take, whatever is broken. */
+/** The options shared by all scenarios. */
 final class RunOptions {
 
   @Option(

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** Three voters and two more nodes, with {@link Wires} between them. One thread changes it. */
+/**
+ * A cache cluster of three voters and two additional nodes, connected through {@link Wires}. Only
+ * one thread may modify it.
+ */
 final class CacheCluster implements AutoCloseable {
 
   static final int VOTERS = 3;
@@ -31,7 +34,10 @@ final class CacheCluster implements AutoCloseable {
   private static final int NODES = 5;
   private static final long POLL_MILLIS = 50;
 
-  /** So low that a move lasts until a fault meets it. */
+  /**
+   * The data transfer rate, which is low enough that a move is still in progress when a fault is
+   * injected.
+   */
   private static final String MOVE_RATE = "512kb";
 
   private static final List<String> UNSETTLED =
@@ -39,7 +45,7 @@ final class CacheCluster implements AutoCloseable {
   private static final List<String> ALARMS =
       List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
 
-  /** A node's ports; its member has the plain one and that of Raft. */
+  /** A node's TCP ports. The {@code member} holds the plain client port and the Raft peer port. */
   record Node(int number, Member member, int clusterPort, int busPort) {
 
     String name() {
@@ -62,7 +68,7 @@ final class CacheCluster implements AutoCloseable {
   private final List<ServerProcess> processes = new ArrayList<>();
   private volatile List<Node> members = List.of();
 
-  /** Starts nothing. */
+  /** Prepares the nodes without starting them. */
   CacheCluster(CachePlan plan, ServerGroup group) throws IOException {
     this.plan = plan;
     this.group = group;
@@ -118,7 +124,7 @@ final class CacheCluster implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /** The nodes that should be in the ring now; for any thread. */
+  /** Returns the nodes that should currently be in the ring. Any thread may call this method. */
   List<Node> members() {
     return members;
   }
@@ -132,7 +138,7 @@ final class CacheCluster implements AutoCloseable {
     process(node).start();
   }
 
-  /** Starts nodes until there are so many, and waits until they have joined. */
+  /** Starts nodes until the cluster has {@code count} nodes, and waits until they have joined. */
   void growTo(int count) throws IOException, InterruptedException {
     List<Node> added = nodes.subList(members.size(), count);
     for (Node node : added) {
@@ -147,7 +153,7 @@ final class CacheCluster implements AutoCloseable {
     }
   }
 
-  /** Tells all but the voters to leave; they end by themselves when their data has moved. */
+  /** Removes all nodes except the voters. They exit automatically after their data has moved. */
   void shrink() throws IOException {
     members = List.copyOf(nodes.subList(0, VOTERS));
     try (var client = new RespClient(nodes.getFirst().plain())) {
@@ -157,7 +163,7 @@ final class CacheCluster implements AutoCloseable {
     }
   }
 
-  /** Returns when the fault has begun. */
+  /** Injects a fault and returns once it is in effect. */
   void begin(Fault fault, Node node) {
     switch (fault) {
       case KILL -> {
@@ -178,7 +184,7 @@ final class CacheCluster implements AutoCloseable {
     }
   }
 
-  /** The members of a key's in-sync set, its primary first. */
+  /** Returns the in-sync replicas of a key, with the primary first. */
   List<Node> holders(String key) throws IOException {
     try (var client = new RespClient(nodes.getFirst().plain())) {
       List<String> words = client.call("RING", "LOOKUP", key).lines().toList();
@@ -193,12 +199,12 @@ final class CacheCluster implements AutoCloseable {
     return "1".equals(info(node).get("ring_controller"));
   }
 
-  /** How many virtual nodes are not where the plan wants them. */
+  /** Returns the number of virtual nodes that are not yet on their planned nodes. */
   int moving() {
     return Integer.parseInt(info(nodes.getFirst()).getOrDefault("ring_vnodes_moving", "0"));
   }
 
-  /** Empty where the node does not answer. */
+  /** Returns the node's {@code INFO ring} fields, or an empty map if it does not respond. */
   private static Map<String, String> info(Node node) {
     try (var client = new RespClient(node.plain())) {
       return client.fields("INFO", "ring");
@@ -207,12 +213,15 @@ final class CacheCluster implements AutoCloseable {
     }
   }
 
-  /** Waits until all sets are complete, nothing moves, and nodes that left have ended. */
+  /**
+   * Waits until all virtual nodes are fully replicated, no data is moving, and removed nodes have
+   * exited.
+   */
   void awaitSettled() throws InterruptedException {
     await(this::unsettled);
   }
 
-  /** Waits until each virtual node has all its copies, wherever they are. */
+  /** Waits until all virtual nodes are fully replicated, even if data is still moving. */
   void awaitCopies() throws InterruptedException {
     await(() ->
         nodes.subList(0, VOTERS).stream()
@@ -245,7 +254,7 @@ final class CacheCluster implements AutoCloseable {
     return versions.size() == 1 ? "" : "the nodes have different tables: " + versions;
   }
 
-  /** Waits until nothing is in the way any more. */
+  /** Waits until {@code obstacle} returns an empty string. */
   private void await(Supplier<String> obstacle) throws InterruptedException {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     for (String why = obstacle.get(); !why.isEmpty(); why = obstacle.get()) {

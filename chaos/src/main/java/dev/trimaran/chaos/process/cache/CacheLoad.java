@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The clients of a run. Each list has two writers on the plain ports of different nodes, so that
- * one of them is never at the victim, and one on the cluster port. Other keys are written once, at
- * the start: they give moves something to carry.
+ * The clients of a run. Each list has three writers. Two use the plain ports of different nodes, so
+ * at least one is not connected to the faulty node, and the third uses the cluster port. Additional
+ * keys are written once at the start, so that moves have data to transfer.
  */
 final class CacheLoad implements AutoCloseable {
 
@@ -90,9 +90,9 @@ final class CacheLoad implements AutoCloseable {
   }
 
   /**
-   * Waits until each list has taken a write that began after this call.
+   * Waits until every list has acknowledged a write that started after this call.
    *
-   * @return the time from {@code signalledNanos} to the last of these
+   * @return the time from {@code signalledNanos} to the last of these acknowledgments
    */
   Duration awaitService(long signalledNanos) throws InterruptedException {
     long now = System.nanoTime();
@@ -111,7 +111,7 @@ final class CacheLoad implements AutoCloseable {
     return outages.stream().max(Comparator.naturalOrder()).orElseThrow();
   }
 
-  /** The longest time that a list has taken no write, since the last call. */
+  /** Returns the longest time for which any list accepted no write since the previous call. */
   Duration takeStall() {
     return lists.stream()
         .map(list -> list.ledger().takeStall())
@@ -119,7 +119,7 @@ final class CacheLoad implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Ends the clients, reads all keys at each node, and returns what is wrong. */
+  /** Stops the clients, reads all keys from every node, and returns the violations. */
   List<String> judge() throws IOException, InterruptedException {
     close();
     for (FutureTask<Boolean> task : running) {
@@ -170,7 +170,7 @@ final class CacheLoad implements AutoCloseable {
     return slots;
   }
 
-  /** Lets the clients end after their requests. */
+  /** Signals the clients to stop after their current requests. */
   @Override
   public void close() {
     stopped = true;

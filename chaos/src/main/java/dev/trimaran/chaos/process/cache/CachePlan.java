@@ -7,16 +7,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What one run does.
+ * The settings of a cache run.
  *
- * @param program what is tested: it takes the flags of {@code trimaran server}, and runs on a JVM
- * @param vnodes 1 or 256
- * @param faults each happens at least once with three nodes, with five, and with three again
- * @param duration of these three stages together, at least
- * @param every how long a fault lasts, at least
- * @param seed of the victims; real processes do not repeat themselves even so
- * @param keep leaves logs and data even when nothing is wrong
- * @param directory where the run's own directory is made
+ * @param program the program under test, which must accept the flags of {@code trimaran server} and
+ *     run on a JVM
+ * @param vnodes the number of virtual nodes, 1 or 256
+ * @param faults the faults, each injected at least once in every stage: with three nodes, five
+ *     nodes, and three nodes again
+ * @param duration the minimum total duration of the three stages
+ * @param every the minimum duration of a fault
+ * @param seed the seed for choosing target nodes; runs with real processes are still not
+ *     reproducible
+ * @param keep whether to keep logs and data even if the run passes
+ * @param directory the parent of the run's directory
  */
 public record CachePlan(
     Program program,

@@ -12,12 +12,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a run.
+ * The result of a cache run.
  *
- * @param errors how often clients got each kind
- * @param slotAnswers how often a node has answered {@code CLUSTER SLOTS}
- * @param violations what is wrong, in words; empty when nothing is
- * @param kept where logs and data are kept; null when they are removed
+ * @param errors the number of client errors of each kind
+ * @param slotAnswers the number of {@code CLUSTER SLOTS} replies that were checked
+ * @param violations descriptions of the violations; empty if the run passed
+ * @param kept the directory with the logs and data, or null if they were deleted
  */
 public record CacheReport(
     CachePlan plan,
@@ -29,11 +29,12 @@ public record CacheReport(
     @Nullable Path kept) {
 
   /**
-   * One fault.
+   * One injected fault.
    *
-   * @param what the victim, its roles and the state of the cluster, for people
-   * @param outage from the fault until each list had taken a new write
-   * @param stall the longest time without a write to a list from then on, until all was settled
+   * @param what a description of the target node, its roles and the state of the cluster
+   * @param outage the time from the fault until every list had accepted a new write
+   * @param stall the longest time for which a list accepted no write, from the end of the outage
+   *     until the cluster had recovered
    */
   public record Hit(Fault fault, String what, Duration outage, Duration stall) {
 
@@ -48,7 +49,7 @@ public record CacheReport(
     }
   }
 
-  /** How many writes had each outcome. */
+  /** The number of writes with each outcome. */
   public record Writes(int acknowledged, int refused, int unknown) {
 
     Writes plus(Writes more) {
@@ -70,7 +71,7 @@ public record CacheReport(
     return violations.isEmpty();
   }
 
-  /** The lines that people read. */
+  /** Returns the report as lines of text. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(

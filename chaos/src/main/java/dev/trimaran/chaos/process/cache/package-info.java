@@ -1,6 +1,7 @@
 /**
- * The cache's cluster under faults: it grows and shrinks while nodes are killed, frozen and cut
- * off. Clients append words to lists, so that a list shows the order of all writes to it.
+ * Tests the cache cluster under faults. The cluster grows and shrinks while nodes are killed,
+ * paused and partitioned. Clients append unique words to lists, so each list records the order of
+ * all writes to it.
  */
 @NullMarked
 package dev.trimaran.chaos.process.cache;
