@@ -96,7 +96,7 @@ public final class CacheRun {
       for (Fault fault : plan.faults()) {
         List<CacheCluster.Node> holders = cluster.holders(any(load.keys()));
         CacheCluster.Node victim = round == 0 ? holders.getFirst() : any(holders);
-        hit(fault, victim, victim.equals(holders.getFirst()) ? "a primary" : "a copy");
+        hit(fault, victim, victim.equals(holders.getFirst()) ? "a primary" : "a replica");
       }
     }
   }

@@ -97,15 +97,15 @@ final class KeyLedger {
     });
     List<String> found = new ArrayList<>();
     note(found, "acknowledged writes are lost", lost);
-    note(found, "acknowledged writes are not where their clients were told", moved);
-    note(found, "writes have happened twice", twice);
+    note(found, "acknowledged writes are not at their acknowledged positions", moved);
+    note(found, "writes were applied twice", twice);
     note(
         found,
-        "writes have happened that were refused",
+        "rejected writes were applied",
         list.stream()
             .filter(word -> !acknowledged.containsKey(word) && !unknown.contains(word))
             .toList());
-    note(found, "reads of a quorum gave an old length", staleReads);
+    note(found, "quorum reads returned a stale length", staleReads);
     if (acknowledged.isEmpty()) {
       found.add(key + ": nothing was written, so the run proves nothing");
     }

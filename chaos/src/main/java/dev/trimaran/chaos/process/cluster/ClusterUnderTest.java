@@ -115,7 +115,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     long deadline = System.nanoTime() + limit.toNanos();
     while (probe(server).status().filter(status -> status.getLeader() != 0).isEmpty()) {
       if (!server.isAlive()) {
-        throw new NoService(server.member().name() + " died by itself:\n" + tail(server));
+        throw new NoService(server.member().name() + " exited unexpectedly:\n" + tail(server));
       }
       if (System.nanoTime() - deadline > 0) {
         throw new NoService(
@@ -131,7 +131,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     Optional<ServerProcess> leader = leader();
     while (leader.isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService("no server leads after " + limit.toSeconds() + " s");
+        throw new NoService("there is no leader after " + limit.toSeconds() + " s");
       }
       Thread.sleep(POLL_MILLIS);
       leader = leader();
@@ -141,7 +141,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Removes what a dead server stored. */
   public void wipe(ServerProcess server) throws IOException {
-    Checks.that(!server.isAlive(), "only a dead server is wiped");
+    Checks.that(!server.isAlive(), "only a stopped server can be wiped");
     ServerGroup.delete(group.data(server.member()));
   }
 

@@ -34,7 +34,8 @@ public final class FreePorts {
         throw new IOException(
             String.format(
                 Locale.ROOT,
-                "of the ports %d to %d fewer than %d are free; end what listens there",
+                "the ports %d to %d include fewer than %d free ones; stop the programs that use"
+                    + " them",
                 FIRST,
                 FIRST + COUNT - 1,
                 count));

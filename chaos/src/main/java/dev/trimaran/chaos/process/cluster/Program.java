@@ -61,7 +61,7 @@ public record Program(
   private static List<String> launched(Path launcher, String verb) {
     Checks.argument(
         Files.isExecutable(launcher),
-        launcher + " is not the launcher; run this by ./trimaran chaos, or give --launcher PATH");
+        launcher + " is not the launcher; run ./trimaran chaos, or specify --launcher PATH");
     return List.of(launcher.toString(), verb);
   }
 

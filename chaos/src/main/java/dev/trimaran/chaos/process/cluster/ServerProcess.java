@@ -46,7 +46,7 @@ public final class ServerProcess {
    * @param flags further ones, for this life only
    */
   public synchronized void start(String... flags) {
-    Checks.that(process == null || !process.isAlive(), member.name() + " runs already");
+    Checks.that(process == null || !process.isAlive(), member.name() + " is already running");
     if (closed) {
       return;
     }
@@ -94,7 +94,8 @@ public final class ServerProcess {
           member.name() + " survived SIGKILL");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while " + member.name() + " died", e);
+      throw new IllegalStateException(
+          "interrupted while waiting for " + member.name() + " to exit", e);
     }
   }
 
@@ -132,7 +133,7 @@ public final class ServerProcess {
   private void signal(String name) {
     Process target = process;
     if (target == null || !target.isAlive()) {
-      throw new NoService(member.name() + " does not run");
+      throw new NoService(member.name() + " is not running");
     }
     try {
       Process kill =

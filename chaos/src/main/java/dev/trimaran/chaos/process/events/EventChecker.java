@@ -17,18 +17,18 @@ final class EventChecker {
     for (ReplicaEvents node : nodes) {
       violations.addAll(node.violations());
       if (!List.copyOf(node.places().entrySet()).equals(List.copyOf(first.places().entrySet()))) {
-        violations.add(node.node() + " holds other events than " + first.node());
+        violations.add(node.node() + " holds different events than " + first.node());
       }
       long lost =
           ledger.acknowledged().entrySet().stream()
               .filter(told -> !told.getValue().equals(node.places().get(told.getKey())))
               .count();
       if (lost > 0) {
-        violations.add(node.node() + " lacks or moved " + lost + " acknowledged events");
+        violations.add(node.node() + " has lost or moved " + lost + " acknowledged events");
       }
       long strange = node.places().keySet().stream().filter(id -> !ledger.wasTried(id)).count();
       if (strange > 0) {
-        violations.add(node.node() + " holds " + strange + " events that nobody wrote");
+        violations.add(node.node() + " holds " + strange + " events that no client wrote");
       }
     }
     return violations;
@@ -57,7 +57,7 @@ final class EventChecker {
         : List.of(
             String.format(
                 Locale.ROOT,
-                "a subscriber of %s was told %d events of %d, the first %d of them right",
+                "a subscriber of %s received %d events of %d; the first %d are correct",
                 reading.name(),
                 told.size(),
                 expected.size(),
@@ -69,11 +69,11 @@ final class EventChecker {
     List<String> violations = new ArrayList<>();
     long undelivered = answers.undelivered(ledger.acknowledged().keySet());
     if (undelivered > 0) {
-      violations.add("the group's consumers were never told of " + undelivered + " events");
+      violations.add("the group's consumers never received " + undelivered + " events");
     }
     long open = answers.open(ledger.acknowledged().keySet());
     if (open > 0) {
-      violations.add("the group never told " + open + " events again that were not acknowledged");
+      violations.add("the group never redelivered " + open + " unacknowledged events");
     }
     return violations;
   }

@@ -70,12 +70,13 @@ final class EventFaultInjector implements AutoCloseable {
     victim.signalKill();
     victim.awaitDeath();
     meter.hit(signalled, System.nanoTime());
-    awaitService("the death of " + victim.member().name());
+    awaitService("killing " + victim.member().name());
   }
 
   private void awaitService(String after) throws InterruptedException {
     if (!meter.awaitService(LIMIT)) {
-      throw new NoService("nothing is acknowledged " + LIMIT.toSeconds() + " s after " + after);
+      throw new NoService(
+          "no append was acknowledged within " + LIMIT.toSeconds() + " s after " + after);
     }
   }
 
@@ -88,7 +89,7 @@ final class EventFaultInjector implements AutoCloseable {
     for (ServerProcess server : cluster.servers()) {
       server.start(REJOIN); // means nothing to one that has its directory, so it may stay
     }
-    awaitService("the death of all");
+    awaitService("killing all nodes");
     awaitReady();
   }
 
@@ -103,11 +104,15 @@ final class EventFaultInjector implements AutoCloseable {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (!ready(server)) {
       if (!server.isAlive()) {
-        throw new NoService(name + " died by itself:\n" + cluster.tail(server));
+        throw new NoService(name + " exited unexpectedly:\n" + cluster.tail(server));
       }
       if (System.nanoTime() - deadline > 0) {
         throw new NoService(
-            name + " serves no events after " + LIMIT.toSeconds() + " s:\n" + cluster.tail(server));
+            name
+                + " is not serving events after "
+                + LIMIT.toSeconds()
+                + " s:\n"
+                + cluster.tail(server));
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -136,7 +141,7 @@ final class EventFaultInjector implements AutoCloseable {
       }
       Thread.sleep(POLL_MILLIS);
     }
-    throw new NoService("no server leads after " + LIMIT.toSeconds() + " s");
+    throw new NoService("there is no leader after " + LIMIT.toSeconds() + " s");
   }
 
   static List<String> seeds(ClusterUnderTest cluster) {

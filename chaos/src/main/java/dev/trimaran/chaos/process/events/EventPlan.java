@@ -29,9 +29,9 @@ public record EventPlan(
   static final int NODES = 3;
 
   public EventPlan {
-    Checks.argument(program.flags() == Program.Flags.EVENTS, "the program serves events");
-    Checks.argument(duration.isPositive(), "a run takes time");
-    Checks.argument(every.isPositive(), "hits are some time apart");
-    Checks.argument(!pause.isNegative(), "a pause is 0 or more");
+    Checks.argument(program.flags() == Program.Flags.EVENTS, "the program must run an event store");
+    Checks.argument(duration.isPositive(), "the duration of a run must be positive");
+    Checks.argument(every.isPositive(), "the interval between faults must be positive");
+    Checks.argument(!pause.isNegative(), "the pause must not be negative");
   }
 }

@@ -41,7 +41,7 @@ public record EventReport(
       lines.add(
           String.format(
               Locale.ROOT,
-              "no appends     median %d ms, max %d ms",
+              "outage         median %d ms, max %d ms",
               sorted.get((sorted.size() - 1) / 2).toMillis(),
               sorted.getLast().toMillis()));
     }

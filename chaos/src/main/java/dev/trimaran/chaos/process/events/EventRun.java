@@ -104,8 +104,8 @@ public final class EventRun {
             plan.seed()),
         String.format(
             Locale.ROOT,
-            "hits           %d leaders killed, %d followers wiped and rejoined, then all killed at"
-                + " once",
+            "faults         %d leaders killed, %d followers wiped and rejoined, then all nodes"
+                + " killed",
             faults.leadersKilled(),
             faults.wiped()),
         String.format(
@@ -115,12 +115,12 @@ public final class EventRun {
             violations.isEmpty() ? ", all on every node, once and in order" : ""),
         String.format(
             Locale.ROOT,
-            "subscriptions  %d, which began %d times",
+            "subscriptions  %d, opened %d times in total",
             load.subscribers().size(),
             calls),
         String.format(
             Locale.ROOT,
-            "group          %d acks, %d retries, %d parked, %d left without an answer",
+            "group          %d acks, %d retries, %d parked, %d ignored",
             answers.count(ConsumerReplies.ConsumerReply.ACK),
             answers.count(ConsumerReplies.ConsumerReply.RETRY),
             answers.count(ConsumerReplies.ConsumerReply.PARK),

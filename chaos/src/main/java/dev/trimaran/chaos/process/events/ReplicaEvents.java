@@ -69,7 +69,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
         wrong(
             String.format(
                 Locale.ROOT,
-                "has revision %d of %s where %d comes",
+                "has revision %d of %s where %d was expected",
                 event.getStreamRevision(),
                 stream,
                 revision));
