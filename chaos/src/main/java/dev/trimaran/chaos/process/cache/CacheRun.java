@@ -10,8 +10,9 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * One run: faults on three nodes, while two more join, on five, while those leave, and on three.
- * All sets are complete before each fault, since two copies promise nothing for two failures.
+ * A run against the cache. Faults are injected with three nodes, while two more join, with five
+ * nodes, while those two leave, and with three nodes again. The data is fully replicated before
+ * each fault, because two replicas give no guarantee against two failures.
  */
 public final class CacheRun {
 
@@ -35,9 +36,9 @@ public final class CacheRun {
   }
 
   /**
-   * Runs {@code plan}; afterwards no process of it is left.
+   * Runs {@code plan} and stops all of its processes afterwards.
    *
-   * @param progress hears of each fault when it is over
+   * @param progress called after each fault has ended
    */
   public static CacheReport run(CachePlan plan, Consumer<CacheReport.Hit> progress)
       throws IOException, InterruptedException {
@@ -89,7 +90,10 @@ public final class CacheRun {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** A stage begins with the primary of a list; further rounds also hit copies. */
+  /**
+   * Runs one stage. The first round targets the primary of a list, and later rounds also target its
+   * replicas.
+   */
   private void stage() throws IOException, InterruptedException {
     long end = System.nanoTime() + plan.duration().toNanos() / STAGES;
     for (int round = 0; round == 0 || System.nanoTime() - end < 0; round++) {
@@ -101,7 +105,10 @@ public final class CacheRun {
     }
   }
 
-  /** While data moves; a whole cluster may have nothing to move. */
+  /**
+   * Injects a fault into a voter while data is moving. An unsharded cluster may have nothing to
+   * move.
+   */
   private void hitVoter() throws IOException, InterruptedException {
     CacheCluster.Node victim = any(cluster.all().subList(0, CacheCluster.VOTERS));
     hit(any(plan.faults()), victim, "while " + cluster.moving() + " vnodes move");

@@ -10,7 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts the errors that clients got, and knows which are documented. For any thread. */
+/**
+ * Counts the errors that clients received and detects undocumented ones. This class is thread-safe.
+ */
 final class Errors {
 
   private static final String UNSURE = "ERR the write may or may not last";
@@ -19,9 +21,9 @@ final class Errors {
   private final SortedSet<String> undocumented = new TreeSet<>();
 
   /**
-   * Notes the failure of a request that was sent.
+   * Records the failure of a request that was sent.
    *
-   * @return whether the request has certainly not run
+   * @return whether the request has certainly not been executed
    */
   synchronized boolean note(IOException failure, boolean onClusterPort) {
     String kind = "closed";

@@ -1,11 +1,11 @@
 package dev.trimaran.chaos.process.cache;
 
-/** What happens to a node for a while. */
+/** A temporary fault of one node. */
 public enum Fault {
-  /** SIGKILL, then a new start. */
+  /** SIGKILL, followed by a restart. */
   KILL,
   /** SIGSTOP, then SIGCONT. */
   HANG,
-  /** No byte passes between it and the other nodes; clients still reach it. */
+  /** A network partition between the node and all other nodes. Clients can still reach it. */
   CUT
 }

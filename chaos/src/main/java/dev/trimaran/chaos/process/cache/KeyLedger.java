@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What clients were told of one list, and whether the list agrees with it. For any thread. */
+/**
+ * Records the replies that clients received for one list, and checks the final list against them.
+ * This class is thread-safe.
+ */
 final class KeyLedger {
 
   private static final int SHOWN = 3;
 
   private final String key;
 
-  /** For each word, the length of the list with it. */
+  /** The list length returned by the acknowledged append of each word. */
   private final Map<String, Integer> acknowledged = new LinkedHashMap<>();
 
   private final Set<String> unknown = new HashSet<>();
@@ -42,7 +45,7 @@ final class KeyLedger {
     acknowledgedNanos = now;
   }
 
-  /** A write has certainly not happened. */
+  /** Records a write that has certainly not been executed. */
   synchronized void refused() {
     refused++;
   }
@@ -51,15 +54,15 @@ final class KeyLedger {
     unknown.add(word);
   }
 
-  /** The greatest length that a client was told. */
+  /** Returns the greatest list length that any client has seen. */
   synchronized int longest() {
     return longest;
   }
 
   /**
-   * A read was answered.
+   * Records the result of a read.
    *
-   * @param before {@link #longest} before it began
+   * @param before the value of {@link #longest()} before the read started
    */
   synchronized void read(int before, int length) {
     if (length < before) {
@@ -68,7 +71,7 @@ final class KeyLedger {
     longest = Math.max(longest, length);
   }
 
-  /** The longest time between two acknowledgements since the last call. */
+  /** Returns the longest interval between two acknowledgments since the previous call. */
   synchronized Duration takeStall() {
     Duration stall = Duration.ofNanos(stallNanos);
     stallNanos = 0;
@@ -79,7 +82,7 @@ final class KeyLedger {
     return new CacheReport.Writes(acknowledged.size(), refused, unknown.size());
   }
 
-  /** What is wrong with the list as it is at the end. */
+  /** Checks the final contents of the list and returns the violations. */
   synchronized List<String> violations(List<String> list) {
     Map<String, Integer> lengths = new HashMap<>();
     List<String> twice = new ArrayList<>();

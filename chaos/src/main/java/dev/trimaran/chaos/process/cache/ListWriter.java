@@ -10,15 +10,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends words to one list, each once, and now and then reads its length. On the plain port it
- * stays with its node, whatever happens to that; on the cluster port it follows {@code MOVED}, and
- * tries the next node when its connection fails.
+ * Appends unique words to one list and periodically reads its length. A writer on the plain port
+ * always uses the same node, even if that node fails. A writer on the cluster port follows {@code
+ * MOVED} redirects and tries the next node when its connection fails.
  */
 final class ListWriter {
 
   private static final int STEPS_TO_READ = 8;
 
-  /** What the writers of one list share. */
+  /** The state shared by the writers of one list. */
   record Target(KeyLedger ledger, OutageMeter meter, Errors errors) {}
 
   private final String name;
@@ -32,7 +32,9 @@ final class ListWriter {
   private @Nullable RespClient client;
 
   /**
-   * @param node which of the members it asks, modulo their number
+   * Creates a writer.
+   *
+   * @param node the index of the member to connect to, modulo the number of members
    */
   ListWriter(
       Target target, Supplier<List<CacheCluster.Node>> members, int node, boolean onClusterPort) {
@@ -43,7 +45,7 @@ final class ListWriter {
     this.onClusterPort = onClusterPort;
   }
 
-  /** Makes one request, and records what came of it. */
+  /** Sends one request and records its outcome. */
   void step() throws IOException {
     RespClient to;
     try {

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes TCP connections on. While it is cut it holds their bytes and their ends back, and delivers
- * them afterwards, as TCP does after a cut of the network.
+ * A TCP proxy. During a simulated partition it holds back all data and connection closes, and
+ * delivers them afterwards, as TCP does after a real partition.
  */
 final class Relay implements AutoCloseable {
 
@@ -44,7 +44,9 @@ final class Relay implements AutoCloseable {
     Thread.startVirtualThread(() -> accept(server));
   }
 
-  /** Refuses new connections, as the port of a dead process does, until {@link #listen}. */
+  /**
+   * Refuses new connections, like the port of a crashed process, until {@link #listen} is called.
+   */
   synchronized void refuse() {
     if (listener != null) {
       close(listener);
@@ -98,12 +100,12 @@ final class Relay implements AutoCloseable {
         awaitWhole();
       }
     } catch (IOException | InterruptedException _) {
-      // One end has gone, and the other is told so.
+      // One side has closed the connection, so both sockets are closed below.
     }
     end(from, to);
   }
 
-  /** A reset counts as an end, so that a cut hides it too. */
+  /** Treats a connection reset as end of stream, so that a partition also delays resets. */
   private static int read(Socket from, byte[] buffer) {
     try {
       return from.getInputStream().read(buffer);

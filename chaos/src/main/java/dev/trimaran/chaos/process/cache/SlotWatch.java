@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Asks nodes for {@code CLUSTER SLOTS}: each answer must name one node for each slot. */
+/**
+ * Polls {@code CLUSTER SLOTS} and checks that each reply assigns every slot to exactly one primary.
+ */
 final class SlotWatch {
 
   private static final int SLOTS = 16_384;
@@ -30,7 +32,7 @@ final class SlotWatch {
     } catch (ErrorReply e) {
       errors.note(e, true);
     } catch (IOException _) {
-      // A node that does not run shows no gap.
+      // A node that is down cannot report a wrong slot map.
     }
   }
 

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The network between nodes: a {@link Relay} from each node to each port of the others.
+ * The network between the nodes, which consists of a {@link Relay} from each node to each port of
+ * the other nodes.
  *
- * <p>A node tells all others the same address, yet a relay must know who calls. So that address has
- * the name {@link #HOST}, and each JVM has a hosts file of its own, in which the name stands for
- * another address of loopback. No relay needs to know a protocol, and nobody needs to be root.
+ * <p>A node advertises the same address to all peers, but a relay must know which node is
+ * connecting. The advertised address therefore uses the host name {@link #HOST}, and each JVM has
+ * its own hosts file that maps this name to a different loopback address. This works for any
+ * protocol and does not require root.
  */
 final class Wires implements AutoCloseable {
 
@@ -29,13 +31,13 @@ final class Wires implements AutoCloseable {
     return "127.0.1." + caller;
   }
 
-  /** Writes the hosts file of a node, and returns the JVM's flag for it. */
+  /** Writes the hosts file of a node and returns the JVM flag that selects it. */
   static String hostsFlag(int node, Path file) throws IOException {
     Files.writeString(file, "127.0.0.1 localhost\n" + addressFor(node) + " " + HOST + "\n");
     return "\"-Djdk.net.hosts.file=" + file.toAbsolutePath() + "\"";
   }
 
-  /** Lays a wire to a port of loopback; it refuses connections until {@link #listen}. */
+  /** Adds a relay to a loopback port. It refuses connections until {@link #listen} is called. */
   void add(int from, int to, int port) {
     var at = new InetSocketAddress(addressFor(from), port);
     wires.add(new Wire(from, to, new Relay(at, new InetSocketAddress(getLoopbackAddress(), port))));
@@ -55,7 +57,7 @@ final class Wires implements AutoCloseable {
     to(node).forEach(Relay::refuse);
   }
 
-  /** Cuts a node off from all others, or ends that. */
+  /** Partitions a node from all other nodes, or heals that partition. */
   void cut(int node, boolean is) {
     wires.stream()
         .filter(wire -> wire.from() == node || wire.to() == node)

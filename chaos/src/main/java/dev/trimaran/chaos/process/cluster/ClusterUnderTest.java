@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Servers of one program on loopback. They die with this process, by {@link #close} or, on Ctrl-C,
- * by a shutdown hook. Used by one thread, but for {@link #close}.
+ * A cluster of server processes on loopback. The processes are killed by {@link #close} or, on
+ * Ctrl-C, by a shutdown hook. Only {@link #close} may be called from another thread.
  */
 public final class ClusterUnderTest implements AutoCloseable {
 
@@ -28,9 +28,9 @@ public final class ClusterUnderTest implements AutoCloseable {
   }
 
   /**
-   * Starts the servers, without waiting for them.
+   * Starts the servers without waiting for them to become ready.
    *
-   * @param directory where the cluster's own directory is made
+   * @param directory the parent of the cluster's directory
    */
   public static ClusterUnderTest start(Program program, int nodes, Path directory)
       throws IOException {
@@ -60,7 +60,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     return members;
   }
 
-  /** Where logs and data are. */
+  /** Returns the directory that holds the logs and data. */
   public Path directory() {
     return group.directory();
   }
@@ -81,7 +81,10 @@ public final class ClusterUnderTest implements AutoCloseable {
     return probes.get(servers.indexOf(server));
   }
 
-  /** The server that says it leads, in the highest term if several say so. */
+  /**
+   * Returns the server that reports itself as leader. If several do, returns the one with the
+   * highest term.
+   */
   public Optional<ServerProcess> leader() {
     ServerProcess leader = null;
     long term = -1;
@@ -100,9 +103,9 @@ public final class ClusterUnderTest implements AutoCloseable {
   }
 
   /**
-   * Waits until every server answers and knows a leader.
+   * Waits until every server responds and knows a leader.
    *
-   * @throws NoService when one does not in time, or has died by itself
+   * @throws NoService if a server times out or exits unexpectedly
    */
   public void awaitAll(Duration limit) throws InterruptedException {
     for (ServerProcess server : servers) {
@@ -110,7 +113,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
   }
 
-  /** Waits until {@code server} answers and knows a leader. */
+  /** Waits until {@code server} responds and knows a leader. */
   public void awaitAnswer(ServerProcess server, Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (probe(server).status().filter(status -> status.getLeader() != 0).isEmpty()) {
@@ -125,7 +128,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
   }
 
-  /** Waits until one says it leads. */
+  /** Waits until a server reports itself as leader. */
   public ServerProcess awaitLeader(Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     Optional<ServerProcess> leader = leader();
@@ -139,23 +142,23 @@ public final class ClusterUnderTest implements AutoCloseable {
     return leader.get();
   }
 
-  /** Removes what a dead server stored. */
+  /** Deletes the data directory of a stopped server. */
   public void wipe(ServerProcess server) throws IOException {
     Checks.that(!server.isAlive(), "only a stopped server can be wiped");
     ServerGroup.delete(group.data(server.member()));
   }
 
-  /** The end of a server's log. */
+  /** Returns the last lines of a server's log. */
   public String tail(ServerProcess server) {
     return server.tail();
   }
 
-  /** Removes logs and data; the servers must be gone. */
+  /** Deletes the logs and data. The servers must have exited. */
   public void deleteFiles() throws IOException {
     group.deleteFiles();
   }
 
-  /** Kills every server and waits until all are gone. The files stay. */
+  /** Kills all servers and waits for them to exit. The files are kept. */
   @Override
   public void close() {
     group.close();

@@ -11,22 +11,25 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports of loopback for servers that start later, or again. They lie below those that the operating
- * system gives to whoever asks for any (32768 and up on Linux, 49152 and up elsewhere): one of
- * those could be given away before its server listens.
+ * Picks loopback ports for servers that are started or restarted later. The ports are below the
+ * ephemeral range (32768 and up on Linux, 49152 and up elsewhere), because the operating system
+ * could assign an ephemeral port to another socket before the server binds it.
  */
 public final class FreePorts {
 
   private static final int FIRST = 20_000;
   private static final int COUNT = 12_000;
 
-  /** Each is picked once by this process; others begin elsewhere. */
+  /**
+   * The next candidate. It starts at a random offset, so that concurrent processes pick different
+   * ports.
+   */
   private static final AtomicInteger NEXT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
   private FreePorts() {}
 
-  /** That many different ports on which nobody listens. */
+  /** Returns {@code count} distinct ports that are not in use. */
   public static List<Integer> pick(int count) throws IOException {
     List<Integer> free = new ArrayList<>();
     for (int tries = 0; free.size() < count; tries++) {

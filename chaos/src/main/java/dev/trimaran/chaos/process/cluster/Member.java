@@ -1,19 +1,19 @@
 package dev.trimaran.chaos.process.cluster;
 
 /**
- * A server's place on loopback.
+ * The name and loopback ports of a server.
  *
- * @param name n1, n2, ...
- * @param eventPort where it serves events, if it does
+ * @param name the node name, such as n1
+ * @param eventPort the port of the event store, if the server runs one
  */
 public record Member(String name, int clientPort, int peerPort, int eventPort) {
 
-  /** {@code host:port} of its client side. */
+  /** Returns the {@code host:port} for clients. */
   public String endpoint() {
     return "127.0.0.1:" + clientPort;
   }
 
-  /** {@code host:port} of its event store. */
+  /** Returns the {@code host:port} of the event store. */
   public String events() {
     return "127.0.0.1:" + eventPort;
   }

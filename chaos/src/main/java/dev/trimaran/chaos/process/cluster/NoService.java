@@ -1,6 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
-/** Servers that should serve do not. */
+/** Thrown when servers that should be available are not. */
 public final class NoService extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -12,7 +12,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Asks one server about itself, past any failover. */
+/** Queries the status of a single server directly, without failing over to another server. */
 public final class NodeProbe implements AutoCloseable {
 
   private static final long STATUS_MILLIS = 500;
@@ -20,9 +20,7 @@ public final class NodeProbe implements AutoCloseable {
 
   private final ManagedChannel channel;
 
-  /**
-   * @param endpoint {@code host:port}
-   */
+  /** Creates a probe for the server at the given {@code host:port}. */
   public NodeProbe(String endpoint) {
     this.channel =
         NettyChannelBuilder.forTarget("dns:///" + endpoint)
@@ -32,7 +30,7 @@ public final class NodeProbe implements AutoCloseable {
             .build();
   }
 
-  /** What it says of itself; empty when it does not answer within half a second. */
+  /** Returns the server's status, or empty if it does not respond within 500 ms. */
   public Optional<StatusResponse> status() {
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
@@ -48,9 +46,9 @@ public final class NodeProbe implements AutoCloseable {
   }
 
   /**
-   * Hash of everything the server holds up to {@code revision}.
+   * Returns the hash of the server's data up to {@code revision}.
    *
-   * @throws StatusRuntimeException when it refuses or does not answer
+   * @throws StatusRuntimeException if the server rejects the request or does not respond
    */
   public HashKVResponse hashKv(long revision) {
     return MaintenanceGrpc.newBlockingStub(channel)

@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A server program.
+ * A server program under test.
  *
- * @param name for people and file names
- * @param command the program, and the first flags
- * @param environment added to this process's own
- * @param flags whose flags it takes
+ * @param name the name used in reports and file names
+ * @param command the executable and its initial arguments
+ * @param environment variables added to the environment of this process
+ * @param flags the style of flags that the program accepts
  */
 public record Program(
     String name, List<String> command, Map<String, String> environment, Flags flags) {
 
   private static final Map<String, String> NO_BUILD = Map.of("TRIMARAN_NO_BUILD", "1");
 
-  /** The words for a member's name, places and peers. */
+  /** The style of the flags that set a member's name, addresses and peers. */
   public enum Flags {
     ETCD,
-    /** Those of {@code trimaran server}, which then serves events as well. */
+    /** The flags of {@code trimaran server}, with the event store enabled. */
     EVENTS
   }
 
@@ -34,26 +34,26 @@ public record Program(
     environment = Map.copyOf(environment);
   }
 
-  /** One that takes etcd's flags. */
+  /** Creates a program that accepts etcd's flags. */
   public Program(String name, List<String> command, Map<String, String> environment) {
     this(name, command, environment, Flags.ETCD);
   }
 
-  /** The etcd of this machine. */
+  /** Returns the etcd that is installed on this machine. */
   public static Program etcd() {
     return new Program("etcd", List.of("etcd"), Map.of());
   }
 
   /**
-   * Trimaran by its launcher, which was built before.
+   * Returns {@code trimaran etcd}. Trimaran must already be built.
    *
-   * @param launcher path of the script {@code trimaran}
+   * @param launcher the path of the {@code trimaran} script
    */
   public static Program trimaran(Path launcher) {
     return new Program("trimaran", launched(launcher, "etcd"), NO_BUILD);
   }
 
-  /** The same as {@code trimaran server}, which has all roles. */
+  /** Returns {@code trimaran server}, which supports all roles. */
   public static Program server(Path launcher) {
     return new Program("trimaran", launched(launcher, "server"), NO_BUILD, Flags.EVENTS);
   }
@@ -65,7 +65,7 @@ public record Program(
     return List.of(launcher.toString(), verb);
   }
 
-  /** The same, started with further flags. */
+  /** Returns this program with additional flags. */
   public Program with(List<String> flags) {
     List<String> longer = new ArrayList<>(command);
     longer.addAll(flags);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Servers with one directory for their logs and data. They die with this process, by {@link #close}
- * or, on Ctrl-C, by a shutdown hook.
+ * A group of servers that share one directory for their logs and data. The processes are killed by
+ * {@link #close} or, on Ctrl-C, by a shutdown hook.
  */
 public final class ServerGroup implements AutoCloseable {
 
@@ -23,14 +23,14 @@ public final class ServerGroup implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** A group without servers, in a new directory below {@code parent}. */
+  /** Creates an empty group in a new directory under {@code parent}. */
   public static ServerGroup in(Path parent, String name) throws IOException {
     var group = new ServerGroup(Files.createTempDirectory(parent, "trimaran-chaos-" + name + "-"));
     Runtime.getRuntime().addShutdownHook(group.hook);
     return group;
   }
 
-  /** One more server, which is not started. */
+  /** Adds a server without starting it. */
   public ServerProcess add(
       Member member, List<String> commandLine, Map<String, String> environment) {
     Map<String, String> traced = new HashMap<>(environment);
@@ -46,12 +46,12 @@ public final class ServerGroup implements AutoCloseable {
     return directory;
   }
 
-  /** The data directory of a server. */
+  /** Returns the data directory of a server. */
   public Path data(Member member) {
     return directory.resolve(member.name());
   }
 
-  /** Removes logs and data; the servers must be gone. */
+  /** Deletes the logs and data. The servers must have exited. */
   public void deleteFiles() throws IOException {
     delete(directory);
   }
@@ -74,24 +74,24 @@ public final class ServerGroup implements AutoCloseable {
     servers.forEach(ServerProcess::awaitDeath);
   }
 
-  /** Somebody broke the run off: nothing of it is left. */
+  /** Removes all processes and files after the run was interrupted. */
   private void killAndDelete() {
     killForGood();
     try {
       deleteFiles();
     } catch (IOException _) {
-      // The JVM is ending, so the files that cannot be deleted stay.
+      // The JVM is shutting down, so leave the files that cannot be deleted.
     }
   }
 
-  /** Kills every server and waits until all are gone. The files stay. */
+  /** Kills all servers and waits for them to exit. The files are kept. */
   @Override
   public void close() {
     killForGood();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      // The JVM ends, and the hook with it.
+      // The JVM is already shutting down, so the hook cannot be removed.
     }
   }
 }

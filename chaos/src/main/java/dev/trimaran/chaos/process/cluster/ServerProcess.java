@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server: a command that can be started, killed, paused and started again. Signals go to the
- * process that this object started, by its pid, and to no other.
+ * A server process that can be started, killed, paused and restarted. Signals are sent only to the
+ * pid of the process that this object started.
  */
 public final class ServerProcess {
 
@@ -41,9 +41,9 @@ public final class ServerProcess {
   }
 
   /**
-   * Starts it; its output is added to its log.
+   * Starts the process and appends its output to its log.
    *
-   * @param flags further ones, for this life only
+   * @param flags additional flags for this start only
    */
   public synchronized void start(String... flags) {
     Checks.that(process == null || !process.isAlive(), member.name() + " is already running");
@@ -64,17 +64,17 @@ public final class ServerProcess {
     paused = false;
   }
 
-  /** Whether the process exists, paused or not. */
+  /** Returns whether the process exists, even if it is paused. */
   public synchronized boolean isAlive() {
     return process != null && process.isAlive();
   }
 
-  /** The pid, or -1 when there is no process. */
+  /** Returns the pid, or -1 if the process is not running. */
   public synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : -1;
   }
 
-  /** SIGKILL, without waiting for the end: see {@link #awaitDeath}. */
+  /** Sends SIGKILL without waiting. Use {@link #awaitDeath} to wait for the exit. */
   public synchronized void signalKill() {
     if (process != null) {
       process.destroyForcibly();
@@ -82,7 +82,7 @@ public final class ServerProcess {
     }
   }
 
-  /** Waits until the killed process is gone. */
+  /** Waits until the killed process has exited. */
   public void awaitDeath() {
     Process dying;
     synchronized (this) {
@@ -99,13 +99,15 @@ public final class ServerProcess {
     }
   }
 
-  /** SIGSTOP: the process keeps its memory, sockets and opinions, and does nothing. */
+  /**
+   * Sends SIGSTOP. The process keeps its memory, sockets and view of the cluster, but does not run.
+   */
   public synchronized void pause() {
     signal("-STOP");
     paused = true;
   }
 
-  /** SIGCONT. */
+  /** Sends SIGCONT if the process is paused. */
   public synchronized void resume() {
     if (paused) {
       signal("-CONT");
@@ -113,13 +115,13 @@ public final class ServerProcess {
     }
   }
 
-  /** Kills the process, and lets none be started again. */
+  /** Kills the process and prevents restarts. */
   synchronized void close() {
     closed = true;
     signalKill();
   }
 
-  /** The end of its log. */
+  /** Returns the last lines of the log. */
   public String tail() {
     try {
       List<String> lines = Files.readAllLines(log);

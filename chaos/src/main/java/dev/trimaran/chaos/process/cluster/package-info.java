@@ -1,4 +1,4 @@
-/** Server processes on loopback, each with a directory and free ports of its own. */
+/** Runs server processes on loopback, each with its own directory and free TCP ports. */
 @NullMarked
 package dev.trimaran.chaos.process.cluster;
 

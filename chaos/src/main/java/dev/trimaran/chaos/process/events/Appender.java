@@ -20,9 +20,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A writer of one stream: one to three events at a time, the next when the last were acknowledged.
- * What has no answer is sent again with the same ids, to whichever node is right by then. It writes
- * once at least, however soon it is stopped.
+ * A writer of one stream. It appends one to three events at a time and waits for the acknowledgment
+ * before the next append. An unacknowledged append is retried with the same event IDs on a newly
+ * discovered node. The writer makes at least one append, even if it is stopped immediately.
  */
 final class Appender implements Runnable {
 
@@ -37,9 +37,7 @@ final class Appender implements Runnable {
   private final SplittableRandom random;
   private volatile boolean over;
 
-  /**
-   * @param random of its events' ids and numbers
-   */
+  /** Creates a writer for the given stream. */
   Appender(String stream, Connection connection, Ledger ledger, OutageMeter meter, Pace pace) {
     this.stream = stream;
     this.connection = connection;
@@ -50,9 +48,10 @@ final class Appender implements Runnable {
   }
 
   /**
-   * How fast a writer is, and what it rolls.
+   * The speed and the source of randomness of a writer.
    *
-   * @param pause after each acknowledgement
+   * @param pause the pause after each acknowledgment
+   * @param random generates the event IDs and the number of events per append
    */
   record Pace(Duration pause, SplittableRandom random) {}
 
@@ -79,7 +78,7 @@ final class Appender implements Runnable {
     }
   }
 
-  /** Whether the events are acknowledged; also true when the connection was closed. */
+  /** Sends an append. Returns true if it was acknowledged or the connection has been closed. */
   private boolean told(List<String> ids) throws InterruptedException {
     Channel channel = connection.channel();
     if (channel == null) {

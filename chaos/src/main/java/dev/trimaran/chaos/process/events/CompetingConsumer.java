@@ -10,9 +10,8 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * One of the consumers of the group: it acknowledges most messages, has some told again or put
- * aside, and forgets some. When its call ends, or its group is gone, it begins another after a
- * pause.
+ * A consumer in the group. It acknowledges most messages, requests a retry or parking for some, and
+ * ignores a few. If its call ends or its group is missing, it reconnects after a pause.
  */
 final class CompetingConsumer implements Runnable {
 
@@ -39,7 +38,7 @@ final class CompetingConsumer implements Runnable {
     }
   }
 
-  /** Answers on the thread that hears. */
+  /** One subscription call, which replies to each message on the thread that received it. */
   private final class Call implements ClientResponseObserver<ReadReq, ReadResp> {
 
     private final CountDownLatch over = new CountDownLatch(1);

@@ -18,13 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's way into the cluster, as KurrentDB's own clients go it: any node tells by gossip who
- * does what, the client connects to one of the kind it wants, and after a failure it begins anew.
- * For one thread, but for {@link #close}.
+ * A client connection that behaves like KurrentDB's own clients. It discovers the roles of the
+ * nodes through gossip, connects to a node with the preferred role, and repeats the discovery after
+ * a failure. Only {@link #close} may be called from another thread.
  */
 final class Connection implements AutoCloseable {
 
-  /** The kind of node that a client wants. */
+  /** The preferred role of the node to connect to. */
   enum Preference {
     LEADER,
     FOLLOWER
@@ -49,12 +49,15 @@ final class Connection implements AutoCloseable {
     headers.put(REQUIRES_LEADER, Boolean.toString(preference == Preference.LEADER));
   }
 
-  /** Ends by itself after so long, whether it has found somebody or not. */
+  /** Makes {@link #channel()} return null after the timeout, whether or not a node was found. */
   synchronized void endAfter(Duration limit) {
     longest = System.nanoTime() - began + limit.toNanos();
   }
 
-  /** To a node of the kind that is wanted, waiting until there is one; null after the end. */
+  /**
+   * Returns a channel to a node with the preferred role, waiting until there is one. Returns null
+   * after closing or after the timeout.
+   */
   @Nullable Channel channel() throws InterruptedException {
     while (true) {
       synchronized (this) {
@@ -83,7 +86,7 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /** The node is of no use any more. */
+  /** Drops the current channel, so that the next request discovers a node again. */
   synchronized void forget() {
     if (channel != null) {
       channel.shutdownNow();
@@ -92,27 +95,29 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * As {@link #forget}, and waits a moment, as where nobody is found: for who is refused at once
-   * and would else ask without a pause.
+   * Like {@link #forget}, but also pauses briefly, so that a client that is rejected immediately
+   * does not retry in a tight loop.
    */
   void forgetAndPause() throws InterruptedException {
     forget();
     Thread.sleep(AGAIN_MILLIS);
   }
 
-  /** Ends what is under way, and lets nothing begin. */
+  /** Cancels the calls in progress and prevents new ones. */
   @Override
   public synchronized void close() {
     closed = true;
     forget();
   }
 
-  /** A channel to one node, whatever it is. */
+  /** Opens a channel to the given node, regardless of its role. */
   static ManagedChannel open(String endpoint) {
     return NettyChannelBuilder.forTarget("dns:///" + endpoint).usePlaintext().build();
   }
 
-  /** A node that is what is wanted, as the first of the seeds says that knows one. */
+  /**
+   * Returns a node with the preferred role, as reported by the first seed that knows one, or null.
+   */
   static @Nullable String discover(List<String> seeds, Preference preference) {
     MemberInfo.VNodeState wanted =
         switch (preference) {
@@ -137,7 +142,7 @@ final class Connection implements AutoCloseable {
           .read(Empty.getDefaultInstance())
           .getMembersList();
     } catch (StatusRuntimeException _) {
-      return List.of(); // Dead, or not there yet: another may know.
+      return List.of(); // This seed is down or still starting; try another.
     } finally {
       asked.shutdownNow();
     }

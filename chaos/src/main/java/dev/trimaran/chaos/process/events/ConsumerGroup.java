@@ -12,7 +12,10 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The group of competing consumers of a run: on {@code $all}, of the load's streams. */
+/**
+ * The persistent subscription group of a run. It subscribes to {@code $all}, filtered to the
+ * streams of the workload.
+ */
 final class ConsumerGroup {
 
   private static final String NAME = "chaos";
@@ -24,7 +27,10 @@ final class ConsumerGroup {
 
   private ConsumerGroup() {}
 
-  /** Makes the group, which may be there already: the answer to a first try may be lost. */
+  /**
+   * Creates the group. An existing group counts as success, because the response to an earlier
+   * attempt may have been lost.
+   */
   static void create(Connection connection) throws InterruptedException {
     CreateReq request =
         CreateReq.newBuilder()
@@ -69,7 +75,7 @@ final class ConsumerGroup {
         .setConsumerStrategy("RoundRobin");
   }
 
-  /** Has everything told again that was put aside. */
+  /** Replays all parked messages. */
   static void replayParked(Connection connection) throws InterruptedException {
     ReplayParkedReq request =
         ReplayParkedReq.newBuilder()
@@ -92,12 +98,12 @@ final class ConsumerGroup {
                 .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS));
         return;
       } catch (StatusRuntimeException _) {
-        connection.forget(); // No leader: the next one can.
+        connection.forget(); // Retry on the next leader.
       }
     }
   }
 
-  /** The first message of a consumer. */
+  /** Returns the first request of a consumer's call. */
   static ReadReq connect() {
     return ReadReq.newBuilder()
         .setOptions(

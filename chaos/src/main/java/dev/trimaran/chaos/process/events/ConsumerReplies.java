@@ -8,17 +8,17 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the consumers of a group answered. An event is settled when one of them acknowledged it:
- * what another says later, because it was told again meanwhile, does not count. For any thread.
+ * Chooses and records the replies of a group's consumers. An event is settled once any consumer has
+ * acknowledged it, regardless of later replies to a redelivery. This class is thread-safe.
  */
 final class ConsumerReplies {
 
-  /** What a consumer does with a message. */
+  /** A consumer's reaction to a message. */
   enum ConsumerReply {
     ACK,
     RETRY,
     PARK,
-    /** Says nothing until the message is told again. */
+    /** No reply, so the message must be redelivered. */
     SILENCE
   }
 
@@ -36,12 +36,12 @@ final class ConsumerReplies {
     this.random = random;
   }
 
-  /** From now on every message is acknowledged. */
+  /** Acknowledges every message from now on. */
   synchronized void acknowledgeAll() {
     kind = true;
   }
 
-  /** What to say to an event that was told. */
+  /** Records the delivery of an event and chooses the reply. */
   synchronized ConsumerReply to(String id) {
     ConsumerReply answer = kind ? ConsumerReply.ACK : roll();
     told.add(id);
@@ -69,12 +69,12 @@ final class ConsumerReplies {
     return counts.getOrDefault(answer, 0L);
   }
 
-  /** How many of these were never told. */
+  /** Returns how many of the given events were never delivered. */
   long undelivered(Collection<String> ids) {
     return ids.stream().filter(id -> !told.contains(id)).count();
   }
 
-  /** How many of these were told, but never acknowledged. */
+  /** Returns how many of the given events were delivered but never acknowledged. */
   long open(Collection<String> ids) {
     return ids.stream().filter(id -> told.contains(id) && !settled.contains(id)).count();
   }

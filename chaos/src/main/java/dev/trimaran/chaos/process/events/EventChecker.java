@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Whether what clients were told fits what the nodes hold. */
+/** Checks that the results seen by clients are consistent with the events on the nodes. */
 final class EventChecker {
 
   private EventChecker() {}
 
-  /** Every acknowledged event is on every node once, where its writer was told. */
+  /**
+   * Checks that every node has each acknowledged event exactly once, at its acknowledged position.
+   */
   static List<String> ofNodes(List<ReplicaEvents> nodes, Ledger ledger) {
     List<String> violations = new ArrayList<>();
     ReplicaEvents first = nodes.getFirst();
@@ -35,10 +37,10 @@ final class EventChecker {
   }
 
   /**
-   * A subscriber was told what there is, once and in order.
+   * Checks that a subscriber received every matching event exactly once and in order.
    *
-   * @param told ids in the order in which they were
-   * @param places of all events, in the order of {@code $all}
+   * @param told the event IDs in the order in which they were received
+   * @param places the locations of all events, in the order of {@code $all}
    */
   static List<String> ofSubscriber(
       ReadScope reading, List<String> told, Map<String, Ledger.Place> places) {
@@ -64,7 +66,7 @@ final class EventChecker {
                 same));
   }
 
-  /** The group's consumers were told everything, and settled it. */
+  /** Checks that every acknowledged event was delivered to the group's consumers and settled. */
   static List<String> ofGroup(ConsumerReplies answers, Ledger ledger) {
     List<String> violations = new ArrayList<>();
     long undelivered = answers.undelivered(ledger.acknowledged().keySet());

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * By turns kills the leader, and wipes a follower and has it rejoin; each time it waits until
- * events are acknowledged again and the server is back.
+ * Alternates between killing the leader and wiping a follower, which then rejoins. After each
+ * fault, it waits until appends are acknowledged again and the server is ready.
  */
 final class EventFaultInjector implements AutoCloseable {
 
@@ -80,14 +80,14 @@ final class EventFaultInjector implements AutoCloseable {
     }
   }
 
-  /** All die at once, and come back. */
+  /** Kills all servers at the same time and restarts them. */
   void killAll() throws InterruptedException {
     long signalled = System.nanoTime();
     cluster.servers().forEach(ServerProcess::signalKill);
     cluster.servers().forEach(ServerProcess::awaitDeath);
     meter.hit(signalled, System.nanoTime());
     for (ServerProcess server : cluster.servers()) {
-      server.start(REJOIN); // means nothing to one that has its directory, so it may stay
+      server.start(REJOIN); // The flag is ignored by a server that still has its data.
     }
     awaitService("killing all nodes");
     awaitReady();
@@ -127,7 +127,7 @@ final class EventFaultInjector implements AutoCloseable {
               .statusCode()
           == NO_CONTENT;
     } catch (IOException _) {
-      return false; // It does not listen yet.
+      return false; // The server is not listening yet.
     }
   }
 

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * All clients of a run: writers at the leader and at the others, subscribers of everything, of some
- * streams and of one, at the leader and at the others, and the consumers of a group.
+ * The clients of a run: writers, catch-up subscribers and the consumers of a group. Writers and
+ * subscribers connect to both the leader and the followers. The subscribers read {@code $all}, a
+ * filtered {@code $all}, and a single stream.
  */
 final class EventLoad implements AutoCloseable {
 
-  /** The load's streams begin so. */
+  /** The name prefix of the workload's streams. */
   static final String PREFIX = "load-";
 
   private static final int WRITERS = 6;
@@ -32,7 +33,9 @@ final class EventLoad implements AutoCloseable {
   private final List<Thread> writing = new ArrayList<>();
 
   /**
-   * @param pause of a writer after each acknowledgement
+   * Creates the clients without starting them.
+   *
+   * @param pause the pause of each writer after an acknowledgment
    */
   EventLoad(List<String> seeds, OutageMeter meter, Duration pause, long seed) {
     this.seeds = List.copyOf(seeds);
@@ -72,9 +75,10 @@ final class EventLoad implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Creates the consumer group and starts the clients.
    *
-   * @param limit for making the group; without one its consumers are told nothing, which is seen
+   * @param limit the timeout for creating the group; if it expires, the consumers receive nothing,
+   *     which the checker reports
    */
   void start(Duration limit) throws InterruptedException {
     Connection leader = connection(Connection.Preference.LEADER);
@@ -88,9 +92,9 @@ final class EventLoad implements AutoCloseable {
   }
 
   /**
-   * No more is written; what is under way is acknowledged first.
+   * Stops the writers after their current appends have been acknowledged.
    *
-   * @throws NoService when a writer is not answered in time, though others may be
+   * @throws NoService if any writer's last append is not acknowledged in time
    */
   void stopWriting(Duration limit) throws InterruptedException {
     appenders.forEach(Appender::stop);
@@ -103,7 +107,7 @@ final class EventLoad implements AutoCloseable {
     }
   }
 
-  /** Waits until every subscriber was told so many events as there are of its kind. */
+  /** Waits until every subscriber has received as many events as match its subscription. */
   void awaitSubscribers(Collection<Ledger.Place> events, Duration limit)
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
@@ -115,7 +119,7 @@ final class EventLoad implements AutoCloseable {
     }
   }
 
-  /** Has the group settle all of these events, also what was put aside; waits for that. */
+  /** Replays parked messages and waits until the group has acknowledged all of the given events. */
   void settle(Collection<String> ids, Duration limit) throws InterruptedException {
     answers.acknowledgeAll();
     Connection leader = connection(Connection.Preference.LEADER);

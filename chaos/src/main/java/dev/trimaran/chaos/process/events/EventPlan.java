@@ -6,15 +6,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What one run does.
+ * The settings of an event store run.
  *
- * @param program what is tested: it takes the flags of {@link Program.Flags#EVENTS}
- * @param duration how long servers are killed, before all are killed at once
- * @param every from one hit to the next, at least
- * @param pause of each writer after each acknowledgement
- * @param seed of the clients' choices; real processes do not repeat themselves even so
- * @param keep leaves logs and data even when nothing is wrong
- * @param directory where the run's own directory is made
+ * @param program the program under test, which must accept the flags of {@link
+ *     Program.Flags#EVENTS}
+ * @param duration how long individual servers are killed before all are killed at the same time
+ * @param every the minimum interval between faults
+ * @param pause the pause of each writer after an acknowledgment
+ * @param seed the seed for the clients' choices; runs with real processes are still not
+ *     reproducible
+ * @param keep whether to keep logs and data even if the run passes
+ * @param directory the parent of the run's directory
  */
 public record EventPlan(
     Program program,
@@ -25,7 +27,7 @@ public record EventPlan(
     boolean keep,
     Path directory) {
 
-  /** Two of them are a majority while one is down. */
+  /** The cluster size. Two nodes still form a majority while the third is down. */
   static final int NODES = 3;
 
   public EventPlan {

@@ -8,13 +8,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a run.
+ * The result of an event store run.
  *
- * @param figures what happened, for people
- * @param acknowledged how many events were
- * @param outages time without an acknowledged append after each hit, the death of all last
- * @param violations what is wrong, in words; empty when nothing is
- * @param kept where logs and data are kept; null when they are removed
+ * @param figures the run's statistics as lines of text
+ * @param acknowledged the number of acknowledged events
+ * @param outages the time without an acknowledged append after each fault; the last entry is for
+ *     the crash of all nodes
+ * @param violations descriptions of the violations; empty if the run passed
+ * @param kept the directory with the logs and data, or null if they were deleted
  */
 public record EventReport(
     List<String> figures,
@@ -33,7 +34,7 @@ public record EventReport(
     return violations.isEmpty();
   }
 
-  /** The lines that people read. */
+  /** Returns the report as lines of text. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>(figures);
     List<Duration> sorted = outages.stream().sorted().toList();

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** One run: a cluster and its clients, hits, the death of all, and the judgement. */
+/**
+ * A run against the event store. It starts a cluster and its clients, injects faults, kills all
+ * nodes, and checks the results.
+ */
 public final class EventRun {
 
   private static final Duration CALM = Duration.ofSeconds(1);
@@ -26,7 +29,7 @@ public final class EventRun {
     this.plan = plan;
   }
 
-  /** Runs {@code plan}; afterwards no process of it is left. */
+  /** Runs {@code plan} and stops all of its processes afterwards. */
   public static EventReport run(EventPlan plan) throws IOException, InterruptedException {
     return new EventRun(plan).run();
   }

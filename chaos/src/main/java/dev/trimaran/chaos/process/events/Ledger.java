@@ -5,24 +5,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What writers tried, and what they were told of it. For any thread. */
+/** Records which events the writers sent and which were acknowledged. This class is thread-safe. */
 final class Ledger {
 
-  /** Where an event is, as a client was told or reads it. */
+  /** The location of an event, as acknowledged to a writer or seen by a reader. */
   record Place(String stream, long revision, long position) {}
 
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Map<String, Place> acknowledged = new ConcurrentHashMap<>();
 
-  /** Before events are sent. */
+  /** Records events that are about to be sent. */
   void trying(List<String> ids) {
     tried.addAll(ids);
   }
 
   /**
-   * All events of an append were acknowledged.
+   * Records that all events of an append were acknowledged.
    *
-   * @param last the place of the last of them
+   * @param last the location of the last event
    */
   void acknowledged(List<String> ids, Place last) {
     for (int i = 0; i < ids.size(); i++) {
@@ -36,7 +36,7 @@ final class Ledger {
     return tried.contains(id);
   }
 
-  /** Places by ids. */
+  /** Returns the locations of the acknowledged events by event ID. */
   Map<String, Place> acknowledged() {
     return acknowledged;
   }

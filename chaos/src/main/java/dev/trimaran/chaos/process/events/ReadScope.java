@@ -5,15 +5,15 @@ import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 
 /**
- * What of the log is read: all, all of streams whose names begin alike, or one stream.
+ * The part of the log to read: all events, the streams with a name prefix, or a single stream.
  *
- * @param name for people
- * @param kind how {@code subject} is meant
- * @param subject a prefix or a stream
+ * @param name the name used in reports
+ * @param kind how {@code subject} is interpreted
+ * @param subject a stream name or prefix
  */
 record ReadScope(String name, Kind kind, String subject) {
 
-  /** What is read. */
+  /** The kinds of scope. */
   enum Kind {
     ALL,
     PREFIX,
@@ -23,7 +23,7 @@ record ReadScope(String name, Kind kind, String subject) {
   private static final Empty EMPTY = Empty.getDefaultInstance();
   private static final int WINDOW = 32;
 
-  /** Whether an event of {@code stream} belongs to it. */
+  /** Returns whether the events of {@code stream} are in this scope. */
   boolean takes(String stream) {
     return switch (kind) {
       case ALL -> true;
@@ -32,13 +32,16 @@ record ReadScope(String name, Kind kind, String subject) {
     };
   }
 
-  /** A subscription after a place ({@code -1}: from the start): a position, or a revision. */
+  /**
+   * Returns a request that subscribes after the given position or revision, or from the start for
+   * -1.
+   */
   ReadReq subscription(long after) {
     return request(
         options(after).setSubscription(ReadReq.Options.SubscriptionOptions.getDefaultInstance()));
   }
 
-  /** Everything that is there now. */
+  /** Returns a request that reads all existing events in this scope. */
   ReadReq everything() {
     return request(options(-1).setCount(Long.MAX_VALUE));
   }
@@ -76,7 +79,10 @@ record ReadScope(String name, Kind kind, String subject) {
                     .setPreparePosition(after)));
   }
 
-  /** Where a subscription goes on after this message; {@code before} when it says nothing. */
+  /**
+   * Returns the position or revision to resume from after this message, or {@code before} if the
+   * message has none.
+   */
   long after(ReadResp message, long before) {
     if (message.hasCheckpoint()) {
       return message.getCheckpoint().getCommitPosition();

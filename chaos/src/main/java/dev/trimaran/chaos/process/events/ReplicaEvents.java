@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What one node holds of the load's events, in the order of {@code $all}, and what is wrong with it
- * by itself.
+ * The workload's events on one node in the order of {@code $all}, and the inconsistencies found on
+ * that node alone.
  *
- * @param places by ids
+ * @param places the location of each event by event ID
  */
 record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String> violations) {
 
@@ -41,7 +41,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
     return new ReplicaEvents(node, scan.places, scan.violations);
   }
 
-  /** Follows the numbering, of the log and of each stream. */
+  /** Checks that log positions and stream revisions have no gaps. */
   private static final class Scan {
 
     private static final int MOST_TOLD = 5;

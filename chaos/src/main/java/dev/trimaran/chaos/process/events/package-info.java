@@ -1,6 +1,7 @@
 /**
- * The event store under faults: clients that remember what they were told, subscribers that go on
- * elsewhere when their node dies, and the judgement that all of it fits what every node holds.
+ * Tests the event store under faults. Writers record their acknowledgments, and subscribers
+ * reconnect to another node when their node fails. Afterwards, the results of all clients are
+ * checked against the events on every node.
  */
 @NullMarked
 package dev.trimaran.chaos.process.events;
