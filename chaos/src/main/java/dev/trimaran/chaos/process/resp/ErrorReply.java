@@ -10,7 +10,7 @@ public final class ErrorReply extends IOException {
   private final String text;
 
   ErrorReply(String text) {
-    super("the server refused: " + text);
+    super("the server returned an error: " + text);
     this.text = text;
   }
 

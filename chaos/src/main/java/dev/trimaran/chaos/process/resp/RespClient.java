@@ -79,7 +79,7 @@ public final class RespClient implements AutoCloseable {
       case '-' -> throw new ErrorReply(rest);
       case '$' -> bulk(Integer.parseInt(rest));
       case '*' -> array(Integer.parseInt(rest));
-      default -> throw new ProtocolException("not a reply of RESP2: " + line);
+      default -> throw new ProtocolException("not a RESP2 reply: " + line);
     };
   }
 

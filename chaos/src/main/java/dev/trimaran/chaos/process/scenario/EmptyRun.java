@@ -11,7 +11,7 @@ final class EmptyRun {
   static List<String> violations(int hits, long acknowledged, long uniquePuts) {
     List<String> violations = new ArrayList<>();
     if (hits == 0) {
-      violations.add("vacuous: no server was hit");
+      violations.add("vacuous: no fault was injected");
     }
     if (acknowledged == 0) {
       violations.add("vacuous: no operation was acknowledged");

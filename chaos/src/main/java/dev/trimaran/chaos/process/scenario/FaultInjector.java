@@ -134,14 +134,15 @@ final class FaultInjector {
   private void requireService() throws InterruptedException {
     if (!meter.awaitService(SERVICE_LIMIT)) {
       throw new NoService(
-          "no write was acknowledged for " + SERVICE_LIMIT.toSeconds() + " s after a hit");
+          "no write was acknowledged for " + SERVICE_LIMIT.toSeconds() + " s after a fault");
     }
   }
 
   private void requireAllAlive() {
     for (ServerProcess server : cluster.servers()) {
       if (!server.isAlive()) {
-        throw new NoService(server.member().name() + " died by itself:\n" + cluster.tail(server));
+        throw new NoService(
+            server.member().name() + " exited unexpectedly:\n" + cluster.tail(server));
       }
     }
   }

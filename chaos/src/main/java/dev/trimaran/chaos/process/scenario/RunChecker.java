@@ -30,7 +30,7 @@ final class RunChecker {
       case Verdict.Legal _ -> {}
       case Verdict.Illegal illegal -> violations.add(illegal.words());
       case Verdict.Unknown unknown ->
-          violations.add("linearizable or not is unknown: " + unknown.why());
+          violations.add("linearizability could not be determined: " + unknown.why());
     }
     return violations;
   }

@@ -35,10 +35,10 @@ public record RunPlan(
 
   public RunPlan {
     Checks.argument(nodes >= 1 && nodes <= 9, "a cluster has 1 to 9 nodes, not " + nodes);
-    Checks.argument(duration.isPositive(), "a run takes time");
-    Checks.argument(every.isPositive(), "hits are some time apart");
-    Checks.argument(!down.isNegative(), "a server cannot be started before it is killed");
-    Checks.argument(pace.isPositive(), "puts are some time apart");
+    Checks.argument(duration.isPositive(), "the duration of a run must be positive");
+    Checks.argument(every.isPositive(), "the interval between faults must be positive");
+    Checks.argument(!down.isNegative(), "the downtime must not be negative");
+    Checks.argument(pace.isPositive(), "the interval between puts must be positive");
   }
 
   /** A hit every five seconds, two seconds down, a put every 20 ms, seed 1, nothing wiped. */

@@ -54,7 +54,7 @@ public record RunReport(
     lines.add(
         String.format(
             Locale.ROOT,
-            "operations   %d acknowledged, %d refused, %d of unknown outcome",
+            "operations   %d acknowledged, %d rejected, %d of unknown outcome",
             history.count(Outcome.OK),
             history.count(Outcome.FAIL),
             history.count(Outcome.INFO)));
@@ -64,9 +64,9 @@ public record RunReport(
             "unique puts  %d acknowledged%s",
             uniquePuts,
             ok() ? ", all read back from every node" : ""));
-    lines.add(String.format(Locale.ROOT, "hits         %d, then all nodes at once", hits));
+    lines.add(String.format(Locale.ROOT, "faults       %d, then all nodes killed", hits));
     lines.add(
-        "no service   median %s, max %s, after the death of all %s"
+        "outage       median %s, max %s, after killing all nodes %s"
             .formatted(millis(median(outages)), millis(max(outages)), millis(restart)));
     for (String violation : violations) {
       lines.add("VIOLATION    " + violation.replace("\n", "\n             "));

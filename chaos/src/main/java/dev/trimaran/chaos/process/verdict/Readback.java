@@ -73,7 +73,7 @@ public final class Readback {
         }
         case FAIL -> {
           if (found != null) {
-            wrong.add(key + " (its put was refused, yet it is " + found + ")");
+            wrong.add(key + " (its put was rejected, but it is " + found + ")");
           }
         }
         case INFO -> {
@@ -87,8 +87,8 @@ public final class Readback {
     strangers.removeAll(puts.keySet());
     List<String> violations = new ArrayList<>();
     report(violations, server + " lost %d acknowledged puts", lost);
-    report(violations, server + " holds %d keys wrongly", wrong);
-    report(violations, server + " holds %d keys that nobody put", List.copyOf(strangers));
+    report(violations, server + " holds %d incorrect keys", wrong);
+    report(violations, server + " holds %d keys that no client wrote", List.copyOf(strangers));
     return violations;
   }
 

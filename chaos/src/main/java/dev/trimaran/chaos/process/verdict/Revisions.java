@@ -64,7 +64,7 @@ public final class Revisions {
     int more = violations.size() - SHOWN;
     if (more > 0) {
       violations = new ArrayList<>(violations.subList(0, SHOWN));
-      violations.add("and " + more + " more of revisions");
+      violations.add("and " + more + " more revision violations");
     }
     return violations;
   }
