@@ -8,19 +8,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a store with revisions, as etcd v3 gives them: every write of the store takes the next
- * revision; a key remembers the revision of its last write and how often it was written since it
- * was created. Versions show a command that was applied twice, revisions pin down the order.
+ * The specification of one key in a store with etcd v3 revisions. Every write to the store gets the
+ * next revision. A key records the revision of its last write and its version, which is the number
+ * of writes since it was created. Versions reveal a command that was applied twice, and revisions
+ * constrain the order of operations.
  */
 public final class KeyValueSpecification implements Specification<KeyValueSpecification.Held> {
 
   /**
-   * What a key holds.
+   * The state of a key.
    *
-   * @param value null when absent
-   * @param modRevision revision of the last write; if not {@code known}, a bound below it
-   * @param version writes since it was created, 0 when absent
-   * @param seen highest revision of the store that anything so far was told of
+   * @param value the value, or null if the key does not exist
+   * @param modRevision the revision of the last write, or an exclusive lower bound for it if {@code
+   *     known} is false
+   * @param version the number of writes since the key was created, or 0 if it does not exist
+   * @param seen the highest store revision in any response so far
    */
   public record Held(
       @Nullable String value, long modRevision, boolean known, long version, long seen) {
@@ -57,7 +59,10 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
     };
   }
 
-  /** Revisions only grow: what was told an older one than was seen has missed its turn. */
+  /**
+   * Returns whether the response has an outdated revision. Revisions only increase, so such an
+   * operation cannot be placed later.
+   */
   @Override
   public boolean tooLate(Held state, Operation operation) {
     Answer answer = operation.told();

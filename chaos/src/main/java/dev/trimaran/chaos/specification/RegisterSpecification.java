@@ -7,10 +7,10 @@ import dev.trimaran.chaos.linearizability.Specification;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A register for each key: values only, numbers of revisions are not judged. */
+/** The specification of a plain register. It checks only values and ignores revisions. */
 public final class RegisterSpecification implements Specification<RegisterSpecification.Held> {
 
-  /** What a register holds, null for nothing. */
+  /** The value of a register, or null if it is empty. */
   public record Held(@Nullable String value) {}
 
   @Override

@@ -1,4 +1,4 @@
-/** What the systems under test promise for one key. */
+/** Sequential specifications of a single key, for the linearizability checker. */
 @NullMarked
 package dev.trimaran.chaos.specification;
 

@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A catch-up subscription that is open all the time: when its node dies it goes on elsewhere, after
- * the last event or checkpoint that it was told.
+ * A catch-up subscription that stays open for the whole run. If its node fails, it resumes on
+ * another node after the last event or checkpoint that it received.
  */
 final class Subscriber implements Runnable {
 
@@ -28,7 +28,7 @@ final class Subscriber implements Runnable {
     return reading;
   }
 
-  /** The ids of what it was told, in that order; what the load did not write is left out. */
+  /** Returns the IDs of the workload's events in the order in which they were received. */
   synchronized List<String> told() {
     return List.copyOf(told);
   }
@@ -37,7 +37,7 @@ final class Subscriber implements Runnable {
     return told.size();
   }
 
-  /** How many times it subscribed. */
+  /** Returns how many times the subscription was opened. */
   synchronized int calls() {
     return calls;
   }
@@ -71,7 +71,7 @@ final class Subscriber implements Runnable {
         }
       }
     } catch (StatusRuntimeException _) {
-      return last; // Its node died, or leads no more.
+      return last; // The node has failed or is no longer the leader.
     }
     return last;
   }

@@ -2,7 +2,7 @@ package dev.trimaran.chaos.process.resp;
 
 import java.io.IOException;
 
-/** A server has answered with an error. The connection goes on. */
+/** An error reply from the server. The connection remains usable. */
 public final class ErrorReply extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class ErrorReply extends IOException {
     this.text = text;
   }
 
-  /** As the server wrote it, beginning with its code. */
+  /** Returns the server's error text, starting with the error code. */
   public String text() {
     return text;
   }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One connection: a request, its reply as text. Not for measuring. */
+/** A single RESP2 connection that returns replies as text. It is not fast enough for benchmarks. */
 public final class RespClient implements AutoCloseable {
 
   private static final int LIMIT_MILLIS = 120_000;
@@ -29,23 +29,26 @@ public final class RespClient implements AutoCloseable {
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  /** Sends a command and returns its reply: a line, a number, a bulk; an array has one a line. */
+  /**
+   * Sends a command and returns its reply as text. The elements of an array are joined with line
+   * breaks.
+   */
   public String call(String... words) throws IOException {
     send(words);
     return String.join("\n", reply());
   }
 
-  /** Sends a command and does not wait. */
+  /** Sends a command without waiting for the reply. */
   public void send(String... words) throws IOException {
     send(request(words));
   }
 
-  /** Sends what {@link #request} has made. */
+  /** Sends a command encoded by {@link #request}. */
   public void send(byte[] request) throws IOException {
     socket.getOutputStream().write(request);
   }
 
-  /** The bytes of a command. */
+  /** Encodes a command. */
   public static byte[] request(String... words) {
     var out = new StringBuilder("*").append(words.length).append("\r\n");
     for (String word : words) {
@@ -56,9 +59,10 @@ public final class RespClient implements AutoCloseable {
   }
 
   /**
-   * Waits for one reply or push; nested arrays are flattened, a null is an empty word.
+   * Waits for one reply or push message. Nested arrays are flattened, and a null becomes an empty
+   * string.
    *
-   * @throws ErrorReply when the reply is one
+   * @throws ErrorReply if the reply is an error
    */
   public List<String> reply() throws IOException {
     return words(tree()).toList();
@@ -70,7 +74,7 @@ public final class RespClient implements AutoCloseable {
         : Stream.of((String) reply);
   }
 
-  /** As {@link #reply}, with its shape: a string, or a list of such replies. */
+  /** Like {@link #reply}, but keeps the nesting. Returns a string or a list of nested replies. */
   public Object tree() throws IOException {
     String line = line();
     String rest = line.substring(1);
@@ -118,7 +122,7 @@ public final class RespClient implements AutoCloseable {
     return line.toString();
   }
 
-  /** The fields of a reply that has {@code name:value} on each line, as that of {@code INFO}. */
+  /** Sends a command such as {@code INFO} and parses the {@code name:value} lines of its reply. */
   public Map<String, String> fields(String... words) throws IOException {
     return call(words)
         .lines()
@@ -127,7 +131,7 @@ public final class RespClient implements AutoCloseable {
         .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
   }
 
-  /** Ends a {@link #reply} that another thread waits for. */
+  /** Closes the connection, which also aborts a {@link #reply} call in another thread. */
   @Override
   public void close() throws IOException {
     socket.close();

@@ -1,4 +1,4 @@
-/** A small client of Redis's protocol: one request and its reply. */
+/** A minimal synchronous client for the Redis protocol. */
 @NullMarked
 package dev.trimaran.chaos.process.resp;
 

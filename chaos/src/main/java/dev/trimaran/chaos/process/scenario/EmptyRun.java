@@ -3,7 +3,10 @@ package dev.trimaran.chaos.process.scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run that broke nothing, or to which nothing was acknowledged, proves nothing. */
+/**
+ * Fails a run that injected no fault or had no acknowledged operation, because such a run proves
+ * nothing.
+ */
 final class EmptyRun {
 
   private EmptyRun() {}

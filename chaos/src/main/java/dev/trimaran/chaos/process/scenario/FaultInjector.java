@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** Hits servers, and waits until service and server are back. */
+/**
+ * Injects faults into servers and waits until the cluster and the affected server have recovered.
+ */
 final class FaultInjector {
 
-  /** Longer without service is a failure of its own. */
+  /** The longest acceptable outage. A longer outage fails the run. */
   static final Duration SERVICE_LIMIT = Duration.ofSeconds(30);
 
   private static final int STORM_GAP_MILLIS = 1_500;
@@ -30,7 +32,9 @@ final class FaultInjector {
   private int hits;
 
   /**
-   * @param plan gives the time down and the seed
+   * Creates an injector.
+   *
+   * @param plan supplies the downtime of killed servers and the seed
    */
   FaultInjector(ClusterUnderTest cluster, Load load, OutageMeter meter, RunPlan plan) {
     this.cluster = cluster;
@@ -40,7 +44,7 @@ final class FaultInjector {
     this.random = new SplittableRandom(plan.seed());
   }
 
-  /** How many times servers were hit, the death of all not counted. */
+  /** Returns the number of injected faults, excluding the final crash of all servers. */
   int hits() {
     return hits;
   }
@@ -110,7 +114,7 @@ final class FaultInjector {
     requireService();
   }
 
-  /** Kills all at once and starts all again. */
+  /** Kills all servers at the same time and restarts them. */
   void killAll(boolean wipe) throws InterruptedException, IOException {
     requireAllAlive();
     kill(cluster.servers());

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One run: a cluster and its clients, hits, the death of all, and the judgement. */
+/**
+ * A run against the key-value store. It starts a cluster and its clients, injects faults, kills all
+ * nodes, and checks the results.
+ */
 public final class FaultRun {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -35,7 +38,7 @@ public final class FaultRun {
     this.plan = plan;
   }
 
-  /** Runs {@code plan}; afterwards no process of it is left. */
+  /** Runs {@code plan} and stops all of its processes afterwards. */
   public static RunReport run(RunPlan plan) throws IOException, InterruptedException {
     return new FaultRun(plan).run();
   }
@@ -63,7 +66,10 @@ public final class FaultRun {
     return new Load.Clients(SHARERS, plan.pace(), plan.seed());
   }
 
-  /** Hits until the time is over, then all; answers whether everything serves afterwards. */
+  /**
+   * Injects faults for the planned duration and then kills all servers. Returns whether the cluster
+   * recovered.
+   */
   private boolean attack(ClusterUnderTest cluster, Load load, FaultInjector injector)
       throws IOException, InterruptedException {
     try {

@@ -16,12 +16,12 @@ import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks everything that must hold of a run, and collects what does not. */
+/** Runs all checks for a run and collects the violations. */
 final class RunChecker {
 
   private RunChecker() {}
 
-  /** Judges what clients were told. */
+  /** Checks the history of client operations. */
   static List<String> ofHistory(History history) {
     List<String> violations = new ArrayList<>(Revisions.violations(history));
     Verdict verdict =
@@ -35,7 +35,7 @@ final class RunChecker {
     return violations;
   }
 
-  /** Judges what the servers hold now that nobody writes any more. */
+  /** Checks the data on the servers after all writes have stopped. */
   static List<String> ofServers(ClusterUnderTest cluster, History history) {
     Readback readback = new Readback(history, Load::isUnique);
     List<String> violations = new ArrayList<>();

@@ -6,19 +6,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What one run does.
+ * The settings of a key-value run.
  *
- * @param program what is tested
- * @param nodes how many servers
- * @param duration how long servers are hit, before all are killed at once
- * @param every from one hit to the next, at least
- * @param down from the return of service to the start of a killed server
- * @param pace from one put of a unique key to the next
- * @param seed of the clients' choices and of victims; real processes do not repeat themselves even
- *     so
- * @param wipe removes all data when all are killed: the run must then fail, or it proves nothing
- * @param keep leaves the run's own directory even when nothing is wrong
- * @param directory where the run's own directory is made
+ * @param program the program under test
+ * @param nodes the number of servers
+ * @param duration how long faults are injected before all servers are killed at the same time
+ * @param every the minimum interval between faults
+ * @param down the delay between the cluster's recovery and the restart of a killed server
+ * @param pace the interval between puts of unique keys
+ * @param seed the seed for choosing operations and target nodes; runs with real processes are still
+ *     not reproducible
+ * @param wipe whether to delete all data when all servers are killed; the run must then fail, which
+ *     tests the checker
+ * @param keep whether to keep the run's directory even if the run passes
+ * @param directory the parent of the run's directory
  */
 public record RunPlan(
     Scenario scenario,
@@ -41,7 +42,10 @@ public record RunPlan(
     Checks.argument(pace.isPositive(), "the interval between puts must be positive");
   }
 
-  /** A hit every five seconds, two seconds down, a put every 20 ms, seed 1, nothing wiped. */
+  /**
+   * Returns a plan with the defaults: a fault every 5 seconds, 2 seconds of downtime, a put every
+   * 20 ms, seed 1, and no wipe.
+   */
   public static RunPlan of(
       Scenario scenario, Program program, int nodes, Duration duration, Path directory) {
     return new RunPlan(

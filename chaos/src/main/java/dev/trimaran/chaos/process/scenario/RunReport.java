@@ -10,15 +10,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a run.
+ * The result of a key-value run.
  *
- * @param history all that clients asked and were told
- * @param uniquePuts acknowledged puts of unique keys, each read back from every server
- * @param hits servers killed or paused, before all were killed
- * @param outages time without service after each hit
- * @param restart time without service after all were killed; null when it did not come to that
- * @param violations what is wrong, in words; empty when nothing is
- * @param kept where logs, data and history are kept; null when they are removed
+ * @param history all client operations
+ * @param uniquePuts the number of acknowledged puts of unique keys, each of which is read back from
+ *     every server
+ * @param hits the number of servers killed or paused before the final crash of all servers
+ * @param outages the duration of the outage after each fault
+ * @param restart the duration of the outage after all servers were killed, or null if the run ended
+ *     earlier
+ * @param violations descriptions of the violations; empty if the run passed
+ * @param kept the directory with the logs, data and history, or null if they were deleted
  */
 public record RunReport(
     RunPlan plan,
@@ -39,7 +41,7 @@ public record RunReport(
     return violations.isEmpty();
   }
 
-  /** The lines that people read. */
+  /** Returns the report as lines of text. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(

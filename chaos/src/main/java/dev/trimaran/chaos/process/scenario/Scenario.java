@@ -2,18 +2,26 @@ package dev.trimaran.chaos.process.scenario;
 
 import java.util.Locale;
 
-/** Whom a run hits, and how. */
+/** The kind of fault that a run injects, and its target. */
 public enum Scenario {
-  /** SIGKILL to the leader; started again some time after service is back. */
+  /** Kills the leader with SIGKILL and restarts it some time after the cluster has recovered. */
   KILL_LEADER,
-  /** SIGKILL to any server; started again some time after service is back. */
+  /**
+   * Kills a random server with SIGKILL and restarts it some time after the cluster has recovered.
+   */
   KILL_RANDOM,
-  /** SIGKILL to any, again and again within seconds: majorities die, and servers that start. */
+  /**
+   * Kills random servers in quick succession, which also affects majorities and servers that are
+   * still starting.
+   */
   KILL_STORM,
-  /** SIGSTOP to the leader for five seconds; it is asked for reads as it returns. */
+  /**
+   * Pauses the leader with SIGSTOP for five seconds, and sends it reads just before and after it
+   * resumes.
+   */
   PAUSE_LEADER;
 
-  /** As people write it: {@code kill-leader}. */
+  /** Returns the name as written on the command line, such as {@code kill-leader}. */
   public String title() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -1,4 +1,7 @@
-/** Which faults, when, and the whole of a run from start to report. */
+/**
+ * The fault scenarios for the key-value store, and the code that runs a scenario and reports its
+ * result.
+ */
 @NullMarked
 package dev.trimaran.chaos.process.scenario;
 

@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Whether all servers hold the same history up to one revision, by their own hashes of it. */
+/**
+ * Checks that all servers have the same history up to a revision, by comparing their {@code HashKV}
+ * results.
+ */
 public final class Hashes {
 
   private Hashes() {}
 
   /**
-   * What is wrong, in words; empty when nothing is.
+   * Returns descriptions of the violations, or an empty list.
    *
-   * @param revision that every server has reached
+   * @param revision a revision that every server has reached
    */
   public static List<String> violations(ClusterUnderTest cluster, long revision) {
     Map<String, String> answers = new LinkedHashMap<>();

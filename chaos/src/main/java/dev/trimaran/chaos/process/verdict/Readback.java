@@ -13,25 +13,27 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Whether what a server holds at the end is what was acknowledged: every acknowledged put of a
- * unique key with its value and its revision, written once; nothing that was refused; nothing that
- * nobody wrote.
+ * Checks a server's final data against the history. Every acknowledged put of a unique key must be
+ * present with its value and revision and must have been applied exactly once. Keys whose puts were
+ * rejected, and keys that no client wrote, must be absent.
  */
 public final class Readback {
 
   private static final int SHOWN = 5;
 
   /**
-   * What a server holds under one key.
+   * The state of one key on a server.
    *
-   * @param version how often it was written
+   * @param version the number of writes to the key
    */
   public record Held(String value, long modRevision, long version) {}
 
   private final Map<String, Operation> puts = new HashMap<>();
 
   /**
-   * @param unique tells the keys that were put at most once
+   * Creates a checker for a history.
+   *
+   * @param unique selects the keys that were put at most once
    */
   public Readback(History history, Predicate<String> unique) {
     for (Operation operation : history.operations()) {
@@ -41,15 +43,15 @@ public final class Readback {
     }
   }
 
-  /** How many puts of unique keys were acknowledged. */
+  /** Returns the number of acknowledged puts of unique keys. */
   public long acknowledged() {
     return puts.values().stream().filter(put -> put.outcome() == Outcome.OK).count();
   }
 
   /**
-   * What is wrong with what a server holds, in words; empty when nothing is.
+   * Returns descriptions of the violations in a server's data, or an empty list.
    *
-   * @param held by unique key
+   * @param held the state of each unique key on the server
    */
   public List<String> violations(String server, Map<String, Held> held) {
     List<String> lost = new ArrayList<>();

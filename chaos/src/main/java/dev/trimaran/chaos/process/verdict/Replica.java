@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one server holds, read from it alone and linearizably: it has caught up before it answers.
+ * The data of one server. It is fetched from that server alone with a linearizable read, so the
+ * server has caught up before it responds.
  *
- * @param revision of the store, at which everything was read
- * @param held by key
+ * @param revision the store revision at which all keys were read
+ * @param held the state of each key
  */
 public record Replica(String server, long revision, Map<String, Held> held) {
 
@@ -28,9 +29,9 @@ public record Replica(String server, long revision, Map<String, Held> held) {
   }
 
   /**
-   * Reads all keys that begin with {@code prefix}.
+   * Reads all keys that start with {@code prefix}.
    *
-   * @param endpoint of the server
+   * @param endpoint the server's {@code host:port}
    */
   public static Replica read(String server, String endpoint, String prefix) {
     Map<String, Held> held = new HashMap<>();
@@ -65,7 +66,7 @@ public record Replica(String server, long revision, Map<String, Held> held) {
     }
   }
 
-  /** The first key after all that begin with {@code prefix}. */
+  /** Returns the first key after all keys that start with {@code prefix}. */
   private static ByteString end(String prefix) {
     byte[] bytes = KvClient.bytes(prefix).toByteArray();
     bytes[bytes.length - 1]++;

@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Whether the revisions of the store only went up in real time, over all keys and servers: what is
- * asked after an answer was given is not answered at a lower revision, a write takes a higher one,
- * and no two writes share one.
+ * Checks that store revisions never decrease in real time, across all keys and servers. A request
+ * sent after a response was received must not return a lower revision, a write must return a higher
+ * revision, and no two writes may share a revision.
  */
 public final class Revisions {
 
@@ -22,7 +22,7 @@ public final class Revisions {
 
   private Revisions() {}
 
-  /** What is wrong, in words; empty when nothing is. */
+  /** Returns descriptions of the violations, or an empty list. */
   public static List<String> violations(History history) {
     List<Operation> invoked =
         history.operations().stream().filter(one -> one.outcome() == Outcome.OK).toList();

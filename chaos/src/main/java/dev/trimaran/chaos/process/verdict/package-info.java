@@ -1,4 +1,4 @@
-/** What must hold of a run, whatever was broken in it. */
+/** The checks that every run must pass, regardless of the injected faults. */
 @NullMarked
 package dev.trimaran.chaos.process.verdict;
 

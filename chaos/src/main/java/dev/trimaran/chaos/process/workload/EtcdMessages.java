@@ -14,7 +14,7 @@ import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 
-/** The words of a history in those of the etcd protocol, and back. */
+/** Converts between the operations of a history and etcd's protocol messages. */
 final class EtcdMessages {
 
   private EtcdMessages() {}

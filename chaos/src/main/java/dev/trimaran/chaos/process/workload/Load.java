@@ -11,12 +11,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** All clients of one run: several on shared keys, one stream of unique keys. */
+/**
+ * The clients of a run: several that operate on shared keys, and one that writes a sequence of
+ * unique keys.
+ */
 public final class Load implements AutoCloseable {
 
   private static final Duration PAUSE = Duration.ofMillis(10);
 
-  /** Half of the clients give up soon, the others wait through most faults. */
+  /**
+   * The short timeout. Half of the clients use it, and the others wait long enough to outlast most
+   * faults.
+   */
   private static final Duration IMPATIENT = Duration.ofSeconds(1);
 
   private static final Duration PATIENT = Duration.ofSeconds(8);
@@ -34,11 +40,11 @@ public final class Load implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
 
   /**
-   * Who does what.
+   * The configuration of the clients.
    *
-   * @param sharers how many clients use the shared keys
-   * @param pace from one put of a unique key to the next
-   * @param seed of the sharers' choices
+   * @param sharers the number of clients that use the shared keys
+   * @param pace the interval between puts of unique keys
+   * @param seed the seed for the choices of the clients on shared keys
    */
   public record Clients(int sharers, Duration pace, long seed) {}
 
@@ -57,7 +63,7 @@ public final class Load implements AutoCloseable {
     unique = new UniqueKeysClient(UNIQUE_PROCESS, client(from(0), PATIENT), who.pace());
   }
 
-  /** The endpoints, from the {@code first} on and around. */
+  /** Returns the endpoints rotated to start at index {@code first}. */
   private List<String> from(int first) {
     List<String> turned = new ArrayList<>(endpoints);
     Collections.rotate(turned, -first);
@@ -80,9 +86,9 @@ public final class Load implements AutoCloseable {
   }
 
   /**
-   * Asks one server, and only it, for every shared key, as clients of the run.
+   * Reads every shared key from one specific server and records the reads in the history.
    *
-   * @return completes when all have an outcome
+   * @return a future that completes when all reads have an outcome
    */
   public CompletableFuture<Void> readAll(String endpoint) {
     RecordingClient one = direct.get(endpoints.indexOf(endpoint));
@@ -93,7 +99,7 @@ public final class Load implements AutoCloseable {
     return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new));
   }
 
-  /** Stops calling and waits for the outcomes of what is under way. */
+  /** Stops the clients and waits for the outcomes of the requests in progress. */
   public void stop() throws InterruptedException {
     shared.forEach(SharedKeysClient::stop);
     unique.stop();
@@ -102,17 +108,17 @@ public final class Load implements AutoCloseable {
     }
   }
 
-  /** What was recorded so far. */
+  /** Returns the history recorded so far. */
   public History history() {
     return recorder.history();
   }
 
-  /** Whether {@code key} is of the stream of unique keys. */
+  /** Returns whether {@code key} is one of the unique keys. */
   public static boolean isUnique(String key) {
     return key.startsWith(UniqueKeysClient.PREFIX);
   }
 
-  /** What unique keys begin with. */
+  /** Returns the prefix of the unique keys. */
   public static String uniquePrefix() {
     return UniqueKeysClient.PREFIX;
   }

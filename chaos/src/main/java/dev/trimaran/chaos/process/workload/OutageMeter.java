@@ -6,9 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures time without service: from the signal that hit a server to the first acknowledgement, by
- * any server, of a write that began after the server was hit. A write that was under way at that
- * moment proves nothing: it may have been decided before. Times are of {@link System#nanoTime}.
+ * Measures outages. An outage lasts from the signal that injects a fault until any server
+ * acknowledges a write that started after the fault took effect. Writes already in progress do not
+ * count, because they may have been committed before the fault. All times are {@link
+ * System#nanoTime} values.
  */
 public final class OutageMeter {
 
@@ -18,10 +19,10 @@ public final class OutageMeter {
   private long hit;
 
   /**
-   * A server was hit; an outage that is still open is given up and not counted.
+   * Starts an outage. If the previous outage has not ended, it is discarded.
    *
-   * @param signalledNanos just before the signal
-   * @param hitNanos when it certainly had arrived
+   * @param signalledNanos the time just before the signal was sent
+   * @param hitNanos a time at which the signal had certainly arrived
    */
   public synchronized void hit(long signalledNanos, long hitNanos) {
     Checks.argument(hitNanos - signalledNanos >= 0, "a signal arrives after it was sent");
@@ -30,7 +31,7 @@ public final class OutageMeter {
     hit = hitNanos;
   }
 
-  /** A client was told that its write was done. */
+  /** Records an acknowledged write, which may end the current outage. */
   public synchronized void acknowledged(long invokedNanos, long endedNanos) {
     if (open && invokedNanos - hit >= 0) {
       open = false;
@@ -40,9 +41,9 @@ public final class OutageMeter {
   }
 
   /**
-   * Waits until service is back.
+   * Waits until the current outage has ended.
    *
-   * @return whether it came in time
+   * @return whether it ended within {@code limit}
    */
   public synchronized boolean awaitService(Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
@@ -56,7 +57,7 @@ public final class OutageMeter {
     return true;
   }
 
-  /** Every outage so far, in order. */
+  /** Returns the durations of all outages so far, in order. */
   public synchronized List<Duration> outages() {
     return List.copyOf(outages);
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out commands, and records each call before it leaves and each outcome after it came. Any
- * thread may use it; each call names the process it is recorded for.
+ * Executes commands and records each one before it is sent and after its outcome is known. This
+ * class is thread-safe; each call specifies the process under which it is recorded.
  */
 public final class RecordingClient implements AutoCloseable {
 
@@ -20,7 +20,9 @@ public final class RecordingClient implements AutoCloseable {
   private final OutageMeter meter;
 
   /**
-   * @param client whose failures say whether they are definite
+   * Creates a recording client.
+   *
+   * @param client the underlying client, whose failures indicate whether they are definite
    */
   public RecordingClient(KvClient client, HistoryRecorder recorder, OutageMeter meter) {
     this.client = client;
@@ -29,9 +31,10 @@ public final class RecordingClient implements AutoCloseable {
   }
 
   /**
-   * Carries out {@code command}.
+   * Executes {@code command}.
    *
-   * @return completes with what the client was told, or null when it was told nothing of use
+   * @return a future with the response, or with null if the request failed or its outcome is
+   *     unknown
    */
   public CompletableFuture<@Nullable Answer> call(int process, Command command) {
     long id = recorder.invoke(process, command);
@@ -61,7 +64,10 @@ public final class RecordingClient implements AutoCloseable {
     };
   }
 
-  /** What is certain not to have been done failed; of a read, that is always certain. */
+  /**
+   * Records a definite failure if the command certainly had no effect, which is always true of a
+   * read. Otherwise records an unknown outcome.
+   */
   private void record(long id, Command command, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null

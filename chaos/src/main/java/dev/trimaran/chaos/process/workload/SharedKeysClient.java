@@ -11,12 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * One client that reads, writes, swaps and deletes a few keys that others use too, one call after
- * the other. Every value it writes is written once in the whole run.
+ * A sequential client that performs gets, puts, compare-and-sets and deletes on a few keys shared
+ * with other clients. Every value that it writes is unique within the run.
  */
 final class SharedKeysClient implements Runnable {
 
-  /** The keys, for all clients. */
+  /** The keys that all clients share. */
   static final List<String> KEYS = IntStream.range(0, 5).mapToObj(i -> "shared/" + i).toList();
 
   private static final int GET_PERCENT = 45;
@@ -32,7 +32,9 @@ final class SharedKeysClient implements Runnable {
   private long written;
 
   /**
-   * @param pause between an outcome and the next call
+   * Creates a client.
+   *
+   * @param pause the pause between an outcome and the next request
    */
   SharedKeysClient(int process, RecordingClient client, Duration pause, long seed) {
     this.process = process;

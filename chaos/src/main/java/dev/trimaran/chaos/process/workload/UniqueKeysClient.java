@@ -7,13 +7,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Puts one new key after the other at a steady pace, without waiting for the outcome of the last:
- * what a server that answers slowly, or not at all, does not hold up. It makes the outages'
- * resolution as fine as its pace.
+ * Puts new keys at a fixed rate without waiting for earlier puts, so a slow or unresponsive server
+ * does not delay it. The interval between puts therefore determines the resolution of outage
+ * measurements.
  */
 final class UniqueKeysClient implements Runnable {
 
-  /** Every key begins so. */
+  /** The prefix of all unique keys. */
   static final String PREFIX = "unique/";
 
   private static final int MOST_UNDER_WAY = 1_000;
@@ -25,7 +25,10 @@ final class UniqueKeysClient implements Runnable {
   private volatile boolean stopped;
 
   /**
-   * @param firstProcess the process of the first call; each call is its own, as calls overlap
+   * Creates a client.
+   *
+   * @param firstProcess the process number of the first request; each request gets its own number,
+   *     because requests overlap
    */
   UniqueKeysClient(int firstProcess, RecordingClient client, Duration pace) {
     this.firstProcess = firstProcess;

@@ -1,4 +1,4 @@
-/** Clients that record every call before it leaves and every outcome after it came. */
+/** Clients that record each request before it is sent and each outcome after it is known. */
 @NullMarked
 package dev.trimaran.chaos.process.workload;
 
