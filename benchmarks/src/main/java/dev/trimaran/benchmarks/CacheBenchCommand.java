@@ -13,9 +13,10 @@ import picocli.CommandLine.Spec;
     name = "cache",
     mixinStandardHelpOptions = true,
     description = {
-      "The cache beside Redis and memcached, in turn, on this machine.",
-      "Without a verb: all of them with their defaults."
+      "Compares the cache with Redis and memcached.",
+      "Without a subcommand, runs all cache benchmarks with their default settings."
     },
+    footer = {"", "Example:", "  trimaran bench cache --quick"},
     subcommands = {
       CacheThroughputCommand.class,
       CacheMemoryCommand.class,
@@ -27,7 +28,7 @@ final class CacheBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--quick",
-      description = "A look in about a minute for each verb: fewer rows, shorter.")
+      description = "Run fewer and shorter measurements, which takes about a minute per benchmark.")
   boolean quick;
 
   @Override

@@ -14,49 +14,57 @@ final class CacheBenchOptions {
       names = "--rivals",
       split = ",",
       description =
-          "In this order; the ratio is the first to each other one. A name may come twice"
-              + " (default: trimaran, redis, and memcached where it can take part).")
+          "Servers to compare, in order: trimaran, released, redis, memcached or answerer (a stub"
+              + " that shows the limit of the load generator). Ratios compare the first server with"
+              + " each of the others, and a name can be repeated (default: trimaran, redis, and"
+              + " memcached if the benchmark supports it).")
   List<String> rivals = List.of();
 
   @Option(
       names = "--redis",
       defaultValue = "redis-server",
-      description = "The Redis program (default: ${DEFAULT-VALUE}).")
+      description = "Path or name of the Redis executable (default: ${DEFAULT-VALUE}).")
   String redis = "redis-server";
 
   @Option(
       names = "--memcached",
       defaultValue = "memcached",
-      description = "The memcached program (default: ${DEFAULT-VALUE}).")
+      description = "Path or name of the memcached executable (default: ${DEFAULT-VALUE}).")
   String memcached = "memcached";
 
   @Option(
       names = "--trimaran",
       defaultValue = "",
-      description = "The launcher of Trimaran (default: the one that started this).")
+      description =
+          "Path of the trimaran script to benchmark (default: the script that started this"
+              + " command).")
   String trimaran = "";
 
   @Option(
       names = "--released",
       defaultValue = "",
-      description = "The launcher of an earlier release, for the rival of that name.")
+      description =
+          "Path of the trimaran script of an earlier release. It is used when --rivals includes"
+              + " \"released\".")
   String released = "";
 
   @Option(
       names = "--redis-benchmark",
       defaultValue = "redis-benchmark",
-      description = "The load generator of throughput (default: ${DEFAULT-VALUE}).")
+      description =
+          "Path or name of the load generator for the throughput benchmark (default:"
+              + " ${DEFAULT-VALUE}).")
   String redisBenchmark = "redis-benchmark";
 
   @Option(
       names = "--quick",
-      description = "A look in about a minute for each verb: fewer rows, shorter.")
+      description = "Run fewer and shorter measurements, which takes about a minute per benchmark.")
   boolean quick;
 
   @Option(
       names = {"-o", "--output"},
       defaultValue = "table",
-      description = "table or json (default: table).")
+      description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;
 
   /** The programs that were asked for, or these. */
@@ -72,9 +80,9 @@ final class CacheBenchOptions {
             case "answerer" -> CacheProgram.answerer();
             default ->
                 throw new IOException(
-                    "no cache is named "
+                    "unknown cache "
                         + name
-                        + "; known: trimaran, released, redis, memcached, answerer");
+                        + "; choose from trimaran, released, redis, memcached, answerer");
           };
       long same = found.stream().filter(other -> other.version().equals(program.version())).count();
       found.add(same == 0 ? program : program.named(name + "-" + (same + 1)));

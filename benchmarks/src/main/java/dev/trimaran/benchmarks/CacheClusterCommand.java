@@ -22,10 +22,12 @@ import picocli.CommandLine.Spec;
     name = "cache-cluster",
     mixinStandardHelpOptions = true,
     description = {
-      "Three nodes beside Redis Cluster, in turn, on this machine.",
-      "One copy: beside three masters. Two copies, QUORUM: beside three masters, three replicas,"
-          + " and WAIT 1 after each pipeline of writes."
-    })
+      "Compares a three-node cache cluster with Redis Cluster.",
+      "With replication factor 1, the baseline is Redis Cluster with three primaries. With"
+          + " replication factor 2, Trimaran uses QUORUM writes, and Redis Cluster uses three"
+          + " primaries, three replicas and WAIT 1 after each pipeline of writes."
+    },
+    footer = {"", "Example:", "  trimaran bench cache-cluster --copies 2 --quick"})
 final class CacheClusterCommand implements Callable<Integer> {
 
   private static final int KEYS = 100_000;
@@ -38,61 +40,70 @@ final class CacheClusterCommand implements Callable<Integer> {
       names = "--copies",
       split = ",",
       defaultValue = "1,2",
-      description = "Of each key: 1, 2 or both (default: ${DEFAULT-VALUE}).")
+      description =
+          "Replication factors to measure, counting the primary: 1, 2 or both (default:"
+              + " ${DEFAULT-VALUE}).")
   List<Integer> copies = List.of();
 
-  @Option(names = "--rounds", defaultValue = "3", description = "Pairs (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Number of times each measurement is repeated on both clusters (default: 3).")
   int rounds;
 
   @Option(
       names = "--seconds",
       converter = Durations.Seconds.class,
       defaultValue = "2",
-      description = "Of each cell (default: 2).")
+      description = "Duration of each measurement, in seconds (default: 2).")
   double seconds;
 
   @Option(
       names = "--warm-up",
       converter = Durations.Seconds.class,
       defaultValue = "30",
-      description = "Seconds of load on a new cluster (default: 30; quick: a fifth).")
+      description =
+          "Duration of the warm-up load on a new cluster, in seconds (default: 30). With --quick,"
+              + " one fifth of this time is used.")
   double warmUp;
 
   @Option(
       names = "--rows",
       split = ",",
       defaultValue = "SET,GET",
-      description = "Of ${DEFAULT-VALUE} (default: both).")
+      description = "Commands to measure: SET, GET or both (default: ${DEFAULT-VALUE}).")
   List<ThroughputRow> rows = List.of();
 
   @Option(
       names = "--pipeline",
       split = ",",
       defaultValue = "1,16",
-      description = "Requests in one write (default: ${DEFAULT-VALUE}).")
+      description =
+          "Pipeline depths to measure, in requests per write (default: ${DEFAULT-VALUE}).")
   List<Integer> pipelines = List.of();
 
   @Option(
       names = "--value",
       split = ",",
       defaultValue = "64",
-      description = "Bytes of a value (default: 64).")
+      description = "Value sizes to measure, in bytes (default: 64).")
   List<Integer> sizes = List.of();
 
   @Option(
       names = "--clients",
       defaultValue = "48",
-      description = "Connections, to all nodes together (default: 48).")
+      description = "Total number of connections to all nodes (default: 48).")
   int clients;
 
   @Override
   public Integer call() throws Exception {
     if (!List.of("trimaran", "redis").containsAll(options.rivals)
         || !List.of(0, 2).contains(options.rivals.size())) {
-      throw new IllegalArgumentException("name two of trimaran, redis by --rivals");
+      throw new IllegalArgumentException(
+          "--rivals must name two servers, each either trimaran or redis");
     }
     if (!List.of(1, 2).containsAll(copies)) {
-      throw new IllegalArgumentException("--copies is 1, 2 or 1,2");
+      throw new IllegalArgumentException("--copies must be 1, 2 or 1,2");
     }
     List<CacheProgram> programs = options.programs("trimaran", "redis");
     var benchmark = new ClusterBenchmark(plan(), CacheOutput.progress(spec));
@@ -104,9 +115,14 @@ final class CacheClusterCommand implements Callable<Integer> {
     switch (options.output) {
       case table -> {
         out.println(programs.get(0).version() + " against " + programs.get(1).version());
-        out.println("median (spread); cpu and memory: of all nodes; ms: of a whole pipeline");
+        out.println(
+            "medians with (min .. max); CPU and memory are totals of all nodes; latency is per"
+                + " pipeline");
         cells.forEach((count, own) -> {
-          out.println(count == 1 ? "\none copy" : "two copies: QUORUM beside WAIT 1");
+          out.println(
+              count == 1
+                  ? "\nreplication factor 1"
+                  : "replication factor 2: QUORUM compared with WAIT 1");
           out.print(new ThroughputReport(own).table());
         });
       }

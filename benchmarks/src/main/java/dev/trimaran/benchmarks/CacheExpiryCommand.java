@@ -22,36 +22,54 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "expiry",
     mixinStandardHelpOptions = true,
-    description = "Time from a key's deadline to its event, beside many keys with a deadline.")
+    description = {
+      "Measures how promptly the cache expires keys.",
+      "Measures the delay between a key's expiry time and its keyspace notification, while many"
+          + " other keys also have a TTL."
+    },
+    footer = {"", "Example:", "  trimaran bench cache expiry --others 0,100000"})
 final class CacheExpiryCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
   @Mixin CacheBenchOptions options = new CacheBenchOptions();
 
-  @Option(names = "--rounds", description = "Of every server (default: 3, quick 1).")
+  @Option(
+      names = "--rounds",
+      description =
+          "Number of times each measurement is repeated on every server (default: 3, or 1 with"
+              + " --quick).")
   @Nullable Integer rounds;
 
   @Option(
       names = "--others",
       split = ",",
-      description = "Other keys with a deadline (default: 0,10000,100000,1000000, quick 0,100000).")
+      description =
+          "Numbers of background keys with a TTL, each measured separately (default:"
+              + " 0,10000,100000,1000000, or 0,100000 with --quick).")
   List<Long> others = List.of();
 
-  @Option(names = "--probes", defaultValue = "1000", description = "Timed keys (default: 1000).")
+  @Option(
+      names = "--probes",
+      defaultValue = "1000",
+      description = "Number of probe keys whose expiry is timed (default: 1000).")
   int probes;
 
   @Option(
       names = "--spread",
       converter = Durations.Seconds.class,
       defaultValue = "5",
-      description = "Seconds in which their deadlines lie (default: 5).")
+      description =
+          "Period over which the expiry times of the probe keys are distributed, in seconds"
+              + " (default: 5).")
   double spread;
 
   @Option(
       names = "--window",
       converter = Durations.Seconds.class,
-      description = "Seconds to wait after the last deadline (default: 30, quick 10).")
+      description =
+          "Time to wait for notifications after the last expiry time, in seconds (default: 30, or"
+              + " 10 with --quick).")
   @Nullable Double window;
 
   @Override
@@ -67,7 +85,7 @@ final class CacheExpiryCommand implements Callable<Integer> {
     List<CacheProgram> programs = options.programs("trimaran", "redis");
     if (programs.stream().anyMatch(program -> program.protocol() != Protocol.RESP)) {
       throw new IllegalArgumentException(
-          "memcached tells nobody that a key has expired; name trimaran and redis by --rivals");
+          "memcached does not send expiry notifications; use --rivals trimaran,redis");
     }
     CacheOutput.programs(spec, programs);
     List<ExpiryCell> all = new ExpiryBenchmark(plan, CacheOutput.progress(spec)).run(programs);
@@ -92,9 +110,10 @@ final class CacheExpiryCommand implements Callable<Integer> {
   private static String heading(ExpiryPlan plan) {
     return String.format(
         Locale.ROOT,
-        "notify-keyspace-events Ex; %d keys whose deadlines lie in %.1f s, awaited for %.1f s after"
-            + " the last;%n%d rounds, each server fresh and alone; medians, (spread) of p99;"
-            + " events: of the worst round; >: at least%n",
+        "notify-keyspace-events Ex; %d keys expire within %.1f s, and notifications are awaited for"
+            + " %.1f s more%n%d rounds, each on a fresh server running alone; medians, with (min .."
+            + " max) of p99%nevents: notifications received in the worst round; a lag marked with >"
+            + " is a lower bound%n",
         plan.probes(),
         plan.spreadSeconds(),
         plan.windowSeconds(),

@@ -21,30 +21,42 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "memory",
     mixinStandardHelpOptions = true,
-    description = "Bytes that an entry costs, in the memory of the whole process.")
+    description = "Measures the process memory used per cache entry.",
+    footer = {"", "Example:", "  trimaran bench cache memory --entries 1000000"})
 final class CacheMemoryCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
   @Mixin CacheBenchOptions options = new CacheBenchOptions();
 
-  @Option(names = "--rounds", description = "Of every server (default: 3, quick 1).")
+  @Option(
+      names = "--rounds",
+      description =
+          "Number of times each measurement is repeated on every server (default: 3, or 1 with"
+              + " --quick).")
   @Nullable Integer rounds;
 
   @Option(
       names = "--entries",
       split = ",",
-      description = "Entries to load (default: 1000000,10000000, quick 1000000).")
+      description =
+          "Numbers of entries to load, each measured separately (default: 1000000,10000000, or"
+              + " 1000000 with --quick).")
   List<Long> entries = List.of();
 
-  @Option(names = "--value", defaultValue = "32", description = "Bytes of a value (default: 32).")
+  @Option(
+      names = "--value",
+      defaultValue = "32",
+      description = "Size of each value, in bytes (default: 32).")
   int value;
 
   @Option(
       names = "--rest",
       converter = Durations.WholeSeconds.class,
       defaultValue = "15",
-      description = "Seconds that a loaded server is left alone before B/entry (default: 15).")
+      description =
+          "Idle time after loading before the memory per entry is measured, in seconds (default:"
+              + " 15).")
   int rest;
 
   @Override
@@ -65,8 +77,8 @@ final class CacheMemoryCommand implements Callable<Integer> {
         out.println(CacheOutput.against(programs));
         out.printf(
             Locale.ROOT,
-            "keys of 10 bytes, values of %d; %d rounds, each server fresh and alone; B/entry: what"
-                + " the load added, after %d s of rest%n%n",
+            "10-byte keys, %d-byte values; %d rounds, each on a fresh server running alone;"
+                + " B/entry: memory added per entry, after %d s of idle time%n%n",
             plan.valueBytes(),
             plan.rounds(),
             plan.restSeconds());

@@ -25,9 +25,11 @@ import tools.jackson.databind.json.JsonMapper;
     mixinStandardHelpOptions = true,
     description = {
       "Compares the event store with PostgreSQL and Kafka.",
-      "Measures appends with an expected revision, and reads of streams and of the log (Kafka: only",
-      "appends). All write durably before they answer."
-    })
+      "Measures appends with an expected revision, and reads of streams and of the whole log. For"
+          + " Kafka, only appends are measured. All systems sync to disk before they acknowledge a"
+          + " write."
+    },
+    footer = {"", "Example:", "  trimaran bench events --rivals trimaran,postgres --writers 1,64"})
 final class EventsBenchCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
@@ -36,83 +38,104 @@ final class EventsBenchCommand implements Callable<Integer> {
       names = "--rivals",
       split = ",",
       defaultValue = "trimaran,trimaran3,postgres,kafka",
-      description = "In this order (default: ${DEFAULT-VALUE}).")
+      description =
+          "Systems to compare, in order: trimaran, trimaran3 (three nodes), trimaran-calls (one"
+              + " gRPC call per append), released, postgres, postgres3 (two standbys) or kafka. The"
+              + " default is ${DEFAULT-VALUE}.")
   List<String> rivals = List.of();
 
-  @Option(names = "--rounds", defaultValue = "3", description = "Of every row (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Number of times each measurement is repeated (default: 3).")
   int rounds;
 
   @Option(
       names = "--seconds",
       converter = Durations.Seconds.class,
       defaultValue = "4",
-      description = "Of each cell (default: 4).")
+      description = "Duration of each measurement, in seconds (default: 4).")
   double seconds;
 
   @Option(
       names = "--settle",
       converter = Durations.Seconds.class,
       defaultValue = "4",
-      description = {
-        "Seconds of each row's load, for each rival, before the first row is measured",
-        "(default: 4)."
-      })
+      description =
+          "Time for which each workload runs on each system before any measurement starts, in"
+              + " seconds (default: 4).")
   double settle;
 
   @Option(
       names = "--warm-up",
       converter = Durations.Seconds.class,
       defaultValue = "2",
-      description = "Seconds of its own load before each cell (default: 2).")
+      description = "Duration of the warm-up before each measurement, in seconds (default: 2).")
   double warmUp;
 
   @Option(
       names = "--rows",
       split = ",",
-      description = "Run only these, named as in the table: \"append 1\" (default: all).")
+      description =
+          "Workloads to measure, named as in the result table, such as \"append 1\" (default:"
+              + " all).")
   Set<String> rows = Set.of();
 
   @Option(
       names = "--writers",
       split = ",",
       defaultValue = "1,16,64,256",
-      description = "Clients that append one event at a time (default: ${DEFAULT-VALUE}).")
+      description =
+          "Numbers of concurrent clients that append one event at a time, each measured separately"
+              + " (default: ${DEFAULT-VALUE}).")
   List<Integer> writers = List.of();
 
-  @Option(names = "--data", defaultValue = "256", description = "Bytes of an event (default: 256).")
+  @Option(
+      names = "--data",
+      defaultValue = "256",
+      description = "Size of each event's data, in bytes (default: 256).")
   int data;
 
   @Option(
       names = "--log",
       defaultValue = "200000",
-      description = "Events in the log before it is read (default: 200000).")
+      description =
+          "Number of events written to the log before reads are measured (default: 200000).")
   int log;
 
   @Option(
       names = "--trimaran",
       defaultValue = "",
-      description = "The launcher of Trimaran (default: the one that started this).")
+      description =
+          "Path of the trimaran script to benchmark (default: the script that started this"
+              + " command).")
   String trimaran = "";
 
   @Option(
       names = "--released",
       defaultValue = "",
-      description = "The launcher of an earlier release, for the rival of that name.")
+      description =
+          "Path of the trimaran script of an earlier release. It is used when --rivals includes"
+              + " \"released\".")
   String released = "";
 
   @Option(
       names = "--postgres",
       defaultValue = "",
-      description = "The directory of PostgreSQL's programs (default: Debian's).")
+      description =
+          "Directory of the PostgreSQL executables (default: /usr/lib/postgresql/15/bin).")
   String postgres = "";
 
-  @Option(names = "--kafka", defaultValue = "", description = "The directory of Kafka's jars.")
+  @Option(
+      names = "--kafka",
+      defaultValue = "",
+      description = "Directory of the Kafka jars. It is required when --rivals includes \"kafka\".")
   String kafka = "";
 
   @Option(
       names = {"-o", "--output"},
       defaultValue = "table",
-      description = "table or json (default: table).")
+      description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;
 
   @Override

@@ -22,58 +22,76 @@ import tools.jackson.databind.json.JsonMapper;
     name = "kv",
     mixinStandardHelpOptions = true,
     description = {
-      "Puts and linearizable ranges against a three-node Trimaran and a three-node etcd, in turn.",
-      "Both write durably before they answer. Prints throughput, latency and the ratio of each pair."
-    })
+      "Compares the key-value store with etcd.",
+      "Measures puts and linearizable reads on each cluster in turn. Both systems sync to disk"
+          + " before they acknowledge a write. Prints throughput, latency and the ratios between"
+          + " the systems."
+    },
+    footer = {"", "Example:", "  trimaran bench kv --clients 100 --rounds 1"})
 final class KvBenchCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
   @Mixin RivalOptions rivals = new RivalOptions();
 
-  @Option(names = "--rounds", defaultValue = "3", description = "Pairs (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Number of times each measurement is repeated on both systems (default: 3).")
   int rounds;
 
   @Option(
       names = "--seconds",
       converter = Durations.WholeSeconds.class,
       defaultValue = "5",
-      description = "Of each cell (default: 5).")
+      description = "Duration of each measurement, in seconds (default: 5).")
   int seconds;
 
   @Option(
       names = "--warm-up",
       converter = Durations.WholeSeconds.class,
       defaultValue = "10",
-      description = "Seconds of load before the ranges and before the puts (default: 10).")
+      description =
+          "Duration of the warm-up before the reads and again before the puts, in seconds (default:"
+              + " 10).")
   int warmUp;
 
   @Option(
       names = "--clients",
       split = ",",
       defaultValue = "1,100,1000",
-      description = "Concurrent requests (default: ${DEFAULT-VALUE}).")
+      description =
+          "Numbers of concurrent requests, each measured separately (default: ${DEFAULT-VALUE}).")
   List<Integer> clients = List.of();
 
-  @Option(names = "--nodes", defaultValue = "3", description = "Of each cluster (default: 3).")
+  @Option(
+      names = "--nodes",
+      defaultValue = "3",
+      description = "Number of nodes in each cluster (default: 3).")
   int nodes;
 
-  @Option(names = "--keys", defaultValue = "10000", description = "Key space (default: 10000).")
+  @Option(
+      names = "--keys",
+      defaultValue = "10000",
+      description = "Number of distinct keys (default: 10000).")
   long keys;
 
-  @Option(names = "--value", defaultValue = "256", description = "Bytes of a value (default: 256).")
+  @Option(
+      names = "--value",
+      defaultValue = "256",
+      description = "Size of each value, in bytes (default: 256).")
   int value;
 
   @Option(
       names = "--target",
       defaultValue = "leader",
-      description = "leader, or all endpoints in turn (default: leader).")
+      description = "Nodes that receive the requests: leader or all (default: leader).")
   String target = "leader";
 
   @Option(
       names = {"-o", "--output"},
       defaultValue = "table",
-      description = "table or json (default: table).")
+      description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;
 
   @Override
@@ -82,7 +100,8 @@ final class KvBenchCommand implements Callable<Integer> {
         switch (target) {
           case "leader" -> KvPlan.Target.LEADER;
           case "all" -> KvPlan.Target.ALL;
-          default -> throw new IllegalArgumentException("--target is leader or all, not " + target);
+          default ->
+              throw new IllegalArgumentException("--target must be leader or all, not " + target);
         };
     var plan = new KvPlan(rounds, seconds, warmUp, clients, nodes, keys, value, asked);
     List<KvProgram> found = rivals.rivals();
@@ -118,7 +137,7 @@ final class KvBenchCommand implements Callable<Integer> {
         plan.nodes()
             + " nodes on this machine ("
             + Runtime.getRuntime().availableProcessors()
-            + " cores), every write forced to disk before its answer, "
+            + " cores), every write synced to disk before it is acknowledged, "
             + plan.valueBytes()
             + "-byte values, "
             + plan.keys()
@@ -129,9 +148,10 @@ final class KvBenchCommand implements Callable<Integer> {
             + plan.rounds()
             + " rounds of "
             + plan.seconds()
-            + " s a cell after "
+            + " s per measurement after "
             + plan.warmUpSeconds()
-            + " s of warm-up; median (spread); foreign: other CPU, % of a core",
+            + " s of warm-up; medians with (min .. max); foreign: CPU of other processes, % of a"
+            + " core",
         "");
   }
 

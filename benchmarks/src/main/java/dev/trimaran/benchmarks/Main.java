@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "trimaran bench",
     mixinStandardHelpOptions = true,
-    description = "Benchmarks beside the peers, on this machine.",
+    description = "Runs benchmarks that compare Trimaran with other systems on this machine.",
+    footer = {"", "Examples:", "  trimaran bench kv", "  trimaran bench cache --quick"},
     subcommands = {
       KvBenchCommand.class,
       RestartCommand.class,

@@ -19,26 +19,40 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "restart",
     mixinStandardHelpOptions = true,
-    description = "Loads keys, restarts a node, and says how long it took and what a key costs.")
+    description = {
+      "Measures the restart time and memory use of a key-value node.",
+      "Loads keys into a cluster, restarts a follower, and prints the time until it serves reads"
+          + " and the memory used per key."
+    },
+    footer = {"", "Example:", "  trimaran bench restart --keys 100000"})
 final class RestartCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
   @Mixin RivalOptions rivals = new RivalOptions();
 
-  @Option(names = "--keys", defaultValue = "1000000", description = "Keys (default: 1000000).")
+  @Option(
+      names = "--keys",
+      defaultValue = "1000000",
+      description = "Number of keys to load (default: 1000000).")
   long keys;
 
-  @Option(names = "--value", defaultValue = "256", description = "Bytes of a value (default: 256).")
+  @Option(
+      names = "--value",
+      defaultValue = "256",
+      description = "Size of each value, in bytes (default: 256).")
   int value;
 
-  @Option(names = "--nodes", defaultValue = "3", description = "Of the cluster (default: 3).")
+  @Option(
+      names = "--nodes",
+      defaultValue = "3",
+      description = "Number of nodes in the cluster (default: 3).")
   int nodes;
 
   @Option(
       names = {"-o", "--output"},
       defaultValue = "table",
-      description = "table or json (default: table).")
+      description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;
 
   @Override
@@ -68,7 +82,7 @@ final class RestartCommand implements Callable<Integer> {
     out.printf(
         Locale.ROOT,
         "%-10s%10s%8s%12s%12s%14s%14s%14s%12s%n",
-        "rival",
+        "system",
         "keys",
         "value",
         "load/s",
