@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code trimaran bench cache}: all of its verbs, one after the other. */
+/** {@code trimaran bench cache}, which runs all cache benchmarks in sequence. */
 @Command(
     name = "cache",
     mixinStandardHelpOptions = true,

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Which caches are run and how the result looks, shared by the verbs of {@code bench cache}. */
+/** The options shared by the cache benchmarks: the servers to run and the output format. */
 final class CacheBenchOptions {
 
   @Option(
@@ -67,7 +67,7 @@ final class CacheBenchOptions {
       description = "Output format: table or json (default: table).")
   ResultFormat output = ResultFormat.table;
 
-  /** The programs that were asked for, or these. */
+  /** Returns the programs selected by {@code --rivals}, or the given defaults. */
   List<CacheProgram> programs(String... shipped) throws IOException {
     List<CacheProgram> found = new ArrayList<>();
     for (String name : rivals.isEmpty() ? List.of(shipped) : rivals) {

@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the verbs of {@code bench cache} print alike. */
+/** Output helpers shared by the cache benchmarks. */
 final class CacheOutput {
 
   private CacheOutput() {}
 
-  /** Says on standard error what is about to run. */
+  /** Prints the programs that are about to run to standard error. */
   static void programs(CommandSpec spec, List<CacheProgram> programs) {
     Consumer<String> progress = progress(spec);
     for (CacheProgram program : programs) {
@@ -20,7 +20,7 @@ final class CacheOutput {
     }
   }
 
-  /** Lines on standard error, each shown at once. */
+  /** Returns a consumer that prints each line to standard error and flushes it. */
   static Consumer<String> progress(CommandSpec spec) {
     PrintWriter err = spec.commandLine().getErr();
     return line -> {
@@ -29,7 +29,7 @@ final class CacheOutput {
     };
   }
 
-  /** Versions and settings, one program a line. */
+  /** Returns the version and settings of each program, one per line. */
   static String against(List<CacheProgram> programs) {
     return String.join(
         System.lineSeparator() + "against ",

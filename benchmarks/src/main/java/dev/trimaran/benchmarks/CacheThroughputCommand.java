@@ -138,7 +138,9 @@ final class CacheThroughputCommand implements Callable<Integer> {
         keys);
   }
 
-  /** An earlier release may run no scripts. */
+  /**
+   * Returns all workloads, but omits SCRIPT for an earlier release, which may not support scripts.
+   */
   private List<ThroughputRow> allRows() {
     return Stream.of(ThroughputRow.values())
         .filter(row -> row != ThroughputRow.SCRIPT || !options.rivals.contains("released"))

@@ -4,7 +4,7 @@ import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code trimaran bench VERB}. */
+/** Entry point of {@code trimaran bench}. */
 @Command(
     name = "trimaran bench",
     mixinStandardHelpOptions = true,
@@ -23,7 +23,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    // Clients of rivals tell a lot; what a benchmark tells are its lines of progress.
+    // The client libraries of the baselines log verbosely, which would hide the progress lines.
     System.setProperty("trimaran.log.level", "warn");
     CommandLine line = new CommandLine(new Main());
     line.setExecutionExceptionHandler((failure, command, parsed) -> {

@@ -1,6 +1,6 @@
 package dev.trimaran.benchmarks;
 
-/** Form of the result. */
+/** The output format of a benchmark. */
 enum ResultFormat {
   table,
   json
