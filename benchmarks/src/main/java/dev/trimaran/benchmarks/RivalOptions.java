@@ -13,22 +13,30 @@ final class RivalOptions {
       names = "--rivals",
       split = ",",
       defaultValue = "trimaran,etcd",
-      description = "In this order (default: ${DEFAULT-VALUE}).")
+      description =
+          "Systems to compare, in order: trimaran, released or etcd (default: ${DEFAULT-VALUE}).")
   List<String> rivals = List.of();
 
-  @Option(names = "--etcd", defaultValue = "etcd", description = "The etcd program.")
+  @Option(
+      names = "--etcd",
+      defaultValue = "etcd",
+      description = "Path or name of the etcd executable (default: etcd).")
   String etcd = "etcd";
 
   @Option(
       names = "--trimaran",
       defaultValue = "",
-      description = "The launcher of Trimaran (default: the one that started this).")
+      description =
+          "Path of the trimaran script to benchmark (default: the script that started this"
+              + " command).")
   String trimaran = "";
 
   @Option(
       names = "--released",
       defaultValue = "",
-      description = "The launcher of an earlier release, for the rival of that name.")
+      description =
+          "Path of the trimaran script of an earlier release. It is used when --rivals includes"
+              + " \"released\".")
   String released = "";
 
   List<KvProgram> rivals() throws IOException {
@@ -41,7 +49,7 @@ final class RivalOptions {
             case "etcd" -> KvProgram.etcd(etcd);
             default ->
                 throw new IOException(
-                    "no rival is named " + name + "; known: trimaran, released, etcd");
+                    "unknown system " + name + "; choose from trimaran, released, etcd");
           });
     }
     return found;

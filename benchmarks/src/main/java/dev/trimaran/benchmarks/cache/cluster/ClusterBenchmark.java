@@ -30,7 +30,7 @@ public final class ClusterBenchmark {
   /** The plan's rows are SET and GET. */
   public ClusterBenchmark(ThroughputPlan plan, Consumer<String> progress) {
     if (!List.of(ThroughputRow.SET, ThroughputRow.GET).containsAll(plan.rows())) {
-      throw new IllegalArgumentException("the rows of a cluster are SET and GET");
+      throw new IllegalArgumentException("the cluster benchmark supports only SET and GET");
     }
     this.plan = plan;
     this.progress = progress;
@@ -45,7 +45,7 @@ public final class ClusterBenchmark {
   /** Runs all rounds with so many copies of each key, the primary's included. */
   public List<ThroughputCell> run(CacheProgram ours, CacheProgram rival, int copies)
       throws IOException, InterruptedException {
-    progress.accept("copies " + copies + ": starting and warming up");
+    progress.accept("replication factor " + copies + ": starting and warming up");
     List<ThroughputCell> cells = new ArrayList<>();
     try (RunningCluster first = RunningCluster.start(ours, copies);
         RunningCluster second = RunningCluster.start(rival, copies)) {

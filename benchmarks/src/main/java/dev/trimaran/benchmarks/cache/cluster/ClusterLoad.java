@@ -183,7 +183,7 @@ final class ClusterLoad {
       int wrong = Arrays.mismatch(in.array(), from, in.position(), replies, from, in.position());
       if (wrong >= 0) {
         String rest = new String(in.array(), from + wrong, in.position() - from - wrong, US_ASCII);
-        throw new IOException("a wrong reply: " + rest.strip().lines().findFirst().orElse(""));
+        throw new IOException("unexpected reply: " + rest.strip().lines().findFirst().orElse(""));
       }
       return !in.hasRemaining();
     }

@@ -139,7 +139,7 @@ final class RunningCluster implements AutoCloseable {
     while (!says(node, command, List.of(lines))) {
       if (System.nanoTime() - deadline > 0
           || !processes.stream().allMatch(ServerProcess::isAlive)) {
-        throw new IOException(node.name() + " does not come to " + List.of(lines));
+        throw new IOException(node.name() + " did not reach the state " + List.of(lines));
       }
       Thread.sleep(100);
     }

@@ -64,7 +64,7 @@ public final class ExpiryBenchmark {
           return time(server, client, listener, new Place(others, round));
         }
       } catch (IOException e) {
-        throw server.failed("expiry beside " + others + " keys", e);
+        throw server.failed("measuring expiry with " + others + " other keys", e);
       }
     }
   }
@@ -75,7 +75,11 @@ public final class ExpiryBenchmark {
     String set = client.call("CONFIG", "GET", EVENTS);
     if (!set.contains("E") || !set.contains("x")) {
       throw new IOException(
-          "after CONFIG SET " + EVENTS + " Ex it answers '" + set + "': it tells no events");
+          "after CONFIG SET "
+              + EVENTS
+              + " Ex, the setting is '"
+              + set
+              + "': the server does not send expiry notifications");
     }
   }
 
@@ -94,7 +98,7 @@ public final class ExpiryBenchmark {
               + plan.probes()
               + " keys took longer than "
               + LEAD.toSeconds()
-              + " s; ask for fewer by --probes");
+              + " s; reduce --probes");
     }
     TimeUnit.MILLISECONDS.sleep(left);
     var meter = new CpuMeter(List.of(server.pid()));

@@ -20,18 +20,19 @@ public record ExpiryPlan(
   public ExpiryPlan {
     others = List.copyOf(others);
     if (rounds < 1 || others.isEmpty() || probes < 1) {
-      throw new IllegalArgumentException("at least one round, one number of others, one probe");
+      throw new IllegalArgumentException(
+          "--rounds and --probes must be at least 1, and --others must not be empty");
     }
     for (long count : others) {
       if (count < 0 || count > 999_999_999) {
-        throw new IllegalArgumentException("others are 0 to 999999999, not " + count);
+        throw new IllegalArgumentException("--others must be from 0 to 999999999, not " + count);
       }
     }
     if (spreadSeconds <= 0 || windowSeconds <= 0) {
-      throw new IllegalArgumentException("--spread and --window are positive seconds");
+      throw new IllegalArgumentException("--spread and --window must be positive");
     }
     if (probes > 100_000) {
-      throw new IllegalArgumentException("probes are 1 to 100000, not " + probes);
+      throw new IllegalArgumentException("--probes must be from 1 to 100000, not " + probes);
     }
   }
 }

@@ -41,7 +41,7 @@ final class EntryCount {
           return Long.parseLong(line.substring(ITEMS.length()).strip());
         }
       }
-      throw new IOException("memcached's statistics do not tell how many items it holds");
+      throw new IOException("memcached's statistics do not include curr_items");
     }
   }
 }

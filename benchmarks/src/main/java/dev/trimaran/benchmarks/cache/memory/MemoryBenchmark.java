@@ -64,7 +64,7 @@ public final class MemoryBenchmark {
                   + held
                   + " of "
                   + shape.entries()
-                  + " entries; give it more memory, or ask for fewer by --entries");
+                  + " entries; give it more memory, or reduce --entries");
         }
         long loaded = server.resident();
         TimeUnit.SECONDS.sleep(plan.restSeconds());

@@ -26,18 +26,20 @@ public record MemoryPlan(
     entries = List.copyOf(entries);
     timeToLive = List.copyOf(timeToLive);
     if (rounds < 1 || entries.isEmpty() || timeToLive.isEmpty()) {
-      throw new IllegalArgumentException("at least one round, one number of entries, one shape");
+      throw new IllegalArgumentException(
+          "the plan needs at least one round, one entry count and one TTL variant");
     }
     for (long count : entries) {
       if (count < 1 || count > MOST_ENTRIES) {
-        throw new IllegalArgumentException("entries are 1 to 999999999, not " + count);
+        throw new IllegalArgumentException("--entries must be from 1 to 999999999, not " + count);
       }
     }
     if (restSeconds < 0) {
-      throw new IllegalArgumentException("--rest is 0 seconds or more, not " + restSeconds);
+      throw new IllegalArgumentException("--rest must be 0 seconds or more, not " + restSeconds);
     }
     if (valueBytes < 12 || valueBytes > 1 << 20) {
-      throw new IllegalArgumentException("a value is 12 to 1048576 bytes, not " + valueBytes);
+      throw new IllegalArgumentException(
+          "--value must be from 12 to 1048576 bytes, not " + valueBytes);
     }
   }
 

@@ -76,12 +76,12 @@ public final class Loader {
     for (long left = count; left > 0; ) {
       int read = in.read(buffer);
       if (read < 0) {
-        throw new IOException("the connection was closed with " + left + " answers missing");
+        throw new IOException("the connection was closed with " + left + " replies outstanding");
       }
       for (int i = 0; i < read; i++) {
         if (starts && buffer[i] != good) {
           throw new IOException(
-              "refused: " + new String(buffer, i, read - i, StandardCharsets.US_ASCII).strip());
+              "rejected: " + new String(buffer, i, read - i, StandardCharsets.US_ASCII).strip());
         }
         starts = buffer[i] == '\n';
         left -= starts ? 1 : 0;

@@ -110,11 +110,11 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     } catch (IOException e) {
       throw new IOException(
           binary
-              + " was not found: it is a rival that figures are ratios to; install it (Debian: "
+              + " was not found, but is needed as a baseline; install it (Debian: "
               + install
-              + "), name it by "
+              + "), specify "
               + option
-              + " PATH, or leave it out by --rivals without "
+              + " PATH, or pass --rivals without "
               + name,
           e);
     }

@@ -110,7 +110,7 @@ public final class RunningCache implements AutoCloseable {
             + doing
             + ": "
             + cause.getMessage()
-            + (process.isAlive() ? "" : " (the process is gone)")
+            + (process.isAlive() ? "" : " (the process has exited)")
             + "; its log is kept in "
             + scratch.keep(),
         cause);

@@ -36,8 +36,8 @@ public final class RedisBenchmark {
     } catch (IOException e) {
       throw new IOException(
           binary
-              + " was not found: it makes the load on both sides; install it (Debian: apt-get"
-              + " install redis-tools), or name it by --redis-benchmark PATH",
+              + " was not found, but is needed to generate the load; install it (Debian: apt-get"
+              + " install redis-tools), or specify --redis-benchmark PATH",
           e);
     }
   }
@@ -60,7 +60,7 @@ public final class RedisBenchmark {
       String last = csv.lines().filter(line -> line.startsWith("\"")).reduce("", (a, b) -> b);
       String[] words = last.replace("\"", "").split(",");
       if (words.length != COLUMNS || words[1].equals("rps")) {
-        throw new IOException("redis-benchmark printed no result but: " + csv.strip());
+        throw new IOException("redis-benchmark printed no result; its output was: " + csv.strip());
       }
       return new Result(
           Double.parseDouble(words[1]), Double.parseDouble(words[P50]), number(words[P99]));

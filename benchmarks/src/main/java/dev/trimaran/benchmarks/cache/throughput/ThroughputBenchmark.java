@@ -123,7 +123,7 @@ public final class ThroughputBenchmark {
             server.address(), SetRequests.redis("key:%012d", shape.valueBytes(), 0), plan.keys());
       }
     } catch (IOException e) {
-      throw server.failed("emptying it", e);
+      throw server.failed("flushing the server", e);
     }
   }
 }

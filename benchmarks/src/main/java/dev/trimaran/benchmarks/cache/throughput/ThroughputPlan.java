@@ -34,7 +34,7 @@ public record ThroughputPlan(
     sizes = List.copyOf(sizes);
     if (rounds < 1 || seconds <= 0 || connections < 1 || keys < 1) {
       throw new IllegalArgumentException(
-          "rounds, seconds, connections and keys are positive; rounds "
+          "rounds, seconds, connections and keys must be positive; got rounds "
               + rounds
               + ", seconds "
               + seconds
@@ -44,16 +44,18 @@ public record ThroughputPlan(
               + keys);
     }
     if (rows.isEmpty() || pipelines.isEmpty() || sizes.isEmpty()) {
-      throw new IllegalArgumentException("name at least one row, one pipeline and one size");
+      throw new IllegalArgumentException(
+          "specify at least one row, one pipeline depth and one value size");
     }
     for (int pipeline : pipelines) {
       if (pipeline < 1 || pipeline > 1_000) {
-        throw new IllegalArgumentException("a pipeline is 1 to 1000 requests, not " + pipeline);
+        throw new IllegalArgumentException(
+            "--pipeline must be from 1 to 1000 requests, not " + pipeline);
       }
     }
     for (int size : sizes) {
       if (size < SMALLEST_VALUE || size > 1 << 20) {
-        throw new IllegalArgumentException("a value is 12 to 1048576 bytes, not " + size);
+        throw new IllegalArgumentException("--value must be from 12 to 1048576 bytes, not " + size);
       }
     }
   }
