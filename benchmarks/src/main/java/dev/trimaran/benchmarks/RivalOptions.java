@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Which programs are run, shared by the verbs. */
+/** The options that select the programs for the key-value benchmarks. */
 final class RivalOptions {
 
   @Option(

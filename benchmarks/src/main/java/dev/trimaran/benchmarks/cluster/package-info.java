@@ -1,5 +1,6 @@
 /**
- * Starts and stops the rivals: three nodes on loopback, each with its own process and directory.
+ * Starts and stops the key-value clusters under comparison. Each node runs on loopback with its own
+ * process and directory.
  */
 @NullMarked
 package dev.trimaran.benchmarks.cluster;

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures two clusters in pairs, as {@link ThroughputBenchmark} does two servers. Both run for all
- * rounds, because three JVMs take long to warm up.
+ * Measures two clusters in back-to-back pairs, as {@link ThroughputBenchmark} does for two servers.
+ * Both clusters keep running across all rounds, because three JVMs take a long time to warm up.
  */
 public final class ClusterBenchmark {
 
@@ -27,7 +27,7 @@ public final class ClusterBenchmark {
   private final ThroughputPlan plan;
   private final Consumer<String> progress;
 
-  /** The plan's rows are SET and GET. */
+  /** Creates the benchmark. The plan may contain only the rows SET and GET. */
   public ClusterBenchmark(ThroughputPlan plan, Consumer<String> progress) {
     if (!List.of(ThroughputRow.SET, ThroughputRow.GET).containsAll(plan.rows())) {
       throw new IllegalArgumentException("the cluster benchmark supports only SET and GET");
@@ -42,7 +42,7 @@ public final class ClusterBenchmark {
     }
   }
 
-  /** Runs all rounds with so many copies of each key, the primary's included. */
+  /** Runs all rounds with the given replication factor, which includes the primary. */
   public List<ThroughputCell> run(CacheProgram ours, CacheProgram rival, int copies)
       throws IOException, InterruptedException {
     progress.accept("replication factor " + copies + ": starting and warming up");

@@ -22,9 +22,10 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
 /**
- * The load of a cluster client: one thread, and connections to each primary that ask only for its
- * keys. A connection writes its pipeline, reads all replies, and goes on. Unlike redis-benchmark it
- * can end each pipeline with {@code WAIT}, and it checks every reply.
+ * A single-threaded load generator that acts like a cluster client: each connection goes to one
+ * primary and requests only that primary's keys. A connection repeatedly writes a pipeline and
+ * reads all of its replies. Unlike redis-benchmark, this generator can end each pipeline with
+ * {@code WAIT}, and it verifies every reply.
  */
 final class ClusterLoad {
 
@@ -32,13 +33,14 @@ final class ClusterLoad {
   private static final int SILENCE_MILLIS = 30_000;
 
   /**
-   * What a run measured.
+   * The result of a run.
    *
-   * @param micros of each pipeline, from its first byte to its last reply
+   * @param micros the latency of each pipeline in microseconds, from its first byte to its last
+   *     reply
    */
   record Result(long requests, double perSecond, Histogram micros) {}
 
-  /** A primary, and a request for each of its keys. */
+  /** A primary, with one request for each of its keys. */
   private record Target(InetSocketAddress address, List<byte[]> requests) {}
 
   private final List<Target> targets = new ArrayList<>();
@@ -51,7 +53,7 @@ final class ClusterLoad {
   /**
    * Prepares the requests.
    *
-   * @param shape its row is SET or GET; a GET must find the value of a SET
+   * @param shape the workload, whose row must be SET or GET; for GET, the keys must already be set
    * @param waits whether a pipeline of writes ends with {@code WAIT 1 0}
    */
   ClusterLoad(
@@ -94,7 +96,7 @@ final class ClusterLoad {
     }
   }
 
-  /** Runs for so long, and then waits for what is under way. */
+  /** Runs for the given time and then waits for the outstanding replies. */
   Result run(int connections, double seconds) throws IOException {
     var micros = new Histogram(3);
     List<SocketChannel> channels = new ArrayList<>();
@@ -139,7 +141,7 @@ final class ClusterLoad {
       this.target = target;
     }
 
-    /** False when its last pipeline is answered. */
+    /** Handles readiness of the socket. Returns false once the last pipeline has completed. */
     boolean step(SelectionKey key, long endNanos, Histogram micros) throws IOException {
       if (asked && key.isReadable() && read()) {
         long now = System.nanoTime();
@@ -174,7 +176,7 @@ final class ClusterLoad {
       askedNanos = System.nanoTime();
     }
 
-    /** Whether all replies have come. */
+    /** Reads and verifies replies, and returns whether the pipeline is complete. */
     private boolean read() throws IOException {
       int from = in.position();
       if (channel.read(in) < 0) {

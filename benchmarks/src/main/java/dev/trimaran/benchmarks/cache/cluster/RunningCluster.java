@@ -21,7 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster with three primaries on loopback, nothing kept on disk; gone after close. */
+/**
+ * A cluster with three primaries on loopback and without persistence. Closing it stops the nodes
+ * and deletes their files.
+ */
 final class RunningCluster implements AutoCloseable {
 
   static final int SLOTS = 16_384;
@@ -53,7 +56,7 @@ final class RunningCluster implements AutoCloseable {
     }
   }
 
-  /** Starts the nodes, and waits until each slot has all its copies. */
+  /** Starts the nodes and waits until every slot is fully replicated. */
   static RunningCluster start(CacheProgram program, int copies)
       throws IOException, InterruptedException {
     var cluster = new RunningCluster(program, copies);
@@ -105,7 +108,7 @@ final class RunningCluster implements AutoCloseable {
     return "--cluster-enabled yes --repl-diskless-sync-delay 0 --cluster-port " + node.bus();
   }
 
-  /** What {@code redis-cli --cluster create} does. */
+  /** Forms a Redis Cluster, as {@code redis-cli --cluster create} does. */
   private void introduce() throws IOException, InterruptedException {
     Node first = nodes.getFirst();
     for (int i = 0; i < nodes.size(); i++) {
@@ -157,12 +160,14 @@ final class RunningCluster implements AutoCloseable {
     return program.name();
   }
 
-  /** Whether a client must ask for what the cluster's copies have acknowledged. */
+  /**
+   * Returns whether a client must send {@code WAIT} to have its writes acknowledged by replicas.
+   */
   boolean needsWait() {
     return program.isRedis() && copies > 1;
   }
 
-  /** For each primary, those of the keys that it serves. */
+  /** Groups the keys by the primary that serves them. */
   Map<InetSocketAddress, List<String>> sort(List<String> keys) throws IOException {
     Map<InetSocketAddress, List<String>> sorted = new LinkedHashMap<>();
     try (var client = new RespClient(nodes.getFirst().address())) {
@@ -201,7 +206,7 @@ final class RunningCluster implements AutoCloseable {
     return processes.stream().map(ServerProcess::pid).toList();
   }
 
-  /** Resident memory of all nodes, in bytes. */
+  /** Returns the total resident memory of all nodes, in bytes. */
   long resident() throws IOException {
     long sum = 0;
     for (long pid : pids()) {
@@ -210,7 +215,7 @@ final class RunningCluster implements AutoCloseable {
     return sum;
   }
 
-  /** A failure with where the logs are; they then outlive the cluster. */
+  /** Keeps the logs and returns an exception that gives their location. */
   IOException failed(IOException cause) {
     return new IOException(
         name() + ": " + cause.getMessage() + "; its logs are kept in " + scratch.keep(), cause);
@@ -218,7 +223,7 @@ final class RunningCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    // Asked to stop, each node would first look for another that takes its keys.
+    // Kill the nodes, because a graceful shutdown would first try to hand over their keys.
     processes.forEach(ServerProcess::kill);
     scratch.close();
   }

@@ -1,6 +1,6 @@
 /**
- * Requests a second of two clusters that speak the protocol of Redis Cluster, with one copy of each
- * key and with two.
+ * Measures the throughput of two clusters that use the Redis Cluster protocol, with replication
+ * factors 1 and 2.
  */
 @NullMarked
 package dev.trimaran.benchmarks.cache.cluster;

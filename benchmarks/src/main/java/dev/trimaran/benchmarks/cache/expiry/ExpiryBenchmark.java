@@ -16,15 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Times the way from a key's deadline to the event {@code expired}: nobody reads the keys, so the
- * server itself must see that their time has come. Servers run in turn, each afresh and alone.
+ * Measures the time from a key's expiry time to its {@code expired} notification. The keys are
+ * never read, so the server must expire them actively. Each measurement uses a fresh server that
+ * runs alone.
  */
 public final class ExpiryBenchmark {
 
   private static final int VALUE_BYTES = 32;
   private static final String EVENTS = "notify-keyspace-events";
 
-  /** Between setting the first probe and the first deadline. */
+  /** The time between setting the first probe key and the first expiry. */
   private static final Duration LEAD = Duration.ofSeconds(3);
 
   private final ExpiryPlan plan;
@@ -35,7 +36,7 @@ public final class ExpiryBenchmark {
     this.progress = progress;
   }
 
-  /** Runs all rounds; the results in the order in which they were measured. */
+  /** Runs all rounds and returns the results in order of measurement. */
   public List<ExpiryCell> run(List<CacheProgram> programs)
       throws IOException, InterruptedException {
     List<ExpiryCell> all = new ArrayList<>();
@@ -69,7 +70,10 @@ public final class ExpiryBenchmark {
     }
   }
 
-  /** A server that takes the setting and does nothing would look late for ever. */
+  /**
+   * Enables notifications and verifies the setting, because a server that ignored it would appear
+   * infinitely slow.
+   */
   private static void askForEvents(RespClient client) throws IOException {
     client.call("CONFIG", "SET", EVENTS, "Ex");
     String set = client.call("CONFIG", "GET", EVENTS);
@@ -83,7 +87,7 @@ public final class ExpiryBenchmark {
     }
   }
 
-  /** Where in the table a measurement belongs. */
+  /** The position of a measurement in the table. */
   private record Place(long others, int round) {}
 
   private ExpiryCell time(
@@ -119,7 +123,7 @@ public final class ExpiryBenchmark {
         cpu.foreignPercent());
   }
 
-  /** Sets the probes; their deadlines in microseconds since 1970. */
+  /** Sets the probe keys and returns their expiry times in microseconds since the epoch. */
   private long[] set(RespClient client, Instant first) throws IOException {
     long[] deadlines = new long[plan.probes()];
     for (int i = 0; i < deadlines.length; i++) {

@@ -1,18 +1,19 @@
 package dev.trimaran.benchmarks.cache.expiry;
 
 /**
- * One measurement. A lag is at least what is said where fewer events arrived than it takes.
+ * One expiry measurement. If too few notifications arrived to determine a percentile, its value is
+ * a lower bound.
  *
- * @param others other keys with a deadline
- * @param server name
- * @param round from 1
- * @param probes keys that were timed
- * @param arrived their events in the window
- * @param p50Ms milliseconds from the deadline to the event
- * @param p99Ms milliseconds
- * @param maxMs milliseconds
- * @param serverPercent CPU of the server from the first deadline on, in percent of one core
- * @param foreignPercent CPU of everything else, in percent of one core
+ * @param others the number of other keys with a TTL
+ * @param server the server's name
+ * @param round the round, starting at 1
+ * @param probes the number of keys that were timed
+ * @param arrived the number of notifications received in time
+ * @param p50Ms the median delay from expiry time to notification, in milliseconds
+ * @param p99Ms the 99th percentile of the delay, in milliseconds
+ * @param maxMs the maximum delay, in milliseconds
+ * @param serverPercent the server's CPU use from the first expiry onward, in percent of one core
+ * @param foreignPercent the CPU use of all other processes, in percent of one core
  */
 public record ExpiryCell(
     long others,

@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Subscribes to the events of expired keys, and keeps when the probes' came. */
+/** Subscribes to expiry notifications and records the arrival time for each probe key. */
 final class ExpiryListener implements AutoCloseable {
 
   static final String PREFIX = "probe:";
@@ -21,7 +21,7 @@ final class ExpiryListener implements AutoCloseable {
   private final AtomicLongArray events;
   private final CountDownLatch missing;
 
-  /** Returns when the server has confirmed the subscription. */
+  /** Subscribes and returns when the server has confirmed the subscription. */
   ExpiryListener(InetSocketAddress server, int probes) throws IOException {
     client = new RespClient(server);
     events = new AtomicLongArray(probes);
@@ -44,17 +44,23 @@ final class ExpiryListener implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // Closed by the server or by us: the events that are missing then count as missing.
+      // The connection was closed. Outstanding notifications are reported as missing.
     }
   }
 
-  /** Waits for every event, or until a moment; whether all came. */
+  /**
+   * Waits until all notifications have arrived or until {@code end}, and returns whether all
+   * arrived.
+   */
   boolean await(Instant end) throws InterruptedException {
     long left = Instant.now().until(end, ChronoUnit.MILLIS);
     return missing.await(Math.max(0, left), TimeUnit.MILLISECONDS);
   }
 
-  /** When each event came, in microseconds since 1970; 0 where none came. */
+  /**
+   * Returns the arrival time of each notification in microseconds since the epoch, or 0 if it is
+   * missing.
+   */
   long[] events() {
     long[] copy = new long[events.length()];
     for (int i = 0; i < copy.length; i++) {

@@ -3,18 +3,19 @@ package dev.trimaran.benchmarks.cache.expiry;
 import java.util.List;
 
 /**
- * What to run.
+ * The settings of the expiry benchmark.
  *
- * @param rounds each measures every server once at every level
- * @param others numbers of other keys, whose deadline is an hour away
- * @param probes keys whose expiry is timed
- * @param spreadSeconds their deadlines lie evenly in that time
- * @param windowSeconds how long events are awaited after the last deadline
+ * @param rounds the number of rounds, each of which measures every server once for each entry of
+ *     {@code others}
+ * @param others the numbers of background keys, which expire after an hour
+ * @param probes the number of keys whose expiry is timed
+ * @param spreadSeconds the period over which the probes' expiry times are evenly distributed
+ * @param windowSeconds how long to wait for notifications after the last expiry time
  */
 public record ExpiryPlan(
     int rounds, List<Long> others, int probes, double spreadSeconds, double windowSeconds) {
 
-  /** Seconds to live of the others. */
+  /** The TTL of the background keys, in seconds. */
   static final int OTHERS_TO_LIVE = 3_600;
 
   public ExpiryPlan {

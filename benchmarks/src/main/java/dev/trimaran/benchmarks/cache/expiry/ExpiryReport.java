@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The table: of each number of others the median of the rounds, and the ratios of pairs. */
+/**
+ * Formats the expiry results: the median of the rounds for each number of background keys, and the
+ * ratios between servers.
+ */
 public final class ExpiryReport {
 
   private final List<ExpiryCell> all;
@@ -14,7 +17,7 @@ public final class ExpiryReport {
     this.all = List.copyOf(all);
   }
 
-  /** One measurement on one line, for progress. */
+  /** Formats one measurement as a progress line. */
   static String line(ExpiryCell one) {
     return String.format(
         Locale.ROOT,
@@ -31,7 +34,9 @@ public final class ExpiryReport {
         one.foreignPercent());
   }
 
-  /** The whole table. Ratio: the first server's lag to another's. */
+  /**
+   * Returns the result table. Each ratio is the first server's lag divided by another server's lag.
+   */
   public String table() {
     var out = new StringBuilder();
     out.append(
@@ -79,7 +84,7 @@ public final class ExpiryReport {
             spread(row, ExpiryCell::foreignPercent).median()));
   }
 
-  /** A lag, marked when too few events arrived to know it: it is then at least that. */
+  /** Formats a lag, with a {@code >} prefix if missing notifications make it only a lower bound. */
   private static String lag(double millis, int arrived, int probes, double share) {
     String shown = String.format(Locale.ROOT, "%,.1f", millis);
     return arrived < share * probes ? ">" + shown : shown;
@@ -98,7 +103,9 @@ public final class ExpiryReport {
             rival));
   }
 
-  /** Of each round, a figure of one server divided by that of another. */
+  /**
+   * Returns, for each round, the metric of one server divided by the same metric of another server.
+   */
   public double[] ratios(
       long others, String server, String rival, ToDoubleFunction<ExpiryCell> of) {
     List<ExpiryCell> ours = pick(others, server);

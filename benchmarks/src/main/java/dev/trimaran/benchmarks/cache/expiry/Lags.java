@@ -3,8 +3,8 @@ package dev.trimaran.benchmarks.cache.expiry;
 import java.util.Arrays;
 
 /**
- * How late the events of the probes came, in milliseconds. A probe without an event counts with the
- * time that was waited for it: its lag is at least that.
+ * The delays of the probes' notifications, in milliseconds. For a missing notification, the time
+ * spent waiting is used as a lower bound.
  */
 final class Lags {
 
@@ -17,11 +17,11 @@ final class Lags {
   }
 
   /**
-   * From the moments of deadlines and events.
+   * Computes the delays. All times are in microseconds since the epoch.
    *
-   * @param deadlines microseconds since 1970
-   * @param events the same, 0 where none came
-   * @param end when waiting ended
+   * @param deadlines the expiry time of each probe
+   * @param events the arrival time of each notification, or 0 if it is missing
+   * @param end the time at which waiting stopped
    */
   static Lags of(long[] deadlines, long[] events, long end) {
     double[] lags = new double[deadlines.length];
@@ -35,12 +35,12 @@ final class Lags {
     return new Lags(lags, arrived);
   }
 
-  /** Events that came while they were awaited. */
+  /** Returns the number of notifications that arrived in time. */
   int arrived() {
     return arrived;
   }
 
-  /** The lag that this share of the probes did not exceed. */
+  /** Returns the delay at the given quantile, where 1 is the maximum. */
   double at(double share) {
     return sorted[(int) Math.ceil(share * sorted.length) - 1];
   }

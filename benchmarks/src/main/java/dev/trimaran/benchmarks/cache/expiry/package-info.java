@@ -1,4 +1,4 @@
-/** How late a server tells that a key has expired, beside many others that have not. */
+/** Measures the delay of expiry notifications while the server holds many other keys with a TTL. */
 @NullMarked
 package dev.trimaran.benchmarks.cache.expiry;
 

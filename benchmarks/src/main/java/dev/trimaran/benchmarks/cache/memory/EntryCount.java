@@ -8,7 +8,10 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Asks a server how many entries it holds: one that dropped some would look small. */
+/**
+ * Fetches the number of entries on a server. A server that had evicted entries would otherwise
+ * appear to use less memory.
+ */
 final class EntryCount {
 
   private static final String ITEMS = "STAT curr_items ";

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Loads one server after the other, each afresh and alone, and reads its resident memory before and
- * after. Each round starts with another server.
+ * Loads each server in turn and reads its resident memory before and after. Each measurement uses a
+ * fresh server that runs alone, and each round starts with a different server.
  */
 public final class MemoryBenchmark {
 
-  /** A server finishes what it does in the background: memcached grows its table, for one. */
+  /** Time for a server to finish background work, such as memcached resizing its hash table. */
   private static final long SETTLE_MILLIS = 2_000;
 
   private final MemoryPlan plan;
@@ -29,7 +29,7 @@ public final class MemoryBenchmark {
     this.progress = progress;
   }
 
-  /** Runs all rounds; the results in the order in which they were measured. */
+  /** Runs all rounds and returns the results in order of measurement. */
   public List<MemoryCell> run(List<CacheProgram> programs)
       throws IOException, InterruptedException {
     List<MemoryCell> all = new ArrayList<>();

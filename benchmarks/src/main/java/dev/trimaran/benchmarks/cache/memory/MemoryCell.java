@@ -1,17 +1,18 @@
 package dev.trimaran.benchmarks.cache.memory;
 
 /**
- * One measurement.
+ * One memory measurement.
  *
- * @param shape which row of the table
- * @param server name
- * @param round from 1
- * @param residentEmpty bytes of the process before the load
- * @param residentLoaded bytes of the process 2 s after the load
- * @param residentAtRest bytes of the process once it was left alone for a while
- * @param loadPerSecond entries a second while loading, on one connection
- * @param cpuSecondsPerMillion CPU of the server for a million entries loaded
- * @param foreignPercent CPU of everything but the server and the loader, in percent of one core
+ * @param shape the row of the table
+ * @param server the server's name
+ * @param round the round, starting at 1
+ * @param residentEmpty the resident memory before loading, in bytes
+ * @param residentLoaded the resident memory 2 seconds after loading, in bytes
+ * @param residentAtRest the resident memory after the idle time, in bytes
+ * @param loadPerSecond the entries loaded per second over one connection
+ * @param cpuSecondsPerMillion the server's CPU seconds per million entries loaded
+ * @param foreignPercent the CPU use of all processes except the server and the loader, in percent
+ *     of one core
  */
 public record MemoryCell(
     MemoryPlan.Shape shape,
@@ -24,7 +25,7 @@ public record MemoryCell(
     double cpuSecondsPerMillion,
     double foreignPercent) {
 
-  /** What the load added and rest did not give back, for each entry. */
+  /** Returns the growth in resident memory per entry, measured after the idle time. */
   public double bytesPerEntry() {
     return (residentAtRest - residentEmpty) / (double) shape.entries();
   }

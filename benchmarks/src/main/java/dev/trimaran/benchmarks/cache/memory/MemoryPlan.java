@@ -3,21 +3,21 @@ package dev.trimaran.benchmarks.cache.memory;
 import java.util.List;
 
 /**
- * What to run.
+ * The settings of the memory benchmark.
  *
- * @param rounds each loads every server once for every shape
- * @param entries numbers of entries
- * @param timeToLive which of without (false) and with (true)
- * @param valueBytes of each value; a key has 10
- * @param restSeconds how long a loaded server is left alone before its memory is read again
+ * @param rounds the number of rounds, each of which loads every server once for every shape
+ * @param entries the numbers of entries to load
+ * @param timeToLive the variants to measure: without a TTL (false), with a TTL (true), or both
+ * @param valueBytes the size of each value; keys have 10 bytes
+ * @param restSeconds the idle time after loading before the memory is read again
  */
 public record MemoryPlan(
     int rounds, List<Long> entries, List<Boolean> timeToLive, int valueBytes, int restSeconds) {
 
-  /** Ten bytes. */
+  /** The format of the 10-byte keys. */
   static final String KEY_FORMAT = "k%09d";
 
-  /** Seconds to live, where entries have a deadline: none passes during a run. */
+  /** The TTL in seconds, which is long enough that no entry expires during a run. */
   static final int SECONDS_TO_LIVE = 86_400;
 
   private static final long MOST_ENTRIES = 999_999_999;
@@ -46,8 +46,8 @@ public record MemoryPlan(
   /**
    * A row of the table.
    *
-   * @param entries how many
-   * @param timeToLive whether each has a deadline
+   * @param entries the number of entries
+   * @param timeToLive whether the entries have a TTL
    */
   public record Shape(long entries, boolean timeToLive) {}
 

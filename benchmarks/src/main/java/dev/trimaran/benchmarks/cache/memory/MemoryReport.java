@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The table: of each shape the median of the rounds, and the ratio to each rival. */
+/**
+ * Formats the memory results: the median of the rounds for each shape, and the ratio to each
+ * baseline.
+ */
 public final class MemoryReport {
 
   private static final String HEAD = "%11s %-4s %-10s%9s%18s%10s%10s%10s%11s%9s%10s%n";
@@ -16,7 +19,7 @@ public final class MemoryReport {
     this.all = List.copyOf(all);
   }
 
-  /** One measurement on one line, for progress. */
+  /** Formats one measurement as a progress line. */
   static String line(MemoryCell one) {
     return String.format(
         Locale.ROOT,
@@ -34,7 +37,10 @@ public final class MemoryReport {
         one.foreignPercent());
   }
 
-  /** The whole table. Ratio: the first server's figure to another's. */
+  /**
+   * Returns the result table. Each ratio is the first server's value divided by another server's
+   * value.
+   */
   public String table() {
     var out = new StringBuilder();
     out.append(
@@ -102,7 +108,9 @@ public final class MemoryReport {
             rival));
   }
 
-  /** Of each round, a figure of one server divided by that of another. */
+  /**
+   * Returns, for each round, the metric of one server divided by the same metric of another server.
+   */
   public double[] ratios(
       MemoryPlan.Shape shape, String server, String rival, ToDoubleFunction<MemoryCell> of) {
     double[] ours = values(shape, server, of);

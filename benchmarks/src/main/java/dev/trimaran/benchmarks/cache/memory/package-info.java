@@ -1,4 +1,7 @@
-/** What an entry costs: resident memory of a whole process, empty and loaded. */
+/**
+ * Measures the memory per entry by comparing the resident memory of a process before and after
+ * loading.
+ */
 @NullMarked
 package dev.trimaran.benchmarks.cache.memory;
 

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Sends requests over one connection as fast as the server takes them, and counts the answers on
- * another thread: what a server has not read yet holds the writer back by the socket.
+ * Sends requests over one connection as fast as the server accepts them, and counts the replies on
+ * another thread. TCP flow control provides the backpressure.
  */
 public final class Loader {
 
@@ -21,9 +21,9 @@ public final class Loader {
   private Loader() {}
 
   /**
-   * Writes the keys {@code 0 .. count - 1} and waits for every answer.
+   * Writes the keys {@code 0 .. count - 1} and waits for all replies.
    *
-   * @throws IOException with the first bad answer, or when the server is silent for a minute
+   * @throws IOException on the first error reply, or if the server sends nothing for a minute
    */
   public static void fill(InetSocketAddress server, SetRequests filler, long count)
       throws IOException {
@@ -69,7 +69,7 @@ public final class Loader {
     }
   }
 
-  /** Reads {@code count} lines; each starts with {@code good}. */
+  /** Reads {@code count} reply lines and checks that each starts with {@code good}. */
   private static void count(InputStream in, byte good, long count) throws IOException {
     byte[] buffer = new byte[BATCH_BYTES];
     boolean starts = true;

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Writes of numbered keys, each once, each answered by one line.
+ * Generates one write for each numbered key. The reply to each write is a single line.
  *
- * <p>The value starts with the number, so that no two are alike, and is filled up with dots.
+ * <p>Each value starts with the key's number, which makes it unique, and is padded with dots.
  */
 public final class SetRequests {
 
@@ -24,27 +24,27 @@ public final class SetRequests {
   }
 
   /**
-   * SET.
+   * Returns requests that use the Redis {@code SET} command.
    *
-   * @param format of the key, by {@link String#format} of its number
-   * @param valueBytes at least 12
-   * @param timeToLive seconds, 0 for none
+   * @param format the {@link String#format} pattern that turns a number into a key
+   * @param valueBytes the size of each value, at least 12
+   * @param timeToLive the TTL in seconds, or 0 for none
    */
   public static SetRequests redis(String format, int valueBytes, int timeToLive) {
     return new SetRequests(format, valueBytes, timeToLive, false);
   }
 
-  /** The same by memcached's {@code set}. */
+  /** Like {@link #redis}, but uses memcached's {@code set} command. */
   public static SetRequests memcached(String format, int valueBytes, int timeToLive) {
     return new SetRequests(format, valueBytes, timeToLive, true);
   }
 
-  /** How a good reply starts. */
+  /** Returns the first byte of a successful reply. */
   byte good() {
     return (byte) (memcached ? 'S' : '+');
   }
 
-  /** One request with the number 0; {@link #number} changes it in place. */
+  /** Returns the request for number 0, which {@link Template#number} adapts in place. */
   Template template() {
     String key = String.format(Locale.ROOT, format, 0);
     byte[] dots = new byte[valueBytes];
@@ -71,19 +71,19 @@ public final class SetRequests {
   }
 
   /**
-   * A request whose number is still to be written.
+   * An encoded request with a placeholder for the key number.
    *
-   * @param bytes of the whole request
-   * @param keyEnd where the key's digits end
-   * @param value where the value starts
-   * @param key with the number 0
+   * @param bytes the complete request
+   * @param keyEnd the offset at which the key's digits end
+   * @param value the offset at which the value starts
+   * @param key the key for number 0
    */
   @SuppressWarnings("ArrayRecordComponent") // private to the loader, never compared
   record Template(byte[] bytes, int keyEnd, int value, String key) {
 
     private static final int DIGITS_IN_VALUE = 10;
 
-    /** Digits at the end of the key. */
+    /** Returns the number of digits at the end of the key. */
     int keyDigits() {
       int digits = 0;
       while (digits < key.length() && key.charAt(key.length() - 1 - digits) == '0') {

@@ -1,4 +1,7 @@
-/** Fills a server by a pipeline, as fast as it takes it, in both protocols. */
+/**
+ * Loads keys into a server as fast as possible by pipelining, using the Redis or memcached
+ * protocol.
+ */
 @NullMarked
 package dev.trimaran.benchmarks.cache.resp;
 

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A cache that can be started.
+ * A cache server program.
  *
- * @param name for tables, unique in a run
- * @param version as the program says
- * @param protocol that it speaks
- * @param command the words of its command line; {@code PORT} and {@code DIR} stand for the port and
- *     its own empty directory, {@code CLASSPATH} for that of this process
+ * @param name the name used in reports, which is unique within a run
+ * @param version the version that the program reports
+ * @param protocol the program's protocol
+ * @param command the command line, in which {@code PORT} is replaced by the port, {@code DIR} by an
+ *     empty directory, and {@code CLASSPATH} by the class path of this process
  */
 public record CacheProgram(String name, String version, Protocol protocol, List<String> command) {
 
@@ -25,9 +25,9 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
   }
 
   /**
-   * This project's own cache node, by its launcher: nothing on disk.
+   * Returns a Trimaran cache node without persistence.
    *
-   * @param launcher path of the launcher; empty means the one that started this process
+   * @param launcher the path of the launcher, or empty for the launcher that started this process
    */
   public static CacheProgram trimaran(String launcher) throws IOException {
     String path = ProgramVersion.launcher(launcher);
@@ -47,7 +47,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     return new CacheProgram("trimaran", version, Protocol.RESP, command);
   }
 
-  /** Redis of this machine: one thread, nothing on disk. */
+  /** Returns the locally installed Redis, single-threaded and without persistence. */
   public static CacheProgram redis(String binary) throws IOException {
     String version =
         version(binary, "--version", "apt-get install redis-server", "--redis", "redis");
@@ -67,7 +67,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     return new CacheProgram("redis", version, Protocol.RESP, command);
   }
 
-  /** memcached of this machine: one thread, room for 16 GiB. */
+  /** Returns the locally installed memcached, with one thread and a 16 GiB memory limit. */
   public static CacheProgram memcached(String binary) throws IOException {
     String version =
         version(binary, "--version", "apt-get install memcached", "--memcached", "memcached");
@@ -89,7 +89,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     return new CacheProgram("memcached", version, Protocol.MEMCACHED, command);
   }
 
-  /** {@link PongServer}, for what the load generator can show at most. */
+  /** Returns {@link PongServer}, which shows the maximum throughput of the load generator. */
   public static CacheProgram answerer() {
     List<String> command =
         List.of(
@@ -105,7 +105,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
   private static String version(
       String binary, String flag, String install, String option, String name) throws IOException {
     try {
-      // "Redis server v=7.0.15 sha=00000000:0 ...": the build's particulars are of no use here.
+      // Strip the build details from "Redis server v=7.0.15 sha=00000000:0 ...".
       return ProgramVersion.firstLine(List.of(binary, flag)).replaceFirst(" sha=.*", "");
     } catch (IOException e) {
       throw new IOException(
@@ -120,17 +120,17 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     }
   }
 
-  /** Whether it is Redis, under whatever name. */
+  /** Returns whether this program is Redis, regardless of its name. */
   public boolean isRedis() {
     return protocol == Protocol.RESP && command.contains("--appendonly");
   }
 
-  /** The same program under another name, to run it against itself. */
+  /** Returns this program under another name, so that it can be compared with itself. */
   public CacheProgram named(String other) {
     return new CacheProgram(other, version, protocol, command);
   }
 
-  /** What a report says of the program: its version and the flags it was started with. */
+  /** Returns the program's version and flags, for a report. */
   public String describe() {
     var flags = new StringBuilder();
     for (String word : command.subList(1, command.size())) {
@@ -139,7 +139,7 @@ public record CacheProgram(String name, String version, Protocol protocol, List<
     return version + ":" + flags;
   }
 
-  /** The whole command line. */
+  /** Returns the command line with the placeholders replaced. */
   public List<String> commandLine(int port, Path directory) {
     return command.stream()
         .map(word -> word.replace(DIRECTORY, directory.toString()))

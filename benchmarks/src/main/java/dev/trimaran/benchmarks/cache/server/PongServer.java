@@ -14,15 +14,18 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * A server that does nothing but answer: it counts requests and says {@code +PONG} to each. What it
- * reaches is the most that a load generator can show of any server on this machine. One thread,
- * which never sleeps while somebody is connected.
+ * A stub server that replies {@code +PONG} to every request. Its throughput is the highest that a
+ * load generator can measure for any server on this machine. It has one thread, which busy-polls
+ * while a client is connected.
  */
 public final class PongServer {
 
   private static final int READ_BYTES = 1 << 16;
 
-  /** Each request begins with one, and has no other: its keys and values are a benchmark's. */
+  /**
+   * The first byte of every request. Benchmark keys and values never contain it, so it can be used
+   * to count requests.
+   */
   private static final byte ARRAY = '*';
 
   private static final byte[] ANSWER = "+PONG\r\n".getBytes(US_ASCII);
@@ -40,7 +43,7 @@ public final class PongServer {
     door.register(selector, SelectionKey.OP_ACCEPT);
   }
 
-  /** Serves on the port that is the only argument, until it is stopped. */
+  /** Serves on the port given as the only argument until the process is stopped. */
   public static void main(String[] args) throws IOException {
     new PongServer(Integer.parseInt(args[0])).serve();
   }
@@ -74,7 +77,7 @@ public final class PongServer {
     client.register(selector, SelectionKey.OP_READ);
   }
 
-  /** False when the client has gone. */
+  /** Replies to the available requests. Returns false if the client has disconnected. */
   private boolean answer(SocketChannel client) {
     in.clear();
     out.clear();

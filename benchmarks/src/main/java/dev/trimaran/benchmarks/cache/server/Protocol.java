@@ -1,6 +1,6 @@
 package dev.trimaran.benchmarks.cache.server;
 
-/** What a cache speaks. */
+/** The wire protocol of a cache. */
 public enum Protocol {
   /** The Redis serialization protocol. */
   RESP("PING\r\n", "+PONG"),
@@ -15,12 +15,12 @@ public enum Protocol {
     this.greeting = greeting;
   }
 
-  /** A request that every server of this kind answers with one line. */
+  /** Returns a health check request whose reply is a single line. */
   String hello() {
     return hello;
   }
 
-  /** How that line starts. */
+  /** Returns the prefix of the reply to the health check. */
   String greeting() {
     return greeting;
   }

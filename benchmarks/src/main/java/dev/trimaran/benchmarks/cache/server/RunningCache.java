@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A running cache on loopback, alone, in a fresh directory; gone after close. */
+/**
+ * A standalone cache server on loopback in a temporary directory. Closing it stops the server and
+ * deletes the directory.
+ */
 public final class RunningCache implements AutoCloseable {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
@@ -34,7 +37,7 @@ public final class RunningCache implements AutoCloseable {
     this.port = port;
   }
 
-  /** Starts the program and waits until it answers. */
+  /** Starts the program and waits until it responds. */
   public static RunningCache start(CacheProgram program) throws IOException, InterruptedException {
     Scratch scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
     int port = FreePorts.pick(1).getFirst();
@@ -97,12 +100,12 @@ public final class RunningCache implements AutoCloseable {
     return process.pid();
   }
 
-  /** Resident memory of the process, in bytes. */
+  /** Returns the resident memory of the process, in bytes. */
   public long resident() throws IOException {
     return Memory.resident(process.pid());
   }
 
-  /** A failure with where the log of this server is; the log then outlives the server. */
+  /** Keeps the server's log and returns an exception that gives its location. */
   public IOException failed(String doing, Exception cause) {
     return new IOException(
         program.name()

@@ -1,6 +1,4 @@
-/**
- * The caches that are compared: how each is started alone on loopback, with nothing kept on disk.
- */
+/** Starts the caches under comparison as standalone servers on loopback, without persistence. */
 @NullMarked
 package dev.trimaran.benchmarks.cache.server;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the program redis-benchmark: the same load, from the same hand, on every server. */
+/** Runs redis-benchmark, so that every server receives the same load from the same generator. */
 public final class RedisBenchmark {
 
   private static final int COLUMNS = 8;
@@ -25,9 +25,9 @@ public final class RedisBenchmark {
   private final String version;
 
   /**
-   * Finds the program.
+   * Locates the program and reads its version.
    *
-   * @param binary path or name
+   * @param binary the path or name of the executable
    */
   public RedisBenchmark(String binary) throws IOException {
     this.binary = binary;
@@ -47,15 +47,15 @@ public final class RedisBenchmark {
   }
 
   /**
-   * What it measured.
+   * The result reported by redis-benchmark.
    *
-   * @param perSecond requests a second
-   * @param p50Ms milliseconds
-   * @param p99Ms milliseconds
+   * @param perSecond the throughput in requests per second
+   * @param p50Ms the median latency in milliseconds
+   * @param p99Ms the 99th percentile latency in milliseconds
    */
   record Result(double perSecond, double p50Ms, double p99Ms) {
 
-    /** Reads the output of {@code --csv}: its last line is the one that counts. */
+    /** Parses the output of {@code --csv}, whose last line holds the result. */
     static Result parse(String csv) throws IOException {
       String last = csv.lines().filter(line -> line.startsWith("\"")).reduce("", (a, b) -> b);
       String[] words = last.replace("\"", "").split(",");
@@ -72,9 +72,10 @@ public final class RedisBenchmark {
   }
 
   /**
-   * Runs it once.
+   * Runs redis-benchmark once.
    *
-   * @param limitSeconds it is killed after: it asks a server that is gone for ever
+   * @param limitSeconds the time after which it is killed, because it retries forever if the server
+   *     has exited
    */
   Result run(
       int port, ThroughputCell.Shape shape, ThroughputPlan plan, long requests, long limitSeconds)

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Measures two servers in pairs. A round starts both afresh and warms both up; then each cell is
- * measured on one and at once on the other, while the first has nothing to do: a pair lies seconds
- * apart, so that what else the machine does meets both. Even rounds turn the order round.
+ * Measures two servers in back-to-back pairs. Each round starts and warms up two fresh servers.
+ * Each cell is then measured on one server and immediately afterwards on the other, while the first
+ * is idle. The two measurements are only seconds apart, so background activity on the machine
+ * affects both. Even rounds reverse the order.
  */
 public final class ThroughputBenchmark {
 
@@ -35,7 +36,7 @@ public final class ThroughputBenchmark {
     this.progress = progress;
   }
 
-  /** Runs all rounds; the cells in the order in which they were measured. */
+  /** Runs all rounds and returns the cells in order of measurement. */
   public List<ThroughputCell> run(CacheProgram ours, CacheProgram rival)
       throws IOException, InterruptedException {
     for (int round = 1; round <= plan.rounds(); round++) {
@@ -79,8 +80,8 @@ public final class ThroughputBenchmark {
   }
 
   /**
-   * Runs until a run has lasted {@code seconds}: from the rate of the run before follows the number
-   * of requests of the next.
+   * Repeats a run until it lasts at least {@code seconds}, up to {@link #TRIES} times. The request
+   * count of each run is derived from the throughput of the previous run.
    */
   private ThroughputCell.Run sized(
       RunningCache server, ThroughputCell.Shape shape, double seconds, double guess)
@@ -111,7 +112,7 @@ public final class ThroughputBenchmark {
     }
   }
 
-  /** Empties a server, and fills in what the row reads. */
+  /** Flushes the server and loads the data that the workload needs. */
   private void empty(RunningCache server, ThroughputCell.Shape shape) throws IOException {
     try (var client = new RespClient(server.address())) {
       client.call("FLUSHALL");

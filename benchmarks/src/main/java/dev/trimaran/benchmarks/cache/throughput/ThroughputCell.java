@@ -3,18 +3,19 @@ package dev.trimaran.benchmarks.cache.throughput;
 import dev.trimaran.benchmarks.machine.CpuReading;
 
 /**
- * One measurement.
+ * One throughput measurement.
  *
- * @param shape which row of the table
- * @param server name
- * @param round from 1
- * @param requests that were made
- * @param perSecond requests a second
- * @param p50Ms milliseconds, as redis-benchmark says
- * @param p99Ms milliseconds
- * @param cpuSecondsPerMillion CPU of the server for a million requests
- * @param resident bytes of the server after the cell
- * @param foreignPercent CPU of everything but the server and the generator, in percent of one core
+ * @param shape the row of the table
+ * @param server the server's name
+ * @param round the round, starting at 1
+ * @param requests the number of requests sent
+ * @param perSecond the throughput in requests per second
+ * @param p50Ms the median latency in milliseconds, as reported by the load generator
+ * @param p99Ms the 99th percentile latency in milliseconds
+ * @param cpuSecondsPerMillion the server's CPU seconds per million requests
+ * @param resident the server's resident memory after the measurement, in bytes
+ * @param foreignPercent the CPU use of all processes except the server and the generator, in
+ *     percent of one core
  */
 public record ThroughputCell(
     Shape shape,
@@ -31,11 +32,11 @@ public record ThroughputCell(
   /**
    * A row of the table.
    *
-   * @param valueBytes 0 where it does not matter
+   * @param valueBytes the value size, or 0 if the workload does not use it
    */
   public record Shape(ThroughputRow row, int valueBytes, int pipeline) {}
 
-  /** One run of redis-benchmark, before it is put in the table. */
+  /** The raw result of one redis-benchmark run. */
   record Run(long requests, RedisBenchmark.Result result, CpuReading cpu) {}
 
   static ThroughputCell of(Shape shape, String server, int round, Run run, long resident) {

@@ -3,17 +3,17 @@ package dev.trimaran.benchmarks.cache.throughput;
 import java.util.List;
 
 /**
- * What to run.
+ * The settings of the throughput benchmark.
  *
- * @param rounds each starts both servers afresh and measures every cell on both
- * @param seconds that a cell lasts at least, on each side
- * @param startSeconds of load on a fresh server before its first cell, spread over all rows
- * @param warmUpSeconds of the cell's own load before it is measured
- * @param rows tests
- * @param pipelines requests in one write of a connection
- * @param sizes bytes of a value, for rows where it matters
- * @param connections of redis-benchmark
- * @param keys size of the key space, of the fields of a hash and of the members of a sorted set
+ * @param rounds the number of rounds, each of which measures every cell on two fresh servers
+ * @param seconds the minimum duration of each measurement
+ * @param startSeconds the initial warm-up of a fresh server, divided among all rows
+ * @param warmUpSeconds the warm-up before each measurement, using the same workload
+ * @param rows the workloads
+ * @param pipelines the pipeline depths, in requests per write
+ * @param sizes the value sizes in bytes, for workloads that have values
+ * @param connections the number of client connections
+ * @param keys the number of distinct keys, hash fields or sorted set members
  */
 public record ThroughputPlan(
     int rounds,
@@ -60,7 +60,10 @@ public record ThroughputPlan(
     }
   }
 
-  /** Every row with each of its sizes (0 where a size does not matter) and each pipeline. */
+  /**
+   * Returns every combination of row, value size and pipeline depth. The size is 0 for rows without
+   * values.
+   */
   public List<ThroughputCell.Shape> shapes() {
     return rows.stream()
         .flatMap(row ->

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The table: of each row the median of the rounds, their spread, and the ratios of pairs. */
+/**
+ * Formats the throughput results: the median and range of the rounds for each row, and the ratios
+ * between the servers.
+ */
 public final class ThroughputReport {
 
   private static final String HEAD = "%-6s%6s%4s  %-10s%12s%27s%9s%9s%10s%9s%10s%n";
@@ -16,7 +19,7 @@ public final class ThroughputReport {
     this.cells = List.copyOf(cells);
   }
 
-  /** One cell on one line, for progress. */
+  /** Formats one cell as a progress line. */
   public static String line(ThroughputCell cell) {
     return String.format(
         Locale.ROOT,
@@ -34,7 +37,10 @@ public final class ThroughputReport {
         cell.foreignPercent());
   }
 
-  /** The whole table. Ratio: requests a second of the first server to those of the second. */
+  /**
+   * Returns the result table. Each ratio is the first server's value divided by the second server's
+   * value.
+   */
   public String table() {
     var out = new StringBuilder();
     out.append(
@@ -103,7 +109,10 @@ public final class ThroughputReport {
             Spread.listed(rates)));
   }
 
-  /** Of each round, a figure of the first server divided by that of the second. */
+  /**
+   * Returns, for each round, the metric of the first server divided by the same metric of the
+   * second server.
+   */
   public double[] ratios(ThroughputCell.Shape shape, ToDoubleFunction<ThroughputCell> of) {
     List<String> servers = servers();
     if (servers.size() < 2) {
@@ -118,7 +127,7 @@ public final class ThroughputReport {
     return ratios;
   }
 
-  /** Names in the order in which they ran first. */
+  /** Returns the server names in the order of their first measurement. */
   private List<String> servers() {
     return cells.stream().map(ThroughputCell::server).distinct().toList();
   }

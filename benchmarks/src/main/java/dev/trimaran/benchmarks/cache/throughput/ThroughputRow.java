@@ -1,25 +1,28 @@
 package dev.trimaran.benchmarks.cache.throughput;
 
-/** A test of redis-benchmark. */
+/** A redis-benchmark workload. */
 public enum ThroughputRow {
-  /** A random key of the key space. */
+  /** Sets a random key. */
   SET(true),
-  /** A random key of the key space; all exist. */
+  /** Reads a random key. All keys exist. */
   GET(true),
-  /** A random counter of the key space. */
+  /** Increments a random counter. */
   INCR(false),
-  /** One list that grows from empty. */
+  /** Pushes to a single list that starts empty. */
   LPUSH(true),
-  /** A random field of one hash. */
+  /** Sets a random field of a single hash. */
   HSET(true),
-  /** A random member with a random score in one sorted set. */
+  /** Adds a random member with a random score to a single sorted set. */
   ZADD(false),
-  /** Ten random keys of the key space. */
+  /** Sets ten random keys. */
   MSET(true),
-  /** {@link #LIMITER} for a random key of the key space. */
+  /** Runs the {@link #LIMITER} script on a random key. */
   SCRIPT(false);
 
-  /** A rate limiter by token bucket: its arguments are the capacity, and tokens a second. */
+  /**
+   * A token bucket rate limiter. Its arguments are the capacity and the refill rate in tokens per
+   * second.
+   */
   static final String LIMITER =
       """
       local capacity, rate = tonumber(ARGV[1]), tonumber(ARGV[2])
@@ -42,7 +45,7 @@ public enum ThroughputRow {
     this.sized = sized;
   }
 
-  /** Whether the size of a value matters to it. */
+  /** Returns whether the workload depends on the value size. */
   boolean sized() {
     return sized;
   }

@@ -1,4 +1,4 @@
-/** Requests a second of two Redis-compatible servers, under the load of redis-benchmark. */
+/** Measures the throughput of two Redis-compatible servers with redis-benchmark. */
 @NullMarked
 package dev.trimaran.benchmarks.cache.throughput;
 
