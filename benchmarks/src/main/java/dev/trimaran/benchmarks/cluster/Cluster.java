@@ -130,7 +130,7 @@ public final class Cluster implements AutoCloseable {
     try (StatusClient status = new StatusClient(endpoint(node))) {
       while (!status.answersReads()) {
         if (!processes.get(node).isAlive() || System.nanoTime() - from > START_LIMIT.toNanos()) {
-          throw new IOException(rival.name() + " did not come back" + output(node));
+          throw new IOException(rival.name() + " did not restart" + output(node));
         }
         TimeUnit.MILLISECONDS.sleep(5);
       }

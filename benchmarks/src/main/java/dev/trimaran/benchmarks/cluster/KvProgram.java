@@ -55,9 +55,8 @@ public record KvProgram(String name, String version, List<String> command) {
       throw new IOException(
           "etcd was not found ("
               + binary
-              + "): it is the rival that every figure is a ratio to; install it (Debian: apt-get"
-              + " install etcd-server), name it by --etcd PATH, or leave it out by --rivals"
-              + " trimaran",
+              + "), but is needed as the baseline; install it (Debian: apt-get install"
+              + " etcd-server), specify --etcd PATH, or skip it with --rivals trimaran",
           e);
     }
   }

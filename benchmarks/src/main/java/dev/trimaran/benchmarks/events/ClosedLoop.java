@@ -91,7 +91,7 @@ final class ClosedLoop {
 
     private @Nullable String outcome() {
       try {
-        return call.make() ? null : "a wrong answer";
+        return call.make() ? null : "unexpected response";
       } catch (Exception e) {
         return e.toString();
       }

@@ -30,10 +30,10 @@ public final class EventPrograms {
       case "kafka" -> KafkaRival.program(kafka);
       default ->
           throw new IOException(
-              "no rival is named "
+              "unknown system "
                   + name
-                  + "; known: trimaran, trimaran3, trimaran-calls, released, postgres, postgres3,"
-                  + " kafka");
+                  + "; choose from trimaran, trimaran3, trimaran-calls, released, postgres,"
+                  + " postgres3, kafka");
     };
   }
 }

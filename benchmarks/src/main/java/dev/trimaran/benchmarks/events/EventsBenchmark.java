@@ -46,7 +46,7 @@ public final class EventsBenchmark {
       return;
     }
     EventProgram program = programs.get(rivals.size());
-    progress.accept(program.name() + " starts");
+    progress.accept("starting " + program.name());
     try (EventRival rival = program.starter().start()) {
       Running running = new Running(program.name(), rival);
       part(running, this::prepare);
@@ -102,7 +102,7 @@ public final class EventsBenchmark {
     cells.add(cell);
     progress.accept(EventsReport.line(cell));
     if (load.errors() > 0) {
-      progress.accept("  " + load.errors() + " errors, the first: " + load.firstError());
+      progress.accept("  " + load.errors() + " errors; first error: " + load.firstError());
     }
   }
 

@@ -38,14 +38,16 @@ public record EventsPlan(
     only = Set.copyOf(only);
     writers = List.copyOf(writers);
     if (rounds < 1 || seconds <= 0 || settleSeconds < 0 || warmUpSeconds < 0 || dataBytes < 1) {
-      throw new IllegalArgumentException("rounds, seconds and bytes are positive");
+      throw new IllegalArgumentException(
+          "--rounds, --seconds and --data must be positive, and --settle and --warm-up must not be"
+              + " negative");
     }
     if (logEvents < STREAM_EVENTS) {
-      throw new IllegalArgumentException("the log has " + STREAM_EVENTS + " events or more");
+      throw new IllegalArgumentException("--log must be at least " + STREAM_EVENTS + " events");
     }
     for (int count : writers) {
       if (count < 1 || count > MOST_CLIENTS) {
-        throw new IllegalArgumentException("writers are 1 to 256, not " + count);
+        throw new IllegalArgumentException("--writers must be from 1 to 256, not " + count);
       }
     }
     Set<String> names =
@@ -53,7 +55,7 @@ public record EventsPlan(
     for (String name : only) {
       if (!names.contains(name)) {
         throw new IllegalArgumentException(
-            "no row is named " + name + "; known: " + String.join(", ", new TreeSet<>(names)));
+            "unknown row " + name + "; choose from " + String.join(", ", new TreeSet<>(names)));
       }
     }
   }

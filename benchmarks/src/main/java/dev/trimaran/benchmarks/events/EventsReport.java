@@ -46,7 +46,7 @@ public final class EventsReport {
             "%-11s%8s  %-15s%13s%8s%10s%10s%10s%10s%10s  %s%n",
             "row",
             "clients",
-            "rival",
+            "system",
             "events/s",
             "MB/s",
             "p50 ms",

@@ -50,10 +50,9 @@ final class KafkaRival implements EventRival {
     if (jars.isEmpty() || !Files.isDirectory(directory)) {
       throw new IOException(
           "Kafka's jars were not found ("
-              + (jars.isEmpty() ? "no directory was named" : jars)
-              + "): collect them by ./build -q -f benchmarks/kafka/pom.xml package, name"
-              + " benchmarks/kafka/target/lib by --kafka, or leave it out by --rivals without"
-              + " kafka");
+              + (jars.isEmpty() ? "no directory was specified" : jars)
+              + "); download them with ./build -q -f benchmarks/kafka/pom.xml package and specify"
+              + " --kafka benchmarks/kafka/target/lib, or pass --rivals without kafka");
     }
     try (var files = Files.list(directory)) {
       String version =
@@ -92,7 +91,7 @@ final class KafkaRival implements EventRival {
     Process formatted =
         new ProcessBuilder(format).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     if (formatted.waitFor() != 0) {
-      throw new IOException("the directory was not formatted; the output is in " + log);
+      throw new IOException("formatting Kafka's data directory failed; the output is in " + log);
     }
     List<String> serve = new ArrayList<>(line);
     serve.addAll(List.of("kafka.Kafka", settings.toString()));

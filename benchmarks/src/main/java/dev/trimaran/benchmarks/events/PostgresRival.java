@@ -46,9 +46,9 @@ final class PostgresRival implements EventRival {
     if (!Files.isExecutable(Path.of(server))) {
       throw new IOException(
           server
-              + " was not found: PostgreSQL is a rival that figures are ratios to; install it"
-              + " (Debian: apt-get install postgresql-15), name its directory by --postgres PATH,"
-              + " or leave it out by --rivals without postgres");
+              + " was not found, but is needed as a baseline; install it (Debian: apt-get install"
+              + " postgresql-15), specify its directory with --postgres PATH, or pass --rivals"
+              + " without postgres");
     }
     String version = ProgramVersion.firstLine(List.of(server, "--version"));
     return new EventProgram(

@@ -155,7 +155,7 @@ final class TrimaranRival implements EventRival {
             asked.filledStreams(),
             FILL_LIMIT);
     if (filled.errors() > 0) {
-      throw new IOException("an append was refused: " + filled.firstError());
+      throw new IOException("an append was rejected: " + filled.firstError());
     }
   }
 

@@ -53,14 +53,14 @@ public final class KvBenchmark {
 
   private void turn(LoadGenerator generator, KvProgram rival, int round)
       throws IOException, InterruptedException {
-    progress.accept("round " + round + ": " + rival.name() + " starts");
+    progress.accept("round " + round + ": starting " + rival.name());
     try (Cluster cluster = Cluster.start(rival, plan.nodes())) {
       try {
         Workload fill = Puts.inOrder(keys, plan.valueBytes());
         LoadResult filled =
             generator.runCalls(fill, shape(cluster, WARM_UP_CLIENTS), keys.size(), LOAD_LIMIT);
         if (filled.errors() > 0) {
-          throw new IOException(rival.name() + " refused a put: " + filled.firstError());
+          throw new IOException(rival.name() + " rejected a put: " + filled.firstError());
         }
         measure(generator, cluster, new KvCell.Place("range", 0, rival.name(), round));
         measure(generator, cluster, new KvCell.Place("put", 0, rival.name(), round));
@@ -95,7 +95,7 @@ public final class KvBenchmark {
       cells.add(cell);
       progress.accept(KvReport.line(cell));
       if (load.errors() > 0) {
-        progress.accept("  " + load.errors() + " errors, the first: " + load.firstError());
+        progress.accept("  " + load.errors() + " errors; first error: " + load.firstError());
       }
     }
   }

@@ -35,11 +35,12 @@ public record KvPlan(
   public KvPlan {
     clients = List.copyOf(clients);
     if (rounds < 1 || seconds < 1 || nodes < 1 || clients.isEmpty()) {
-      throw new IllegalArgumentException("rounds, seconds, nodes and clients are at least 1");
+      throw new IllegalArgumentException(
+          "--rounds, --seconds, --nodes and --clients must be at least 1");
     }
     for (int count : clients) {
       if (count < 1 || count > 10_000) {
-        throw new IllegalArgumentException("clients are 1 to 10000, not " + count);
+        throw new IllegalArgumentException("--clients must be from 1 to 10000, not " + count);
       }
     }
   }

@@ -43,7 +43,7 @@ public final class KvReport {
             "%-6s%8s  %-9s%11s%23s%10s%10s%9s%9s%10s%n",
             "op",
             "clients",
-            "rival",
+            "system",
             "req/s",
             "(min .. max)",
             "p50 ms",
