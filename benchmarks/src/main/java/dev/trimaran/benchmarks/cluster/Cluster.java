@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The running nodes of one rival on loopback, on ports that were free a moment ago. */
+/** A running key-value cluster on free loopback ports. */
 public final class Cluster implements AutoCloseable {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
@@ -28,7 +28,7 @@ public final class Cluster implements AutoCloseable {
     this.members = members;
   }
 
-  /** Starts the nodes and waits until they have a leader and answer. */
+  /** Starts the nodes and waits until each one responds and knows the leader. */
   public static Cluster start(KvProgram rival, int nodes) throws IOException, InterruptedException {
     Scratch scratch = Scratch.create("trimaran-bench-" + rival.name() + "-");
     Cluster cluster = new Cluster(rival, scratch, members(nodes));
@@ -81,7 +81,7 @@ public final class Cluster implements AutoCloseable {
     return "; its output is in " + process.log() + process.tail();
   }
 
-  /** Where a node serves clients, as {@code 127.0.0.1:port}. */
+  /** Returns the client address of a node as {@code 127.0.0.1:port}. */
   public String endpoint(int node) {
     return members.get(node).endpoint();
   }
@@ -90,7 +90,7 @@ public final class Cluster implements AutoCloseable {
     return members.stream().map(Member::endpoint).toList();
   }
 
-  /** The node that leads. */
+  /** Returns the index of the leader. */
   public int leader() throws IOException {
     for (int i = 0; i < members.size(); i++) {
       try (StatusClient status = new StatusClient(endpoint(i))) {
@@ -106,12 +106,12 @@ public final class Cluster implements AutoCloseable {
     return processes.stream().map(ServerProcess::pid).toList();
   }
 
-  /** Leaves logs and data behind when the cluster is closed. */
+  /** Keeps the logs and data after the cluster is closed, and returns their directory. */
   public Path keepFiles() {
     return scratch.keep();
   }
 
-  /** Bytes in the data directory of a node. */
+  /** Returns the size of a node's data directory in bytes. */
   public long diskBytes(int node) throws IOException {
     try (var files = Files.walk(scratch.directory().resolve(members.get(node).name()))) {
       return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
@@ -119,9 +119,9 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Stops a node by SIGTERM, starts it again and waits until it serves a linearizable read.
+   * Stops a node with SIGTERM, restarts it, and waits until it serves a linearizable read.
    *
-   * @return nanoseconds from the start of the process to the answer
+   * @return the nanoseconds from the start of the process to the response
    */
   public long restart(int node) throws IOException, InterruptedException {
     processes.get(node).stop();

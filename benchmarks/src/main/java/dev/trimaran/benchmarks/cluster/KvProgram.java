@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A program that takes etcd's flags.
+ * A key-value server program that accepts etcd's flags.
  *
- * @param name for tables
- * @param version as the program says
- * @param command the words before the flags
+ * @param name the name used in reports
+ * @param version the version that the program reports
+ * @param command the command line without the flags
  */
 public record KvProgram(String name, String version, List<String> command) {
 
@@ -20,18 +20,18 @@ public record KvProgram(String name, String version, List<String> command) {
   }
 
   /**
-   * This project's own server, by its launcher.
+   * Returns the current Trimaran server.
    *
-   * @param launcher path of the launcher; empty means the one that started this process
+   * @param launcher the path of the launcher, or empty for the launcher that started this process
    */
   public static KvProgram trimaran(String launcher) throws IOException {
     return launched("trimaran", ProgramVersion.launcher(launcher));
   }
 
   /**
-   * An earlier release of this project.
+   * Returns an earlier release of Trimaran.
    *
-   * @param launcher path of that release's launcher
+   * @param launcher the path of that release's launcher
    */
   public static KvProgram released(String launcher) throws IOException {
     return launched("released", ProgramVersion.released(launcher));
@@ -43,9 +43,9 @@ public record KvProgram(String name, String version, List<String> command) {
   }
 
   /**
-   * The etcd of this machine.
+   * Returns the locally installed etcd.
    *
-   * @param binary path or name of the program
+   * @param binary the path or name of the executable
    */
   public static KvProgram etcd(String binary) throws IOException {
     try {
@@ -61,7 +61,7 @@ public record KvProgram(String name, String version, List<String> command) {
     }
   }
 
-  /** The whole command line of one node. */
+  /** Returns the complete command line of one node. */
   List<String> commandLine(Member self, List<Member> all, Path data) {
     var peers = new StringBuilder();
     for (Member member : all) {

@@ -11,7 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
 
-/** Asks one node how it is. */
+/** Queries the status of one node. */
 final class StatusClient implements AutoCloseable {
 
   private static final long LIMIT_SECONDS = 2;
@@ -22,7 +22,7 @@ final class StatusClient implements AutoCloseable {
     channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().directExecutor().build();
   }
 
-  /** The leader's id, 0 when the node does not answer or knows none. */
+  /** Returns the leader's ID, or 0 if the node does not respond or knows no leader. */
   long leader() {
     try {
       return ask().getLeader();
@@ -31,13 +31,13 @@ final class StatusClient implements AutoCloseable {
     }
   }
 
-  /** Whether the node says that it leads. */
+  /** Returns whether the node reports itself as leader. */
   boolean leads() {
     StatusResponse status = ask();
     return status.getLeader() == status.getHeader().getMemberId();
   }
 
-  /** Whether the node answers a linearizable read. */
+  /** Returns whether the node can serve a linearizable read. */
   boolean answersReads() {
     try {
       KVGrpc.newBlockingStub(channel)

@@ -4,7 +4,7 @@ import dev.trimaran.benchmarks.load.GrpcMessage;
 import dev.trimaran.benchmarks.load.Protobuf;
 import io.netty.buffer.ByteBuf;
 
-/** Each append is a call of its own, as KurrentDB's client for Java makes it. */
+/** Sends each append as a separate gRPC call, as KurrentDB's Java client does. */
 final class AppendCalls extends Appends {
 
   private static final int SUCCESS = Protobuf.tag(1);

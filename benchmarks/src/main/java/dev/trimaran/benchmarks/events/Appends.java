@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 
-/** Appends to a stream of the client's own, each time expecting its last revision. */
+/** A workload in which each client appends to its own stream with the expected revision set. */
 abstract class Appends implements Workload {
 
   private final int events;
@@ -16,8 +16,10 @@ abstract class Appends implements Workload {
   final ProposedEvent event;
 
   /**
-   * @param prefix of the streams, fresh in each run
-   * @param events of one append
+   * Creates the workload.
+   *
+   * @param prefix the prefix of the stream names, which must be new for each run
+   * @param events the number of events per append
    */
   Appends(String prefix, int clients, int events, int dataBytes) {
     this.events = events;
@@ -44,6 +46,6 @@ abstract class Appends implements Workload {
     write(out, options, events);
   }
 
-  /** The messages of one append. */
+  /** Writes the messages of one append. */
   abstract void write(ByteBuf out, ByteBuf options, int events);
 }

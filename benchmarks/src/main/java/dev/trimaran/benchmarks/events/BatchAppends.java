@@ -5,12 +5,18 @@ import dev.trimaran.benchmarks.load.Protobuf;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** A client's appends go through one call, as KurrentDB's clients for Node and .NET do it. */
+/**
+ * Sends all appends of a client through one streaming call, as KurrentDB's Node.js and .NET clients
+ * do.
+ */
 final class BatchAppends extends Appends {
 
   private static final int SUCCESS = Protobuf.tag(3);
 
-  /** Tells the appends of a call from one another; here one ends before the next begins. */
+  /**
+   * The correlation ID. It can be constant, because each append completes before the next one
+   * starts.
+   */
   private final ByteBuf correlation = Unpooled.buffer();
 
   private final ByteBuf deadline = Unpooled.buffer();
@@ -33,7 +39,9 @@ final class BatchAppends extends Appends {
     return true;
   }
 
-  /** After the correlation id comes an error or the success. */
+  /**
+   * Returns the offset of the tag after the correlation ID, which indicates an error or success.
+   */
   @Override
   public int checkedByte() {
     return correlation.readableBytes();

@@ -9,12 +9,15 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Clients that block, each on a thread of its own, one call after the other. */
+/**
+ * A closed-loop load generator for blocking clients. Each client makes sequential calls on its own
+ * thread.
+ */
 final class ClosedLoop {
 
   private static final long HIGHEST_MICROS = 120_000_000;
 
-  /** What a client does once; false or an exception counts as an error. */
+  /** One call of a client. Returning false or throwing an exception counts as an error. */
   @FunctionalInterface
   interface Call {
     boolean make() throws Exception;

@@ -4,19 +4,19 @@ import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.machine.CpuReading;
 
 /**
- * One measurement.
+ * One event store measurement.
  *
- * @param row name of the row
- * @param clients at once
- * @param rival its name
- * @param round from 1
- * @param eventsPerSecond appended or read
- * @param p50Ms of a call, milliseconds
- * @param p99Ms of a call, milliseconds
- * @param errors calls that failed
- * @param serverMicros CPU of the servers for one event
- * @param clientMicros CPU of the load generator for one event
- * @param foreignPercent CPU of everything else, in percent of one core
+ * @param row the name of the workload
+ * @param clients the number of concurrent clients
+ * @param rival the name of the system
+ * @param round the round, starting at 1
+ * @param eventsPerSecond the events appended or read per second
+ * @param p50Ms the median latency of a call, in milliseconds
+ * @param p99Ms the 99th percentile latency of a call, in milliseconds
+ * @param errors the number of failed calls
+ * @param serverMicros the servers' CPU microseconds per event
+ * @param clientMicros the load generator's CPU microseconds per event
+ * @param foreignPercent the CPU use of all other processes, in percent of one core
  */
 public record EventCell(
     String row,

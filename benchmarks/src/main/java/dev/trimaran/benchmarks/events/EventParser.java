@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Makes events of what a read answers, piece by piece as it arrives: the reader of an event store
- * wants them, and the driver of a database makes its rows as well.
+ * Incrementally decodes the events in a read response. Decoding keeps the comparison fair, because
+ * real readers need the events and the JDBC driver also decodes its rows.
  */
 final class EventParser {
 
-  /** What a reader gets. */
+  /** A decoded event. */
   record Event(UUID id, String type, long revision, byte[] data) {}
 
   private static final int PREFIX = 5;
@@ -27,7 +27,7 @@ final class EventParser {
   private long dataBytes;
   private Event last = new Event(new UUID(0, 0), "", 0, new byte[0]);
 
-  /** A new answer begins. */
+  /** Resets the parser for a new response. */
   void begin() {
     at = 0;
     end = 0;
@@ -35,12 +35,12 @@ final class EventParser {
     dataBytes = 0;
   }
 
-  /** How many events the answer had so far. */
+  /** Returns the number of events in the response so far. */
   long events() {
     return events;
   }
 
-  /** Bytes of their data. */
+  /** Returns the total size of the events' data in bytes. */
   long dataBytes() {
     return dataBytes;
   }
@@ -76,7 +76,7 @@ final class EventParser {
     }
   }
 
-  /** {@code ReadResp}: an event, or something else that is told of the stream. */
+  /** Parses a {@code ReadResp}, and ignores it unless it contains an event. */
   private void message(int to) {
     if (at < to && number() == (EVENT << 3 | BYTES)) {
       int read = end();
@@ -112,7 +112,7 @@ final class EventParser {
     return new Event(id, type, revision, data);
   }
 
-  /** {@code UUID}: two numbers, as they were asked for. */
+  /** Parses a {@code UUID} in the structured form that the request asked for. */
   private UUID id() {
     number();
     number();
@@ -122,7 +122,10 @@ final class EventParser {
     return new UUID(most, number());
   }
 
-  /** An entry of the map of metadata: the value of {@code type}, or what was there. */
+  /**
+   * Parses a metadata entry. Returns its value if its key is {@code type}, and otherwise {@code
+   * known}.
+   */
   private String typeOr(String known) {
     number();
     int key = end();
@@ -133,7 +136,7 @@ final class EventParser {
     return isType ? new String(bytes, at, value - at, UTF_8) : known;
   }
 
-  /** Reads a length: where what it counts is over. */
+  /** Reads a length prefix and returns the offset at which the field ends. */
   private int end() {
     int length = (int) number();
     return at + length;

@@ -3,15 +3,15 @@ package dev.trimaran.benchmarks.events;
 import java.io.IOException;
 
 /**
- * A rival that can be started.
+ * A system that the event benchmark can start.
  *
- * @param name for tables
- * @param version as the program says
- * @param starter starts it afresh
+ * @param name the name used in reports
+ * @param version the version that the program reports
+ * @param starter starts a fresh instance
  */
 public record EventProgram(String name, String version, Starter starter) {
 
-  /** Starts a rival and waits until it serves. */
+  /** Starts a system and waits until it is ready. */
   @FunctionalInterface
   interface Starter {
     EventRival start() throws IOException, InterruptedException;

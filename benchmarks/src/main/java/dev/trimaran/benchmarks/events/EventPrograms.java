@@ -3,19 +3,19 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.benchmarks.process.ProgramVersion;
 import java.io.IOException;
 
-/** The rivals by their names. */
+/** Looks up the systems for the event benchmark by name. */
 public final class EventPrograms {
 
   private EventPrograms() {}
 
   /**
-   * A rival.
+   * Returns the system with the given name.
    *
-   * @param trimaran path of this project's launcher; empty means the one that started this process
-   * @param released path of an earlier release's launcher
-   * @param postgres directory of PostgreSQL's programs; empty means Debian's
-   * @param kafka directory of Kafka's jars
-   * @throws IOException when there is none of that name, or its programs were not found
+   * @param trimaran the path of the launcher, or empty for the launcher that started this process
+   * @param released the path of an earlier release's launcher
+   * @param postgres the directory of the PostgreSQL executables, or empty for Debian's location
+   * @param kafka the directory of the Kafka jars
+   * @throws IOException if the name is unknown or the system's executables are missing
    */
   public static EventProgram named(
       String name, String trimaran, String released, String postgres, String kafka)

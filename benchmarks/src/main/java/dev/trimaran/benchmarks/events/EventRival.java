@@ -7,27 +7,30 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A running rival, on loopback in a fresh directory; gone after close. */
+/**
+ * A running system under test, on loopback in a temporary directory. Closing it stops the system
+ * and deletes the directory.
+ */
 interface EventRival extends AutoCloseable {
 
-  /** Whether it can do what a row asks. */
+  /** Returns whether the system supports the workload. */
   boolean does(EventRow row);
 
-  /** Writes the streams that will be read, or nothing when it cannot be read. */
+  /** Writes the streams for the read workloads, if the system supports reads. */
   void fill(EventsPlan plan) throws IOException, InterruptedException;
 
   /**
-   * Runs a row in a closed loop.
+   * Runs a workload in a closed loop.
    *
-   * @return calls, each of the row's events
+   * @return the result, counted in calls rather than events
    */
   LoadResult run(EventRow row, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws IOException, InterruptedException;
 
-  /** The processes that serve, as of now. */
+  /** Returns the current process IDs of the servers. */
   List<Long> pids();
 
-  /** Leaves logs and data behind when it is closed. */
+  /** Keeps the logs and data after closing, and returns their directory. */
   Path keepFiles();
 
   @Override

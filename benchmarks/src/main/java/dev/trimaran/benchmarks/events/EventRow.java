@@ -3,18 +3,18 @@ package dev.trimaran.benchmarks.events;
 import java.util.Locale;
 
 /**
- * A row of the table.
+ * A workload, which is one row of the table.
  *
- * @param kind what is done
- * @param clients that do it, each one thing at a time
- * @param events of one call: appended together, or read; of {@link Kind#CATCH_UP} all that there
- *     are
+ * @param kind the operation
+ * @param clients the number of clients, each with one call in progress at a time
+ * @param events the number of events appended or read per call; for {@link Kind#CATCH_UP}, the size
+ *     of the prefilled log
  */
 public record EventRow(Kind kind, int clients, int events) {
 
-  /** What a client does. */
+  /** The operation that each client performs. */
   public enum Kind {
-    /** Appends to a stream of its own, expecting its last revision. */
+    /** Appends to the client's own stream with the expected revision set. */
     APPEND,
     /** Reads a whole stream of {@link EventsPlan#STREAM_EVENTS} events. */
     READ,

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Starts every rival in a fresh directory, fills its log and lets it settle. Then each row is run
- * by one after the other, so that those who are compared are measured within seconds: a machine is
- * not as quick at one minute as at the next. Every even round begins with the last of them.
+ * Starts every system in a fresh directory, fills its log and warms it up. Each workload then runs
+ * on all systems back to back, because the speed of a machine varies from minute to minute. Even
+ * rounds reverse the order of the systems.
  */
 public final class EventsBenchmark {
 
@@ -32,13 +32,16 @@ public final class EventsBenchmark {
     void run(Running running) throws IOException, InterruptedException;
   }
 
-  /** Runs all rounds; the cells in the order in which they were measured. */
+  /** Runs all rounds and returns the cells in order of measurement. */
   public List<EventCell> run(List<EventProgram> programs) throws IOException, InterruptedException {
     run(programs, new ArrayList<>());
     return List.copyOf(cells);
   }
 
-  /** Starts those that do not run yet, one within the other, and measures once all do. */
+  /**
+   * Starts the remaining systems recursively, so that each is closed reliably, and measures once
+   * all are running.
+   */
   private void run(List<EventProgram> programs, List<Running> rivals)
       throws IOException, InterruptedException {
     if (rivals.size() == programs.size()) {
@@ -73,7 +76,9 @@ public final class EventsBenchmark {
     }
   }
 
-  /** Servers live long: none is measured by how it begins. */
+  /**
+   * Fills and warms up a system. Servers are long-running, so startup performance is not measured.
+   */
   private void prepare(Running running) throws IOException, InterruptedException {
     EventRival rival = running.rival();
     rival.fill(plan);
@@ -110,7 +115,7 @@ public final class EventsBenchmark {
     return Duration.ofMillis((long) (seconds * 1_000));
   }
 
-  /** Measures CPU in the window of a run: of the processes that there are when it opens. */
+  /** Measures the CPU use of the server processes that exist when the measurement window opens. */
   private static final class CpuProbe implements LoadGenerator.Probe {
 
     private final EventRival rival;

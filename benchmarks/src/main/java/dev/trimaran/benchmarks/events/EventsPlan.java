@@ -7,16 +7,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What to run.
+ * The settings of the event benchmark.
  *
- * @param rounds each round runs every row once for every rival
- * @param seconds window of measurement of each cell
- * @param settleSeconds of each row's load before the first row is measured: servers live long
- * @param warmUpSeconds of its own load before each cell
- * @param only names of the rows to run, as the table shows them; none means all
- * @param writers numbers of clients that append one event at a time
- * @param dataBytes of an event
- * @param logEvents in the log before it is read
+ * @param rounds the number of rounds, each of which runs every row once on every system
+ * @param seconds the duration of each measurement
+ * @param settleSeconds how long each workload runs before any measurement starts
+ * @param warmUpSeconds the warm-up before each measurement, using the same workload
+ * @param only the names of the rows to run, as shown in the table, or empty for all rows
+ * @param writers the numbers of clients that append one event at a time
+ * @param dataBytes the size of each event's data
+ * @param logEvents the number of events written to the log before reads are measured
  */
 public record EventsPlan(
     int rounds,
@@ -28,7 +28,7 @@ public record EventsPlan(
     int dataBytes,
     int logEvents) {
 
-  /** Of a stream that is read. */
+  /** The number of events in each stream that is read. */
   public static final int STREAM_EVENTS = 100;
 
   static final int BATCH = 100;
@@ -60,7 +60,7 @@ public record EventsPlan(
     }
   }
 
-  /** What a rival is told that has not been asked for anything yet. */
+  /** Returns a placeholder plan for a system that has not been filled yet. */
   static EventsPlan none() {
     return new EventsPlan(1, 1, 0, 0, Set.of(), List.of(), 1, STREAM_EVENTS);
   }
@@ -82,7 +82,9 @@ public record EventsPlan(
     return rows;
   }
 
-  /** Streams of {@link #STREAM_EVENTS} events that the log is filled with. */
+  /**
+   * Returns the number of streams of {@link #STREAM_EVENTS} events with which the log is filled.
+   */
   int filledStreams() {
     return logEvents / STREAM_EVENTS;
   }

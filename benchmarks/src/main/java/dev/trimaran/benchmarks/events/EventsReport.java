@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The table: for each row the median of the rounds, and the ratios of the first rival to others.
+ * Formats the event results: the median of the rounds for each row, and the ratios of the first
+ * system to the others.
  */
 public final class EventsReport {
 
@@ -19,7 +20,7 @@ public final class EventsReport {
     this.cells = List.copyOf(cells);
   }
 
-  /** One cell on one line, for progress. */
+  /** Formats one cell as a progress line. */
   static String line(EventCell cell) {
     return String.format(
         Locale.ROOT,
@@ -37,7 +38,10 @@ public final class EventsReport {
         cell.foreignPercent());
   }
 
-  /** The whole table. Ratio: events a second of the first rival to those of this one. */
+  /**
+   * Returns the result table. Each ratio is the first system's throughput divided by the throughput
+   * in that line.
+   */
   public String table() {
     var out = new StringBuilder();
     out.append(
@@ -96,7 +100,10 @@ public final class EventsReport {
             Locale.ROOT, "%.2f  (%s)", Spread.of(ratios).median(), Spread.listed(ratios));
   }
 
-  /** Of each round, the first rival's events a second divided by this one's; none of itself. */
+  /**
+   * Returns, for each round, the first system's throughput divided by the given system's
+   * throughput. The result is empty for the first system itself.
+   */
   public double[] ratios(EventRow row, String rival) {
     String first = rivals().getFirst();
     if (rival.equals(first)) {
@@ -111,7 +118,7 @@ public final class EventsReport {
     return ratios.stream().mapToDouble(Double::doubleValue).toArray();
   }
 
-  /** Names in the order in which they ran. */
+  /** Returns the system names in the order in which they ran. */
   public List<String> rivals() {
     return cells.stream().map(EventCell::rival).distinct().toList();
   }

@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.benchmarks.load.Workload;
 import io.netty.buffer.ByteBuf;
 
-/** Fills streams, each by one append. */
+/** A workload that fills each stream with a single append. */
 final class Fill implements Workload {
 
   private final Appends appends;

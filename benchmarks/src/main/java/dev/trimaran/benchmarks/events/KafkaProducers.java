@@ -5,7 +5,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Producers that have an answer only when the broker has the message. */
+/** Creates Kafka producers that wait for the broker's acknowledgment of each message. */
 final class KafkaProducers {
 
   private KafkaProducers() {}

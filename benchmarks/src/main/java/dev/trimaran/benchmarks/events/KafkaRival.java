@@ -21,9 +21,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
- * One Kafka broker that is its own controller, with one topic of one partition, forced to disk
- * after each message ({@code flush.messages=1}) before it answers. It has no expected revisions:
- * its appends check less. All writers share a producer, which puts what they send together.
+ * A single Kafka broker that is also the controller, with one topic of one partition. It syncs each
+ * message to disk before acknowledging it ({@code flush.messages=1}). Kafka has no expected
+ * revisions, so its appends do less checking. All writers share one producer, which batches their
+ * messages.
  */
 final class KafkaRival implements EventRival {
 
@@ -41,9 +42,9 @@ final class KafkaRival implements EventRival {
   }
 
   /**
-   * Kafka out of a directory of its jars.
+   * Returns the Kafka installation in a directory of jars.
    *
-   * @param jars as {@code benchmarks/kafka/pom.xml} collects them
+   * @param jars the directory, as populated by {@code benchmarks/kafka/pom.xml}
    */
   static EventProgram program(String jars) throws IOException {
     Path directory = Path.of(jars);

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** The table and its statements, as event stores on PostgreSQL have them. */
+/** The table and SQL statements of a typical event store built on PostgreSQL. */
 final class PostgresEvents {
 
   static final String SCHEMA =
@@ -28,7 +28,7 @@ final class PostgresEvents {
 
   private PostgresEvents() {}
 
-  /** Appends of one connection: a version that is taken already is refused by the unique key. */
+  /** Appends events over one connection. The unique key rejects a version that already exists. */
   static final class Appends {
 
     private final Connection connection;
@@ -72,7 +72,7 @@ final class PostgresEvents {
     }
   }
 
-  /** Reads of whole streams. */
+  /** Reads whole streams. */
   static final class StreamReads {
 
     private final PreparedStatement select;
@@ -87,14 +87,14 @@ final class PostgresEvents {
                   + " where stream = ? order by version limit 100");
     }
 
-    /** How many events there were. */
+    /** Reads a random stream and returns the number of events. */
     int read() throws SQLException {
       select.setString(1, RequestFields.stream("filled", random.nextInt(streams)));
       return rows(select);
     }
   }
 
-  /** Reads of the table in order of position, by a cursor. */
+  /** Reads the table in order of position with a cursor. */
   static final class LogReads {
 
     private final PreparedStatement select;
@@ -110,7 +110,7 @@ final class PostgresEvents {
       select.setFetchSize(FETCH);
     }
 
-    /** How many events there were. */
+    /** Reads the log and returns the number of events. */
     int read() throws SQLException {
       select.setInt(1, events);
       return rows(select);

@@ -15,13 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * PostgreSQL as an event store: a table whose unique key is stream and version, so that an append
- * with an expected revision is one insert. Every commit is forced to disk before its answer, as by
- * default.
+ * PostgreSQL used as an event store. The table has a unique key on stream and version, so an append
+ * with an expected revision is a single insert. Every commit is synced to disk before it is
+ * acknowledged, which is the default.
  */
 final class PostgresRival implements EventRival {
 
-  /** Debian's place. */
+  /** The location of the executables on Debian. */
   private static final String BINARIES = "/usr/lib/postgresql/15/bin";
 
   private final Scratch scratch;
@@ -35,10 +35,11 @@ final class PostgresRival implements EventRival {
   }
 
   /**
-   * PostgreSQL of this machine.
+   * Returns the locally installed PostgreSQL.
    *
-   * @param binaries the directory of its programs; empty means Debian's
-   * @param standbys of which one has forced a commit to disk before it is answered
+   * @param binaries the directory of the executables, or empty for Debian's location
+   * @param standbys the number of standbys, one of which must sync each commit before it is
+   *     acknowledged
    */
   static EventProgram program(String name, String binaries, int standbys) throws IOException {
     Path directory = Path.of(binaries.isEmpty() ? BINARIES : binaries);

@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One PostgreSQL, or a primary and standbys. With standbys a commit is answered when the primary
- * and one of them have forced it to disk: with two standbys that is as safe as a quorum of three.
+ * A PostgreSQL primary with optional standbys. With standbys, a commit is acknowledged once the
+ * primary and one standby have synced it to disk. With two standbys, this is as durable as a
+ * majority of three nodes.
  */
 final class PostgresServers {
 
@@ -31,15 +32,19 @@ final class PostgresServers {
   private int port;
 
   /**
-   * @param binaries the directory of PostgreSQL's programs
-   * @param directory for data and logs
+   * Prepares the servers without starting them.
+   *
+   * @param binaries the directory of the PostgreSQL executables
+   * @param directory the directory for data and logs
    */
   PostgresServers(Path binaries, Path directory) {
     this.binaries = binaries;
     this.directory = directory;
   }
 
-  /** Starts them on fresh data and waits until all standbys follow. */
+  /**
+   * Starts the servers with empty data directories and waits until all standbys are replicating.
+   */
   void start(String schema, int standbys) throws IOException, InterruptedException {
     user.own(directory);
     List<Integer> ports = FreePorts.pick(1 + standbys);
@@ -68,7 +73,7 @@ final class PostgresServers {
     return directory.resolve("server" + server + ".log");
   }
 
-  /** Runs one of PostgreSQL's programs that makes a data directory. */
+  /** Runs a PostgreSQL program that creates a data directory. */
   private void create(String program, String... arguments)
       throws IOException, InterruptedException {
     Path log = directory.resolve(program + ".log");
@@ -105,7 +110,7 @@ final class PostgresServers {
     }
   }
 
-  /** Waits until a query has this answer. */
+  /** Waits until a query returns the given value. */
   private void await(String query, int answer) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_LIMIT.toNanos();
     while (true) {
@@ -130,13 +135,13 @@ final class PostgresServers {
     }
   }
 
-  /** To the one that takes writes. */
+  /** Opens a connection to the primary. */
   Connection connect() throws SQLException {
     String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?reWriteBatchedInserts=true";
     return DriverManager.getConnection(url, USER, "");
   }
 
-  /** Each server and the process of each connection. */
+  /** Returns the process IDs of all servers and their backend processes. */
   List<Long> pids() {
     return processes.stream().flatMap(PostgresServers::family).map(ProcessHandle::pid).toList();
   }
@@ -146,7 +151,7 @@ final class PostgresServers {
         .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()));
   }
 
-  /** The standbys first: the primary waits for those that still follow. */
+  /** Stops the standbys first, because the primary waits for connected standbys during shutdown. */
   void stop() {
     processes.reversed().forEach(ServerProcess::stop);
   }

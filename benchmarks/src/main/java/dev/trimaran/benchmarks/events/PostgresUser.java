@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who runs PostgreSQL: it refuses root, so root hands over to the user of Debian's package.
+ * The operating system user that runs PostgreSQL. PostgreSQL does not run as root, so root switches
+ * to the user created by the Debian package.
  *
- * @param name empty when this process's own user will do
+ * @param name the user name, or empty to keep the current user
  */
 record PostgresUser(String name) {
 
@@ -17,7 +18,7 @@ record PostgresUser(String name) {
     return new PostgresUser(System.getProperty("user.name").equals("root") ? "postgres" : "");
   }
 
-  /** A command line as that user; the process keeps its id. */
+  /** Wraps a command line so that it runs as this user without changing its pid. */
   List<String> line(List<String> command) {
     if (name.isEmpty()) {
       return command;

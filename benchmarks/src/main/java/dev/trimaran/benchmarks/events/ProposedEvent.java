@@ -7,15 +7,15 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.SplittableRandom;
 
-/** An event to append, written once. Each time it is sent it has another id and is alike else. */
+/** An event to append. It is encoded once, and only its ID changes each time it is sent. */
 final class ProposedEvent {
 
-  /** Of a number that is negative, as a varint. */
+  /** The size of a negative number encoded as a varint. */
   private static final int NEGATIVE_BYTES = 10;
 
   private final SplittableRandom random = new SplittableRandom(44);
 
-  /** The two numbers of its id come last. */
+  /** The encoded event, which ends with the two halves of its ID. */
   private final ByteBuf message = Unpooled.buffer();
 
   ProposedEvent(int dataBytes) {
@@ -36,7 +36,7 @@ final class ProposedEvent {
     return entry;
   }
 
-  /** A UUID of two numbers. */
+  /** Writes a UUID in its structured form, as two numbers. */
   static void id(ByteBuf out, long most, long least) {
     ByteBuf numbers = Unpooled.buffer();
     Protobuf.number(numbers, 1, most);
@@ -45,9 +45,9 @@ final class ProposedEvent {
   }
 
   /**
-   * Appends it with another id.
+   * Writes the event with a new ID.
    *
-   * @param field of the message that holds it
+   * @param field the field number in the enclosing message
    */
   void writeTo(ByteBuf out, int field) {
     int end = message.writerIndex();

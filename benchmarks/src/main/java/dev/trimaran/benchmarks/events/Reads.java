@@ -7,7 +7,7 @@ import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** Reads filled streams, each whole; or the log from its start. */
+/** A workload that reads whole prefilled streams, or the log from its start. */
 final class Reads implements Workload {
 
   private final int streams;
@@ -20,8 +20,10 @@ final class Reads implements Workload {
   private final EventParser[] answers;
 
   /**
-   * @param streams to choose from; 0 reads the log
-   * @param events to ask for
+   * Creates the workload.
+   *
+   * @param streams the number of streams to choose from, or 0 to read the log
+   * @param events the number of events per read
    */
   Reads(int streams, int events, int dataBytes, int clients) {
     this.streams = streams;

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
-/** What the requests of the Streams service have in common, as bytes. */
+/** Encodes the fields that the requests of the Streams service have in common. */
 final class RequestFields {
 
   static final String SERVICE = "/event_store.client.streams.Streams/";
@@ -19,7 +19,7 @@ final class RequestFields {
     return prefix + "-" + number;
   }
 
-  /** A StreamIdentifier as field 1: its name has number 3. */
+  /** Encodes a StreamIdentifier as field 1. The stream name is field 3 within it. */
   static byte[] identifier(String stream) {
     ByteBuf identifier = Unpooled.buffer();
     Protobuf.bytes(identifier, 3, stream.getBytes(UTF_8));
@@ -28,7 +28,7 @@ final class RequestFields {
     return ByteBufUtil.getBytes(field);
   }
 
-  /** A message that has one field. */
+  /** Writes a gRPC message with a single field. */
   static void field(ByteBuf out, int field, ByteBuf content) {
     int begun = GrpcMessage.begin(out);
     Protobuf.bytes(out, field, content);

@@ -21,8 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One Trimaran node or three, asked over KurrentDB's protocol at the leader. A writer's appends go
- * through one call of {@code BatchAppend}, or each is a call of {@code Append}.
+ * One or three Trimaran nodes, with all requests sent to the leader over KurrentDB's protocol. A
+ * writer uses either one {@code BatchAppend} call for all appends or one {@code Append} call per
+ * append.
  */
 final class TrimaranRival implements EventRival {
 
@@ -47,10 +48,10 @@ final class TrimaranRival implements EventRival {
   }
 
   /**
-   * This project's own server.
+   * Returns the Trimaran event store.
    *
-   * @param launcher path of the launcher; empty means the one that started this process
-   * @param callEach whether each append is a call
+   * @param launcher the path of the launcher, or empty for the launcher that started this process
+   * @param callEach whether each append is a separate gRPC call
    */
   static EventProgram program(String name, String launcher, int nodes, boolean callEach)
       throws IOException {
@@ -126,7 +127,7 @@ final class TrimaranRival implements EventRival {
     }
   }
 
-  /** A leader's answer is 2xx at this address, another's is not. */
+  /** Returns whether the node's {@code /info} page reports it as the leader. */
   private static boolean leads(int port) throws InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       var request =
@@ -159,7 +160,10 @@ final class TrimaranRival implements EventRival {
     }
   }
 
-  /** A connection for each client up to 16: a batch has to fit what a server takes unasked. */
+  /**
+   * Uses one connection per client, up to 16, because the batches in flight must fit the server's
+   * flow-control window.
+   */
   private LoadShape shape(int clients) {
     return new LoadShape(List.of(leader), Math.min(clients, FILLERS), clients);
   }

@@ -1,10 +1,10 @@
 /**
- * The event store beside PostgreSQL and Kafka.
+ * Compares the event store with PostgreSQL and Kafka. Each system has its own driver:
  *
  * <pre>
- *   EventsBenchmark ── EventRival: TrimaranRival  requests of our own wire, one event loop
- *         │                        PostgresRival  a connection and a thread for each writer
- *    EventsReport                  KafkaRival     a process with Kafka's own client
+ *   EventsBenchmark ── EventRival ─┬─ TrimaranRival  hand-encoded gRPC on one event loop
+ *         │                        ├─ PostgresRival  one connection and thread per writer
+ *    EventsReport                  └─ KafkaRival     one broker, with Kafka's own client
  * </pre>
  */
 @NullMarked

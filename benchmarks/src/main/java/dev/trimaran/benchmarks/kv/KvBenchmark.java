@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs the rivals in turn: A B A B A B. Each turn is a fresh cluster in a fresh directory: all keys
- * are put once, ranges are warmed up and measured, then puts are. Ranges come first because etcd
- * 3.4 reads slower after a burst of puts, and a rival is measured at its best.
+ * Runs the systems alternately (A B A B A B), each time as a fresh cluster in a fresh directory.
+ * Each turn puts all keys once, then warms up and measures reads, and then does the same for puts.
+ * Reads come first because etcd 3.4 reads more slowly after a burst of puts, and the baseline
+ * should be measured at its best.
  */
 public final class KvBenchmark {
 
@@ -39,7 +40,7 @@ public final class KvBenchmark {
     this.progress = progress;
   }
 
-  /** Runs all rounds; the cells in the order in which they were measured. */
+  /** Runs all rounds and returns the cells in order of measurement. */
   public List<KvCell> run(List<KvProgram> rivals) throws IOException, InterruptedException {
     try (LoadGenerator generator = new LoadGenerator()) {
       for (int round = 1; round <= plan.rounds(); round++) {
@@ -115,7 +116,7 @@ public final class KvBenchmark {
     return new LoadShape(endpoints, KvPlan.connections(clients), clients);
   }
 
-  /** Measures CPU in the window of a run. */
+  /** Measures CPU use during the measurement window. */
   private static final class CpuProbe implements LoadGenerator.Probe {
 
     private final CpuMeter meter;

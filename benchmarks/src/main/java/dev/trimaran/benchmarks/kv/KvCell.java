@@ -4,17 +4,17 @@ import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.machine.CpuReading;
 
 /**
- * One measurement.
+ * One key-value measurement.
  *
  * @param operation {@code put} or {@code range}
- * @param round from 1
- * @param perSecond good requests a second
- * @param p50Ms milliseconds
- * @param p99Ms milliseconds
- * @param errors requests that failed
- * @param serverMicros CPU of all nodes for one request
- * @param clientMicros CPU of the load generator for one request
- * @param foreignPercent CPU of everything else, in percent of one core
+ * @param round the round, starting at 1
+ * @param perSecond the successful requests per second
+ * @param p50Ms the median latency in milliseconds
+ * @param p99Ms the 99th percentile latency in milliseconds
+ * @param errors the number of failed requests
+ * @param serverMicros the CPU microseconds of all nodes per request
+ * @param clientMicros the load generator's CPU microseconds per request
+ * @param foreignPercent the CPU use of all other processes, in percent of one core
  */
 public record KvCell(
     String operation,
@@ -29,7 +29,7 @@ public record KvCell(
     double clientMicros,
     double foreignPercent) {
 
-  /** Which cell of the table, before it is measured. */
+  /** The position of a cell in the table. */
   record Place(String operation, int clients, String rival, int round) {}
 
   static KvCell of(Place place, LoadResult load, CpuReading cpu) {

@@ -3,16 +3,16 @@ package dev.trimaran.benchmarks.kv;
 import java.util.List;
 
 /**
- * What to run.
+ * The settings of the key-value benchmark.
  *
- * @param rounds each round runs every rival once, in turn
- * @param seconds window of measurement of each cell
- * @param warmUpSeconds load before the first range cell, and again before the first put cell
- * @param clients numbers of concurrent requests
- * @param nodes nodes of each cluster
- * @param keys size of the key space
- * @param valueBytes size of a value
- * @param target who is asked
+ * @param rounds the number of rounds, each of which runs every system once
+ * @param seconds the duration of each measurement
+ * @param warmUpSeconds the warm-up before the reads and again before the puts
+ * @param clients the numbers of concurrent requests
+ * @param nodes the number of nodes in each cluster
+ * @param keys the number of distinct keys
+ * @param valueBytes the size of each value
+ * @param target the nodes that receive the requests
  */
 public record KvPlan(
     int rounds,
@@ -24,11 +24,11 @@ public record KvPlan(
     int valueBytes,
     Target target) {
 
-  /** Which endpoints the connections go to. */
+  /** The nodes that receive the requests. */
   public enum Target {
-    /** The leader alone, as etcd's own benchmark does with --target-leader. */
+    /** Only the leader, as in etcd's own benchmark with --target-leader. */
     LEADER,
-    /** All endpoints in turn. */
+    /** All nodes, with the connections assigned round-robin. */
     ALL
   }
 
@@ -45,7 +45,10 @@ public record KvPlan(
     }
   }
 
-  /** TCP connections for that many requests in flight: 1 for 1, 10 for 100, 100 for 1,000. */
+  /**
+   * Returns the number of TCP connections for a number of concurrent requests: 1 for 1, 10 for 100,
+   * and 100 for 1,000.
+   */
   static int connections(int clients) {
     return Math.max(1, Math.min(100, clients / 10));
   }

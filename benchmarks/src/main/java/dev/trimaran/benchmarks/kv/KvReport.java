@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The table: for each row the median of the rounds and their spread, and the ratios of pairs. */
+/**
+ * Formats the key-value results: the median and range of the rounds for each row, and the ratios
+ * between the systems.
+ */
 public final class KvReport {
 
   private final KvPlan plan;
@@ -16,7 +19,7 @@ public final class KvReport {
     this.cells = List.copyOf(cells);
   }
 
-  /** One cell on one line, for progress. */
+  /** Formats one cell as a progress line. */
   static String line(KvCell cell) {
     return String.format(
         Locale.ROOT,
@@ -34,7 +37,10 @@ public final class KvReport {
         cell.foreignPercent());
   }
 
-  /** The whole table. Ratio: requests a second of the first rival to those of the second. */
+  /**
+   * Returns the result table. Each ratio is the first system's throughput divided by the second
+   * system's throughput.
+   */
   public String table() {
     var out = new StringBuilder();
     out.append(
@@ -106,7 +112,10 @@ public final class KvReport {
             Spread.listed(ratios)));
   }
 
-  /** Of each round, the first rival's throughput divided by the second's. */
+  /**
+   * Returns, for each round, the first system's throughput divided by the second system's
+   * throughput.
+   */
   public double[] ratios(String operation, int clients) {
     List<String> rivals = rivals();
     if (rivals.size() < 2) {
@@ -121,7 +130,7 @@ public final class KvReport {
     return ratios;
   }
 
-  /** Names in the order in which they ran. */
+  /** Returns the system names in the order in which they ran. */
   public List<String> rivals() {
     return cells.stream().map(KvCell::rival).distinct().toList();
   }

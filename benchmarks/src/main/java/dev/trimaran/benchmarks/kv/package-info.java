@@ -1,4 +1,4 @@
-/** The key-value benchmark: Trimaran and etcd in turn, put and linearizable range. */
+/** Measures puts and linearizable reads on Trimaran and etcd in turn. */
 @NullMarked
 package dev.trimaran.benchmarks.kv;
 

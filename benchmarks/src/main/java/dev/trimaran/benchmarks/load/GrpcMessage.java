@@ -2,23 +2,26 @@ package dev.trimaran.benchmarks.load;
 
 import io.netty.buffer.ByteBuf;
 
-/** One message of a gRPC call: a byte that says that it is not compressed, its size, itself. */
+/**
+ * Writes the framing of a gRPC message: a compression flag of 0 and the size, followed by the
+ * payload.
+ */
 public final class GrpcMessage {
 
   static final int PREFIX = 5;
 
   private GrpcMessage() {}
 
-  /** Leaves room for the prefix; the message is to be written next. */
+  /** Reserves space for the prefix and returns the offset at which the payload starts. */
   public static int begin(ByteBuf out) {
     out.writeZero(PREFIX);
     return out.writerIndex();
   }
 
   /**
-   * The message is written: fills in its size.
+   * Fills in the size after the payload has been written.
    *
-   * @param begun what {@link #begin} gave
+   * @param begun the offset returned by {@link #begin}
    */
   public static void end(ByteBuf out, int begun) {
     out.setInt(begun - Integer.BYTES, out.writerIndex() - begun);

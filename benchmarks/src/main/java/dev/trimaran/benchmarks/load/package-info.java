@@ -1,7 +1,7 @@
 /**
- * A lean load generator for unary gRPC calls: one event loop, hand-encoded frames, no stream
- * objects. The client shares the machine with the servers it measures, so what it costs is taken
- * from them; it costs the same for every rival.
+ * A lightweight gRPC load generator with one event loop, hand-encoded frames and no stream objects.
+ * The generator shares the machine with the servers, so any CPU that it uses is unavailable to
+ * them. Its cost is the same for every system.
  *
  * <pre>{@code
  * Workload --request bytes--> Http2Connection --frames--> server
