@@ -136,7 +136,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     data(pending(ctx), call.stream);
     if (sendWindow < 0) {
       throw new IllegalStateException(
-          "the server's flow-control window is used up: fewer clients a connection, please");
+          "the server's flow-control window is exhausted; use fewer clients per connection");
     }
   }
 

@@ -13,7 +13,7 @@ public record KeySpace(long size) {
 
   public KeySpace {
     if (size < 1 || size > 10_000_000_000L) {
-      throw new IllegalArgumentException("a key space has 1 to 10^10 keys, not " + size);
+      throw new IllegalArgumentException("the number of keys must be from 1 to 10^10, not " + size);
     }
   }
 

@@ -116,7 +116,7 @@ public final class LoadGenerator implements AutoCloseable {
     try {
       run.drained().get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      throw new IllegalStateException("calls did not end within " + limit, e);
+      throw new IllegalStateException("calls did not complete within " + limit, e);
     }
   }
 

@@ -33,7 +33,7 @@ public final class ProgramVersion {
       throw new IOException(
           "the launcher of Trimaran was not found ("
               + (path.isEmpty() ? "no path is known" : path)
-              + "); run the benchmark by ./trimaran bench, or name it by --trimaran PATH");
+              + "); run the benchmark with ./trimaran bench, or specify --trimaran PATH");
     }
     return path;
   }
@@ -46,8 +46,8 @@ public final class ProgramVersion {
   public static String released(String launcher) throws IOException {
     if (launcher.isEmpty()) {
       throw new IOException(
-          "the rival \"released\" needs --released PATH, the launcher in a checkout of that"
-              + " release");
+          "comparing with \"released\" requires --released PATH, the trimaran script in a checkout"
+              + " of that release");
     }
     return launcher(launcher);
   }

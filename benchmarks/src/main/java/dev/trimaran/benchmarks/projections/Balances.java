@@ -55,7 +55,7 @@ final class Balances {
     long began = System.nanoTime();
     try (RunningProjection running = projector.async(PROJECTION, workers)) {
       if (!running.await(events - 1, Duration.ofHours(1))) {
-        throw new IOException("the projection stands at " + running.position());
+        throw new IOException("the projection timed out at position " + running.position());
       }
       return System.nanoTime() - began;
     }

@@ -79,7 +79,7 @@ final class GeneratedLog implements EventLog {
   }
 
   private static EventLogException onlyRead() {
-    return new EventLogException(EventLogException.Kind.DENIED, "a generated log is only read");
+    return new EventLogException(EventLogException.Kind.DENIED, "a generated log is read-only");
   }
 
   @Override

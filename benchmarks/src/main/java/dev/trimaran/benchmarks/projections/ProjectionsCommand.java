@@ -17,9 +17,11 @@ import picocli.CommandLine.Spec;
     name = "projections",
     mixinStandardHelpOptions = true,
     description = {
-      "Measures the throughput of projections into a read model with one row for each account.",
-      "The baseline is a loop that commits each event. The events are generated as they are read."
-    })
+      "Measures the throughput of projections.",
+      "The read model has one row per account, and the events are generated as they are read. The"
+          + " baseline is a loop that commits each event separately."
+    },
+    footer = {"", "Example:", "  trimaran bench projections --events 1000000 --workers 1,4"})
 public final class ProjectionsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -29,39 +31,43 @@ public final class ProjectionsCommand implements Callable<Integer> {
       paramLabel = "URL",
       defaultValue = "",
       description =
-          "The database, by JDBC; tables named balances and naive are replaced in it"
-              + " (default: a new file of SQLite).")
+          "JDBC URL of the database (default: a temporary SQLite file). Existing tables named"
+              + " balances, naive and naive_checkpoint are replaced.")
   private String url = "";
 
   @Option(
       names = "--events",
       defaultValue = "5000000",
-      description = "For the projections (default: 5000000).")
+      description = "Number of events for the projection (default: 5000000).")
   private long events;
 
   @Option(
       names = "--loop-events",
       defaultValue = "5000",
-      description = "For the loop (default: 5000).")
+      description = "Number of events for the baseline loop (default: 5000).")
   private long loopEvents;
 
-  @Option(names = "--accounts", defaultValue = "100000", description = "Default: 100000.")
+  @Option(
+      names = "--accounts",
+      defaultValue = "100000",
+      description =
+          "Number of accounts, which is the number of rows in the read model (default: 100000).")
   private int accounts;
 
   @Option(
       names = "--workers",
       split = ",",
       defaultValue = "1",
-      description = "That share the streams, one figure each (default: 1).")
+      description = "Numbers of parallel workers, each measured separately (default: 1).")
   private List<Integer> workers = List.of();
 
   @Option(
       names = "--batch",
       defaultValue = "4096",
-      description = "Events in a transaction at most (default: 4096).")
+      description = "Maximum number of events per transaction (default: 4096).")
   private int batch;
 
-  @Option(names = "--rebuild", description = "Also rebuilds what was filled, and swaps.")
+  @Option(names = "--rebuild", description = "Also measure a rebuild of the read model.")
   private boolean rebuild;
 
   @Override

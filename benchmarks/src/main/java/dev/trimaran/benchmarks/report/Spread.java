@@ -42,7 +42,7 @@ public record Spread(double median, double min, double max) {
       Arrays.sort(sorted);
       String low = shown("%.2f", sorted[values.length / 4]);
       String high = shown("%.2f", sorted[values.length - 1 - values.length / 4]);
-      return "half of " + values.length + " from " + low + " to " + high;
+      return "middle half of " + values.length + " from " + low + " to " + high;
     }
     return Arrays.stream(values).mapToObj(v -> shown("%.2f", v)).collect(Collectors.joining(" "));
   }

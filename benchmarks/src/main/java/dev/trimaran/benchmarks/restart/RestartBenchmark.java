@@ -38,7 +38,7 @@ public final class RestartBenchmark {
       if (load.errors() > 0) {
         throw new IOException(
             load.errors()
-                + " puts failed, the first: "
+                + " puts failed; first error: "
                 + load.firstError()
                 + "; logs and data are kept in "
                 + cluster.keepFiles());
