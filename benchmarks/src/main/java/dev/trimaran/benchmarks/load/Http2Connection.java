@@ -18,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection with a fixed number of requests in flight: as one is answered, the next is
- * sent, as a call or within one that stays. Requests that a read batch gives rise to leave in one
- * write.
+ * One HTTP/2 connection with a fixed number of requests in flight. Each response triggers the next
+ * request, either as a new call or on a long-lived streaming call. All requests triggered by one
+ * batch of reads are sent in a single write.
  */
 final class Http2Connection extends ByteToMessageDecoder {
 
@@ -43,7 +43,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   private long sendWindow = 65_535;
   private int received;
 
-  /** A client's request in flight; reused for the next. */
+  /** The request in flight for one client. The object is reused for the next request. */
   private static final class Call {
     final int client;
     final ReplyState reply;
@@ -59,7 +59,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   /**
    * The clients of one connection.
    *
-   * @param first number of the first of them
+   * @param first the number of the first client
    */
   record Clients(int first, int count) {}
 
@@ -76,7 +76,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     out.writeBytes(PREFACE);
     header(out, 12, Http2FrameTypes.SETTINGS, 0, 0);
     out.writeShort(2).writeInt(0); // no push
-    out.writeShort(4).writeInt(WINDOW); // of each stream: whole logs are read by one call
+    out.writeShort(4).writeInt(WINDOW); // Per-stream window; one call can read a whole log.
     header(out, 4, Http2FrameTypes.WINDOW_UPDATE, 0, 0);
     out.writeInt(WINDOW);
     for (int i = 0; i < clients.count(); i++) {
@@ -117,7 +117,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     reader.readFrame(ctx, in, frames);
   }
 
-  /** Begins a call. */
+  /** Starts a call. */
   private void open(ChannelHandlerContext ctx, Call call) {
     call.stream = nextStream;
     nextStream += 2;
@@ -140,7 +140,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     }
   }
 
-  /** The body in frames that any peer takes. */
+  /** Writes the body in frames no larger than the default maximum frame size. */
   private void data(ByteBuf out, int stream) {
     while (body.isReadable()) {
       int size = Math.min(FRAME, body.readableBytes());
@@ -150,7 +150,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     }
   }
 
-  /** An answer within a call that stays. */
+  /** Handles a response on a long-lived streaming call. */
   private void answered(ChannelHandlerContext ctx, Call call) {
     if (completed(call, "")) {
       send(ctx, call);
@@ -179,8 +179,10 @@ final class Http2Connection extends ByteToMessageDecoder {
   }
 
   /**
-   * @param failure of the call, empty when there is none
-   * @return whether the client shall ask again
+   * Records the outcome of a request.
+   *
+   * @param failure the call's error, or empty if there was none
+   * @return whether the client should send another request
    */
   private boolean completed(Call call, String failure) {
     ReplyState reply = call.reply;
@@ -229,7 +231,7 @@ final class Http2Connection extends ByteToMessageDecoder {
     out.writeInt(stream);
   }
 
-  /** What the server sends. */
+  /** Handles the frames from the server. */
   private final class Frames extends Http2FrameAdapter {
 
     @Override

@@ -3,9 +3,9 @@ package dev.trimaran.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Keys {@code k0000000000} and up, of equal length.
+ * A set of equal-length keys, numbered from {@code k0000000000}.
  *
- * @param size number of keys
+ * @param size the number of keys
  */
 public record KeySpace(long size) {
 

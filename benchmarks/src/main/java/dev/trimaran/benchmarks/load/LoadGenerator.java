@@ -29,7 +29,7 @@ public final class LoadGenerator implements AutoCloseable {
           1, Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   private final EventLoop loop = group.next();
 
-  /** Told when the window of measurement opens and closes. */
+  /** A listener that is notified when the measurement window opens and closes. */
   public interface Probe {
     void opened();
 
@@ -39,7 +39,7 @@ public final class LoadGenerator implements AutoCloseable {
   /**
    * Runs for {@code ramp}, then measures for {@code window}.
    *
-   * @throws IllegalStateException when a connection fails or calls do not end
+   * @throws IllegalStateException if a connection fails or calls do not complete
    */
   public LoadResult run(
       Workload workload, LoadShape shape, Duration ramp, Duration window, Probe probe)
@@ -57,10 +57,11 @@ public final class LoadGenerator implements AutoCloseable {
     return run.result(to - from);
   }
 
-  /** Makes {@code calls} calls and measures them all, and the connecting. */
+  /** Makes a fixed number of calls and measures the total time, including connection setup. */
   public LoadResult runCalls(Workload workload, LoadShape shape, long calls, Duration limit)
       throws InterruptedException {
-    // A slot that ends a call asks whether to start another: those in flight at the start count.
+    // The budget is checked only when a call completes, so subtract the calls that are started
+    // initially.
     LoadRun run = new LoadRun(shape.connections(), Math.max(1, calls - shape.clients() + 1));
     run.record(true);
     long from = System.nanoTime();

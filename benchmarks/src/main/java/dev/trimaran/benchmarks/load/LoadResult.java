@@ -3,17 +3,17 @@ package dev.trimaran.benchmarks.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a run gave.
+ * The result of a load run.
  *
- * @param nanos length of the window of measurement
- * @param good calls that ended well in the window
- * @param errors calls that did not, or failures of a connection
- * @param firstError the first of them, empty when there is none
- * @param micros latencies of the good calls in microseconds
+ * @param nanos the length of the measurement window
+ * @param good the number of calls that succeeded within the window
+ * @param errors the number of failed calls and connection failures
+ * @param firstError the first error, or empty if there was none
+ * @param micros the latencies of the successful calls, in microseconds
  */
 public record LoadResult(long nanos, long good, long errors, String firstError, Histogram micros) {
 
-  /** Good calls a second. */
+  /** Returns the successful calls per second. */
   public double perSecond() {
     return good * 1e9 / nanos;
   }

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import org.HdrHistogram.Histogram;
 
 /**
- * The state of one run, shared by its connections. Touched by the event loop alone once it has
- * begun.
+ * The state of one run, shared by its connections. After the run has started, only the event loop
+ * accesses it.
  */
 final class LoadRun {
 
@@ -21,8 +21,10 @@ final class LoadRun {
   private String firstError = "";
 
   /**
-   * @param connections that will be opened
-   * @param calls to make at most
+   * Creates the state of a run.
+   *
+   * @param connections the number of connections that will be opened
+   * @param calls the maximum number of calls
    */
   LoadRun(int connections, long calls) {
     this.open = connections;
@@ -33,15 +35,15 @@ final class LoadRun {
     recording = on;
   }
 
-  /** No call is started any more; the run is over when those in flight have ended. */
+  /** Stops starting new calls. The run ends when the calls in flight have completed. */
   void stop() {
     left = 0;
   }
 
   /**
-   * A call ended.
+   * Records a completed call.
    *
-   * @return whether its slot shall start another
+   * @return whether the client should start another call
    */
   boolean completed(long startedNanos, boolean wasGood) {
     if (recording) {

@@ -3,11 +3,13 @@ package dev.trimaran.benchmarks.load;
 import java.util.List;
 
 /**
- * Who asks whom.
+ * The distribution of clients over connections and endpoints.
  *
- * @param endpoints as {@code 127.0.0.1:port}; connections are spread over them in turn
- * @param connections TCP connections
- * @param clients calls in flight, spread evenly over the connections: at least one on each
+ * @param endpoints the addresses as {@code 127.0.0.1:port}, to which connections are assigned
+ *     round-robin
+ * @param connections the number of TCP connections
+ * @param clients the number of calls in flight, divided evenly among the connections with at least
+ *     one each
  */
 public record LoadShape(List<String> endpoints, int connections, int clients) {
 
@@ -22,7 +24,7 @@ public record LoadShape(List<String> endpoints, int connections, int clients) {
     }
   }
 
-  /** Calls in flight on one connection. */
+  /** Returns the number of calls in flight on the given connection. */
   int inFlight(int connection) {
     return clients / connections + (connection < clients % connections ? 1 : 0);
   }

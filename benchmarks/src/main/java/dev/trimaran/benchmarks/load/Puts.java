@@ -3,9 +3,7 @@ package dev.trimaran.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 import java.util.SplittableRandom;
 
-/**
- * Puts of random keys out of a key space, or of all keys once in order. Values are random bytes.
- */
+/** A workload that puts random keys, or all keys in order. The values are random bytes. */
 public final class Puts implements Workload {
 
   private final KeySpace keys;
@@ -21,12 +19,12 @@ public final class Puts implements Workload {
     random.nextBytes(value);
   }
 
-  /** Uniformly random keys. */
+  /** Returns a workload that chooses keys uniformly at random. */
   public static Puts random(KeySpace keys, int valueBytes) {
     return new Puts(keys, valueBytes, false);
   }
 
-  /** Key 0, 1, 2, ... */
+  /** Returns a workload that writes the keys in ascending order. */
   public static Puts inOrder(KeySpace keys, int valueBytes) {
     return new Puts(keys, valueBytes, true);
   }
@@ -43,7 +41,7 @@ public final class Puts implements Workload {
     keys.writeField(out, key);
     out.writeByte(Protobuf.tag(2));
     Protobuf.writeVarint(out, value.length);
-    // Every value differs, in its first bytes.
+    // Randomize the first bytes, so that every value is different.
     int start = out.writerIndex();
     out.writeBytes(value);
     if (value.length >= Long.BYTES) {

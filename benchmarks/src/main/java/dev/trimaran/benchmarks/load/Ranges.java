@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 import java.util.SplittableRandom;
 
-/** Linearizable ranges of one existing key, chosen uniformly. */
+/** A workload of linearizable reads, each of one existing key chosen uniformly at random. */
 public final class Ranges implements Workload {
 
   private final KeySpace keys;

@@ -2,18 +2,23 @@ package dev.trimaran.benchmarks.load;
 
 import io.netty.buffer.ByteBuf;
 
-/** What has come of the reply to one request. Reused for the next. */
+/** Tracks the bytes received for one response. The object is reused for the next response. */
 final class ReplyState {
 
   private final int checkedByte;
   private int bytes;
   private int told;
 
-  /** The prefix of the first message, as one number: its size, for it is not compressed. */
+  /**
+   * The prefix of the first message read as one number. This equals the message size, because the
+   * compression flag is 0.
+   */
   private long size;
 
   /**
-   * @param telling which byte of the first message is to be kept
+   * Creates the state.
+   *
+   * @param checkedByte the offset of the byte to capture from the first message
    */
   ReplyState(int checkedByte) {
     this.checkedByte = GrpcMessage.PREFIX + checkedByte;
@@ -38,17 +43,17 @@ final class ReplyState {
     bytes += length;
   }
 
-  /** Whether its first message is there to the end. */
+  /** Returns whether the first message has been received completely. */
   boolean isMessage() {
     return bytes >= GrpcMessage.PREFIX && bytes >= GrpcMessage.PREFIX + size;
   }
 
-  /** Of all messages with their prefixes. */
+  /** Returns the total size of all messages, including their prefixes. */
   int bytes() {
     return bytes;
   }
 
-  /** The byte that was to be kept, -1 when it did not come. */
+  /** Returns the captured byte, or -1 if it has not been received. */
   int told() {
     return told;
   }

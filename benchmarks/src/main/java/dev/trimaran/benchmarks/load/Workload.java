@@ -2,46 +2,52 @@ package dev.trimaran.benchmarks.load;
 
 import io.netty.buffer.ByteBuf;
 
-/** What is asked of a server, again and again. Called by one thread. */
+/**
+ * Generates the requests of a benchmark and verifies the responses. All methods are called from one
+ * thread.
+ */
 public interface Workload {
 
-  /** The gRPC path, for example {@code /etcdserverpb.KV/Put}. */
+  /** Returns the gRPC path, such as {@code /etcdserverpb.KV/Put}. */
   String path();
 
   /**
-   * Appends the next request: its messages, each between {@link GrpcMessage#begin} and {@link
+   * Writes the messages of the next request, each enclosed in {@link GrpcMessage#begin} and {@link
    * GrpcMessage#end}.
    *
-   * @param client which of the clients asks, from 0; each has one request in flight
+   * @param client the number of the client, starting at 0; each client has one request in flight
    */
   void write(ByteBuf out, int client);
 
   /**
-   * Whether each client makes one call and sends its requests through it, each answered by one
-   * message. Else each request is a call.
+   * Returns whether each client sends all of its requests through one streaming call, with one
+   * response message per request. Otherwise, each request is a separate call.
    */
   default boolean isOneCall() {
     return false;
   }
 
-  /** Which byte of a reply's first message {@link #isRight} is to be told. */
+  /**
+   * Returns the offset of the byte in the first response message that is passed to {@link
+   * #isRight}.
+   */
   default int checkedByte() {
     return 0;
   }
 
   /**
-   * A piece of the reply to a client, as it arrives: whole messages with their prefixes, cut
-   * anywhere.
+   * Receives a chunk of a client's response. The chunks contain the messages with their prefixes
+   * and can be split at any byte.
    */
   default void received(ByteBuf piece, int client) {}
 
   /**
-   * Whether a reply is right.
+   * Returns whether a response is correct.
    *
-   * @param client who asked
-   * @param told the {@link #checkedByte} byte of its first message, often the tag of a field; -1
-   *     when there is none
-   * @param bytes of all its messages with their prefixes
+   * @param client the number of the client
+   * @param told the byte at offset {@link #checkedByte} in the first message, often a field tag, or
+   *     -1 if there is none
+   * @param bytes the total size of all response messages, including their prefixes
    */
   boolean isRight(int client, int told, int bytes);
 }

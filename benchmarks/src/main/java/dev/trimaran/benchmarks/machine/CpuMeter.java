@@ -8,13 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Reads {@code /proc}: what the machine spent in all, and what our own processes spent; a child
- * counts as its parent once it has ended: a load generator as this process, a worker as its server.
- * On a machine that others use too a figure without its foreign CPU says nothing.
+ * Measures the CPU time of the whole machine and of the benchmark's processes through {@code
+ * /proc}. The time of an exited child is attributed to its parent: a load generator counts toward
+ * this process, and a worker counts toward its server. On a shared machine, a result is meaningful
+ * only together with the CPU use of other processes.
  */
 public final class CpuMeter {
 
-  /** Kernel ticks a second as /proc reports them: 100 on every Linux that we know. */
+  /**
+   * The clock ticks per second used by /proc, which is 100 on all Linux systems that we know of.
+   */
   private static final double TICKS = 100;
 
   private final List<Long> servers;
@@ -35,7 +38,7 @@ public final class CpuMeter {
     nanos = System.nanoTime();
   }
 
-  /** What was used since {@link #start}. */
+  /** Returns the CPU time used since {@link #start}. */
   public CpuReading read() {
     double wall = (System.nanoTime() - nanos) / 1e9;
     double client = self() - clientTime;
@@ -52,7 +55,10 @@ public final class CpuMeter {
     return sum;
   }
 
-  /** user, nice, system, irq, softirq and steal; idle and iowait are not busy. */
+  /**
+   * Returns the machine's busy time: user, nice, system, irq, softirq and steal, but not idle and
+   * iowait.
+   */
   private static double machine() {
     String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
     double ticks = 0;
@@ -67,8 +73,8 @@ public final class CpuMeter {
   }
 
   /**
-   * utime and stime, and cutime and cstime: those of children that have been waited for. A process
-   * that has ended has none: its parent has them now.
+   * Returns the CPU time of a process (utime and stime) and of its reaped children (cutime and
+   * cstime). Returns 0 for an exited process, whose time is attributed to its parent.
    */
   private static double process(long pid) {
     String stat;

@@ -1,16 +1,16 @@
 package dev.trimaran.benchmarks.machine;
 
 /**
- * CPU used between two moments, in CPU seconds.
+ * The CPU time used during an interval, in seconds.
  *
- * @param wall seconds that passed
- * @param client used by this process
- * @param servers used by the processes that were named
- * @param foreign used by everything else, the kernel's interrupts included
+ * @param wall the length of the interval
+ * @param client the time used by this process
+ * @param servers the time used by the server processes
+ * @param foreign the time used by everything else, including kernel interrupts
  */
 public record CpuReading(double wall, double client, double servers, double foreign) {
 
-  /** Foreign CPU in percent of one core: 200 is two cores busy with other things. */
+  /** Returns the CPU use of other processes in percent of one core, so 200 means two busy cores. */
   public double foreignPercent() {
     return 100 * foreign / wall;
   }

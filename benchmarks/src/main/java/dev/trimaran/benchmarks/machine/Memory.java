@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Memory of a process, from {@code /proc}. */
+/** Reads the memory use of a process from {@code /proc}. */
 public final class Memory {
 
   private Memory() {}
 
-  /** Resident memory in bytes. */
+  /** Returns the resident memory in bytes. */
   public static long resident(long pid) throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
       if (line.startsWith("VmRSS:")) {

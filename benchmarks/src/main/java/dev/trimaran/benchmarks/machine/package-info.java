@@ -1,4 +1,4 @@
-/** What the machine did during a measurement: CPU of our processes, of others, and memory. */
+/** Measures memory use and the CPU use of both benchmark processes and unrelated processes. */
 @NullMarked
 package dev.trimaran.benchmarks.machine;
 

@@ -6,15 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Asks programs what they are. */
+/** Locates programs and reads their versions. */
 public final class ProgramVersion {
 
   private ProgramVersion() {}
 
   /**
-   * The first line that a program prints.
+   * Runs a command and returns the first line of its output.
    *
-   * @throws IOException when the program cannot be started
+   * @throws IOException if the program cannot be started
    */
   public static String firstLine(List<String> command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -23,9 +23,9 @@ public final class ProgramVersion {
   }
 
   /**
-   * The path of this project's own launcher.
+   * Returns the verified path of Trimaran's launcher.
    *
-   * @param launcher path; empty means the one that started this process
+   * @param launcher the path, or empty for the launcher that started this process
    */
   public static String launcher(String launcher) throws IOException {
     String path = launcher.isEmpty() ? System.getProperty("trimaran.launcher", "") : launcher;
@@ -39,9 +39,9 @@ public final class ProgramVersion {
   }
 
   /**
-   * The path of an earlier release's launcher.
+   * Returns the verified path of an earlier release's launcher.
    *
-   * @throws IOException when none was named, or it cannot be run
+   * @throws IOException if the path is empty or not executable
    */
   public static String released(String launcher) throws IOException {
     if (launcher.isEmpty()) {

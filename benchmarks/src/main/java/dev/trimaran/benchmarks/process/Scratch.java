@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** A temporary directory that is deleted on close, unless somebody asked to keep it. */
+/** A temporary directory that is deleted on close unless {@link #keep()} was called. */
 public final class Scratch implements AutoCloseable {
 
   private final Path directory;
@@ -24,7 +24,7 @@ public final class Scratch implements AutoCloseable {
     return directory;
   }
 
-  /** Leaves the directory behind on close, and names it. */
+  /** Prevents the deletion of the directory and returns its path. */
   public Path keep() {
     keep = true;
     return directory;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A server that runs as a child process and writes its output to a log. It is stopped by its pid,
- * also when this process ends before it asked for that.
+ * A server that runs as a child process and writes its output to a log. A shutdown hook kills it if
+ * this process exits without stopping it.
  */
 public final class ServerProcess {
 
@@ -50,25 +50,25 @@ public final class ServerProcess {
     return log;
   }
 
-  /** The last lines of the log, each on a line of its own, indented, after a line break. */
+  /** Returns the last lines of the log, each indented and preceded by a line break. */
   public String tail() throws IOException {
     List<String> lines = Files.readAllLines(log);
     int from = Math.max(0, lines.size() - TAIL_LINES);
     return "\n  " + String.join("\n  ", lines.subList(from, lines.size()));
   }
 
-  /** Asks the process to end and does not wait. */
+  /** Sends SIGTERM without waiting. */
   public void askToStop() {
     process.destroy();
   }
 
-  /** Kills the process, and waits until it is gone. */
+  /** Kills the process and waits for it to exit. */
   public void kill() {
     process.destroyForcibly();
     stop();
   }
 
-  /** Asks the process to end, waits, and kills it after 20 seconds. */
+  /** Sends SIGTERM and waits. Kills the process if it has not exited after 20 seconds. */
   public void stop() {
     process.destroy();
     try {
@@ -80,7 +80,7 @@ public final class ServerProcess {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     } catch (IllegalStateException e) {
-      // The JVM is ending: its hooks run already, and this one does no harm.
+      // The JVM is shutting down, so the hook cannot be removed. Running it is harmless.
       process.destroyForcibly();
     }
   }

@@ -1,4 +1,4 @@
-/** Programs that a benchmark starts and stops: child processes and their directories. */
+/** Manages the child processes and temporary directories of a benchmark. */
 @NullMarked
 package dev.trimaran.benchmarks.process;
 

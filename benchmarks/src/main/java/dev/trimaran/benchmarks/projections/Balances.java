@@ -16,7 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** The read model that is filled: a row for each account. */
+/** The benchmark's read model, which has one row per account. */
 final class Balances {
 
   sealed interface Event {}
@@ -47,7 +47,10 @@ final class Balances {
     this.log = log;
   }
 
-  /** Nanoseconds until a projection with so many workers shows so many events. */
+  /**
+   * Returns the nanoseconds that a projection with the given number of workers takes to process
+   * {@code events} events.
+   */
   long project(long events, int workers, int batch) throws IOException, InterruptedException {
     Projector.reset(database, "balances");
     Options options = Options.DEFAULT.withBatch(batch);
@@ -61,7 +64,10 @@ final class Balances {
     }
   }
 
-  /** Rebuilds what is there, and gives the nanoseconds until the swap. */
+  /**
+   * Rebuilds the existing read model and returns the nanoseconds until the new tables are swapped
+   * in.
+   */
   long rebuild(int workers) throws InterruptedException {
     long began = System.nanoTime();
     Projector.of(log, EVENTS, database).rebuild(PROJECTION, workers, _ -> {});
@@ -69,7 +75,8 @@ final class Balances {
   }
 
   /**
-   * What is written without thinking: for each event its change and the checkpoint, and a commit.
+   * Runs the naive baseline, which applies each event, updates the checkpoint and commits. Returns
+   * the elapsed nanoseconds.
    */
   long loop(long events) throws SQLException {
     try (Connection db = database.getConnection();
@@ -113,7 +120,7 @@ final class Balances {
     }
   }
 
-  /** The sum of all balances, by which one sees that nothing is missing. */
+  /** Returns the sum of all balances, which is used to verify that no event was missed. */
   long sum() throws SQLException {
     try (Connection db = database.getConnection();
         Statement statement = db.createStatement();

@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A log whose events are made when they are read, so that a source costs nothing: accounts are
- * opened, then money is deposited to them, scattered.
+ * An event log that generates its events on demand, so that reading costs almost nothing. The first
+ * events open the accounts, and the rest are deposits scattered across the accounts.
  */
 final class GeneratedLog implements EventLog {
 

@@ -1,5 +1,6 @@
 /**
- * How fast read models are filled: the toolkit's projections beside a loop that commits each event.
+ * Measures the throughput of the toolkit's projections, compared with a loop that commits each
+ * event separately.
  */
 @NullMarked
 package dev.trimaran.benchmarks.projections;

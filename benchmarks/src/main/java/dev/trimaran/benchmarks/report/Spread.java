@@ -5,17 +5,18 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The middle of a few measurements and how far apart they were.
+ * The median and range of a set of measurements.
  *
- * @param median of an even number: the mean of the two in the middle; NaN of none
- * @param min smallest
- * @param max largest
+ * @param median the median, which is the mean of the two middle values for an even count, or NaN if
+ *     there are no values
+ * @param min the smallest value
+ * @param max the largest value
  */
 public record Spread(double median, double min, double max) {
 
   private static final int LISTED = 10;
 
-  /** Of values in any order. */
+  /** Computes the median and range of values in any order. */
   public static Spread of(double... values) {
     if (values.length == 0) {
       return new Spread(Double.NaN, Double.NaN, Double.NaN);
@@ -27,14 +28,14 @@ public record Spread(double median, double min, double max) {
     return new Spread(median, sorted[0], sorted[sorted.length - 1]);
   }
 
-  /** {@code (min .. max)}, each by a format for one double. */
+  /** Returns {@code (min .. max)}, with each value formatted by {@code format}. */
   public String range(String format) {
     return "(" + shown(format, min) + " .. " + shown(format, max) + ")";
   }
 
   /**
-   * Values with two decimals and a blank between them, in their own order; of many only between
-   * which two the middle half lies.
+   * Formats the values in their original order with two decimals, separated by spaces. For more
+   * than ten values, returns only the interquartile range.
    */
   public static String listed(double... values) {
     if (values.length > LISTED) {

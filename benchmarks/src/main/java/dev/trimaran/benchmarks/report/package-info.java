@@ -1,4 +1,4 @@
-/** Numbers of several rounds made one line of a table. */
+/** Summarizes the measurements of several rounds for a result table. */
 @NullMarked
 package dev.trimaran.benchmarks.report;
 

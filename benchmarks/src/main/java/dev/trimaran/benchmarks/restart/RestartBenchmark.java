@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Loads a cluster, restarts a follower, measures. */
+/** Loads a cluster with keys, restarts a follower, and measures its restart time and memory use. */
 public final class RestartBenchmark {
 
   private static final int CLIENTS = 1_000;
@@ -21,7 +21,7 @@ public final class RestartBenchmark {
 
   private RestartBenchmark() {}
 
-  /** Runs it for one rival. */
+  /** Runs the benchmark for one system. */
   public static RestartResult run(KvProgram rival, int nodes, long keys, int valueBytes)
       throws IOException, InterruptedException {
     try (Cluster cluster = Cluster.start(rival, nodes);

@@ -1,17 +1,18 @@
 package dev.trimaran.benchmarks.restart;
 
 /**
- * What a restart took.
+ * The result of the restart benchmark.
  *
- * @param rival name
- * @param keys that were loaded, each once
- * @param valueBytes of each
- * @param loadPerSecond puts a second while loading, 1,000 in flight
- * @param restartSeconds from the start of the process to its answer to a linearizable read
- * @param residentEmpty bytes before the load, of the node that is restarted
- * @param residentLoaded bytes after the load
- * @param residentRestarted bytes after the restart
- * @param diskBytes of its data directory
+ * @param rival the name of the system
+ * @param keys the number of keys, each written once
+ * @param valueBytes the size of each value
+ * @param loadPerSecond the puts per second during loading, with 1,000 in flight
+ * @param restartSeconds the time from the start of the process to its first response to a
+ *     linearizable read
+ * @param residentEmpty the restarted node's resident memory before loading, in bytes
+ * @param residentLoaded its resident memory after loading, in bytes
+ * @param residentRestarted its resident memory after the restart, in bytes
+ * @param diskBytes the size of its data directory
  */
 public record RestartResult(
     String rival,
@@ -24,7 +25,7 @@ public record RestartResult(
     long residentRestarted,
     long diskBytes) {
 
-  /** Resident memory that a key costs after the restart: what the load added, for each key. */
+  /** Returns the growth in resident memory per key, measured after the restart. */
   public double bytesPerKey() {
     return (residentRestarted - residentEmpty) / (double) keys;
   }

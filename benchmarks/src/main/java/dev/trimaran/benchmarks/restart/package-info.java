@@ -1,4 +1,4 @@
-/** The restart benchmark: how long a loaded node takes to serve again, and what a key costs. */
+/** Measures how long a node with data takes to restart, and how much memory it uses per key. */
 @NullMarked
 package dev.trimaran.benchmarks.restart;
 
