@@ -98,7 +98,7 @@ class CommandLineTest {
           proj run f --db x --workers 0      | from 1 to 64
           fault kill n1 --to n2              | --to does not apply to kill
           fault cut n1 --delay 1s            | --delay does not apply to cut
-          up --no-cache --cache-port 1       | turns off
+          up --no-cache --cache-port 1       | disables
           """)
   void inputThatWouldBeIgnoredIsRejected(String line, String message) {
     Invocation.of(line).assertFails(2, message);

@@ -56,7 +56,8 @@ class HelpTextTest {
 
   @Test
   void everyCommandHasExamplesThatParse() {
-    for (CommandSpec command : commands(root()).toList()) {
+    CommandLine root = root();
+    for (CommandSpec command : commands(root).toList()) {
       List<String> examples =
           Stream.of(command.usageMessage().footer())
               .dropWhile(line -> !line.matches("Examples?:"))
@@ -65,7 +66,7 @@ class HelpTextTest {
       assertThat(examples).anyMatch(example -> example.contains(command.qualifiedName()));
       for (String example : examples) {
         assertThat(example).as("a longer line would be wrapped").hasSizeLessThan(80);
-        root().parseArgs(arguments(example));
+        root.parseArgs(arguments(example));
       }
     }
   }

@@ -40,6 +40,6 @@ final class EventsReportTest {
     assertThat(some.rows()).containsExactly(new EventRow(EventRow.Kind.APPEND, 4, 1));
     assertThat(plan.rows()).hasSize(6);
     assertThatThrownBy(() -> new EventsPlan(2, 1, 0, 0, Set.of("append"), List.of(4), 256, 1_000))
-        .hasMessage("no row is named append; known: append 1, append 100, catch_up, read");
+        .hasMessage("unknown row append; choose from append 1, append 100, catch_up, read");
   }
 }

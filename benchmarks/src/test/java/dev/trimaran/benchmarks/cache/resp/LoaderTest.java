@@ -83,6 +83,6 @@ class LoaderTest {
 
     assertThatThrownBy(() -> load(SetRequests.redis("k%03d", 12, 0), 2, expected, "+OK\r\n"))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("1 answers missing");
+        .hasMessageContaining("1 replies outstanding");
   }
 }

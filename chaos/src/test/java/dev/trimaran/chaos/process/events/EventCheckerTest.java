@@ -47,9 +47,9 @@ class EventCheckerTest {
     other.put("x", new Place("load-2", 1, 3));
     assertThat(judged(other))
         .containsExactly(
-            "n2 holds other events than n1",
-            "n2 lacks or moved 2 acknowledged events",
-            "n2 holds 1 events that nobody wrote");
+            "n2 holds different events than n1",
+            "n2 has lost or moved 2 acknowledged events",
+            "n2 holds 1 events that no client wrote");
   }
 
   @Test
@@ -61,7 +61,7 @@ class EventCheckerTest {
     assertThat(EventChecker.ofSubscriber(one, List.of("a", "b"), places)).isEmpty();
     assertThat(EventChecker.ofSubscriber(one, List.of("a"), places)).hasSize(1);
     assertThat(EventChecker.ofSubscriber(all, List.of("a", "b", "b", "c"), places))
-        .containsExactly("a subscriber of $all was told 4 events of 3, the first 2 of them right");
+        .containsExactly("a subscriber of $all received 4 events of 3; the first 2 are correct");
     assertThat(EventChecker.ofSubscriber(all, List.of("a", "c", "b"), places)).hasSize(1);
   }
 
@@ -73,7 +73,7 @@ class EventCheckerTest {
     answers.to("a");
     answers.to("b");
     assertThat(EventChecker.ofGroup(answers, ledger))
-        .containsExactly("the group's consumers were never told of 1 events");
+        .containsExactly("the group's consumers never received 1 events");
     answers.to("c");
     assertThat(EventChecker.ofGroup(answers, ledger)).isEmpty();
   }

@@ -31,7 +31,7 @@ class EventLoadTest {
       load.settle(ids, SHORT);
     }
     assertThat(EventChecker.ofGroup(load.answers(), load.ledger()))
-        .containsExactly("the group's consumers were never told of 1 events");
+        .containsExactly("the group's consumers never received 1 events");
   }
 
   @Test

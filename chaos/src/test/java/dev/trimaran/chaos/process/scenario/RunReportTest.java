@@ -21,7 +21,7 @@ class RunReportTest {
   @Test
   void aRunThatProvesNothingFails() {
     assertThat(EmptyRun.violations(1, 10, 5)).isEmpty();
-    assertThat(EmptyRun.violations(0, 10, 5)).containsExactly("vacuous: no server was hit");
+    assertThat(EmptyRun.violations(0, 10, 5)).containsExactly("vacuous: no fault was injected");
     assertThat(EmptyRun.violations(1, 0, 0))
         .containsExactly("vacuous: no operation was acknowledged");
     assertThat(EmptyRun.violations(1, 10, 0)).hasSize(1);

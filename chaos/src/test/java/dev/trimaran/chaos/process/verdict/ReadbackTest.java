@@ -47,17 +47,23 @@ class ReadbackTest {
   void anotherValueRevisionOrVersionIsWrong() {
     for (Held wrong : new Held[] {new Held("x", 5, 1), new Held("1", 6, 1), new Held("1", 5, 2)}) {
       held.put("u/ok", wrong);
-      assertThat(readback.violations("n1", held)).singleElement().asString().contains("wrongly");
+      assertThat(readback.violations("n1", held))
+          .singleElement()
+          .asString()
+          .contains("incorrect keys");
     }
   }
 
   @Test
   void whatWasRefusedOrNeverPutIsNotThere() {
     held.put("u/no", new Held("2", 7, 1));
-    assertThat(readback.violations("n1", held)).singleElement().asString().contains("refused");
+    assertThat(readback.violations("n1", held)).singleElement().asString().contains("rejected");
     held.remove("u/no");
     held.put("u/stranger", new Held("2", 7, 1));
-    assertThat(readback.violations("n1", held)).singleElement().asString().contains("nobody put");
+    assertThat(readback.violations("n1", held))
+        .singleElement()
+        .asString()
+        .contains("no client wrote");
   }
 
   @Test
