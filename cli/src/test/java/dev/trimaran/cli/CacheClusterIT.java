@@ -64,7 +64,7 @@ class CacheClusterIT extends WithLocalCluster {
   void aSpreadClusterGrowsAndShrinks() {
     up(" --no-events --cache-vnodes 256");
     write(1);
-    assertThat(run("ring plan --add n4")).contains("128 of 512 copies");
+    assertThat(run("ring plan --add n4")).contains("128 of 512 replicas");
     assertThat(run("ring add")).contains("added n4", "128 of 256 virtual nodes");
     assertAllIsAt(3);
 

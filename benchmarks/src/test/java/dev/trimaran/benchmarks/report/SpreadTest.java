@@ -31,6 +31,6 @@ class SpreadTest {
   void fewValuesAreListedOfManyTheMiddleHalf() {
     assertThat(Spread.listed(3, 1, 2)).isEqualTo("3.00 1.00 2.00");
     assertThat(Spread.listed(IntStream.rangeClosed(1, 12).asDoubleStream().toArray()))
-        .isEqualTo("half of 12 from 4.00 to 9.00");
+        .isEqualTo("middle half of 12 from 4.00 to 9.00");
   }
 }

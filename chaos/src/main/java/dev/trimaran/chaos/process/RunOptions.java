@@ -21,7 +21,8 @@ final class RunOptions {
       converter = Durations.Seconds.class,
       paramLabel = "S",
       defaultValue = "5",
-      description = "Minimum interval between faults, in seconds (default: ${DEFAULT-VALUE}).")
+      description =
+          "Minimum time between the starts of two faults, in seconds (default: ${DEFAULT-VALUE}).")
   private Duration every = Duration.ZERO;
 
   @Option(
