@@ -147,7 +147,7 @@ final class LoadLogTest {
       cut(".snapshot", Files.size(latest(".snapshot")) - 1);
       assertThat(client.ask("SET second 2")).isEqualTo("+OK");
       assertThat(client.ask("DEBUG LOADAOF"))
-          .startsWith("-ERR the append log cannot be read, and all keys are as they were: ");
+          .startsWith("-ERR the append-only log cannot be read, and no keys were changed: ");
       assertThat(client.ask("DBSIZE")).isEqualTo(":2");
     }
   }
