@@ -29,7 +29,7 @@ final class Log {
   private long filled;
   private long live;
 
-  /** The bytes that the cleaner must still process. Invariant: {@code 0 <= debt <= MOST_DEBT}. */
+  /** The bytes that the cleaner must still process, from 0 to {@link #MOST_DEBT}. */
   private long debt;
 
   private @Nullable Slab worst;
