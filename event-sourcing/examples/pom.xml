@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-examples</artifactId>
-  <description>Event-sourced applications to learn from</description>
+  <description>Example event-sourced applications</description>
 
   <properties>
     <module.name>dev.trimaran.events.examples</module.name>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-testkit</artifactId>
-  <description>Tests of event-sourced applications</description>
+  <description>Test fixtures for event-sourced applications</description>
 
   <properties>
     <module.name>dev.trimaran.events.testkit</module.name>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-toolkit</artifactId>
-  <description>The toolkit for event-sourced applications whose events are in a cluster</description>
+  <description>The event sourcing toolkit with a client for Trimaran clusters</description>
 
   <properties>
     <module.name>dev.trimaran.events.toolkit.remote</module.name>

@@ -81,7 +81,7 @@ class ProjectionVerbsTest {
     assertThat(run("proj", "explain", "balances", "--db", secret)).isEqualTo(4);
     assertThat(run("proj", "list", "--db", "jdbc:none:x?password=hush&user=sa")).isEqualTo(1);
     assertThat(err.toString(StandardCharsets.UTF_8))
-        .contains("PASSWORD=***", "no driver takes the address jdbc:none:x:")
+        .contains("PASSWORD=***", "no JDBC driver accepts the URL jdbc:none:x:")
         .doesNotContain("hush");
   }
 

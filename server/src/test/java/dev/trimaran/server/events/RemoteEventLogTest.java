@@ -83,7 +83,7 @@ class RemoteEventLogTest {
           catchThrowableOfType(
               EventLogException.class, () -> log.append(to("s-1", event("Happened"))));
       assertThat(failure.kind()).isEqualTo(EventLogException.Kind.UNAVAILABLE);
-      assertThat(failure).hasMessageContaining("nothing was done: try again later");
+      assertThat(failure).hasMessageContaining("the request had no effect: try again later");
     }
   }
 

@@ -128,9 +128,9 @@ class CacheManagerAutoConfigurationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "time-to-live=0s, a time to live is positive",
-    "caches.books.time-to-live=-1s, a time to live is positive",
-    "max-size=0MB, caches need some memory",
+    "time-to-live=0s, the time to live must be positive",
+    "caches.books.time-to-live=-1s, the time to live must be positive",
+    "max-size=0MB, the size must be positive",
     "max-sice=1MB, trimaran.cache.max-sice",
   })
   void aWrongValueIsNamed(String property, String reason) {

@@ -127,6 +127,6 @@ class TrimaranCacheTest {
     }
     assertThatThrownBy(() -> caches.getCache("one more"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("there are 256 caches, and 'one more' would be one more");
+        .hasMessageContaining("the cache 'one more' because the limit of 256 caches is reached");
   }
 }

@@ -138,7 +138,7 @@ class EventStoreAutoConfigurationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "endpoints=db, a node is host:port",
+    "endpoints=db, a node address must be host:port",
     "timeout=0s, the timeout is positive",
     "tls-ca=nowhere.pem, nowhere.pem",
   })

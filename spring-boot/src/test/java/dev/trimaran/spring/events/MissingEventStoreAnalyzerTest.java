@@ -57,7 +57,7 @@ class MissingEventStoreAnalyzerTest {
       FailureAnalysis analysis = analysis(context);
       assertThat(analysis.getDescription()).contains("needs a " + EventStore.class.getName());
       assertThat(analysis.getAction())
-          .contains("Set trimaran.events.endpoints to nodes of a cluster")
+          .contains("Set trimaran.events.endpoints to the nodes of a cluster")
           .contains("such as JsonEvents.of(YourEvent.class)");
     });
   }

@@ -91,7 +91,7 @@ final class CacheLoadTest {
         assertThatThrownBy(answer::get)
             .cause()
             .isInstanceOf(IllegalStateException.class)
-            .hasMessageContaining("waits for itself");
+            .hasMessageContaining("deadlock while loading the key");
       }
       assertThat(cache.getOrLoad(0L, _ -> "sound")).isEqualTo("sound");
     }
@@ -105,7 +105,7 @@ final class CacheLoadTest {
       assertThatThrownBy(() ->
               cache.getOrRefresh(
                   1L, second, second.multipliedBy(9), key -> cache.getOrLoad(key, _ -> "x")))
-          .hasMessageContaining("the key '1' waits for itself");
+          .hasMessageContaining("deadlock while loading the key '1'");
     }
   }
 

@@ -301,7 +301,7 @@ final class SaveTest {
       assertThat(client.ask("CONFIG SET appendonly yes"))
           .isEqualTo(
               "-ERR CONFIG SET failed (possibly related to argument 'appendonly') - this cache was"
-                  + " started without a directory to log to");
+                  + " started without a data directory");
     }
   }
 }

@@ -105,12 +105,13 @@ final class ScriptSandboxTest {
   @Test
   void compiledCodeIsRefused() {
     byte[] compiled = (byte[]) client.eval("return string.dump(function() end)".getBytes(UTF_8));
-    assertThatThrownBy(() -> client.eval(compiled)).hasMessageContaining("compiled Lua is refused");
+    assertThatThrownBy(() -> client.eval(compiled))
+        .hasMessageContaining("compiled Lua is not accepted");
     assertThat(
             client.eval(
                 "local code = string.dump(function() end) "
                     + "return {select(2, loadstring(code)), select(2, load(code:gmatch('.')))}"))
-        .isEqualTo(List.of("compiled Lua is refused", "compiled Lua is refused"));
+        .isEqualTo(List.of("compiled Lua is not accepted", "compiled Lua is not accepted"));
   }
 
   @ParameterizedTest

@@ -157,7 +157,7 @@ class LostAnswersTest {
         log.delete("s-1", ExpectedRevision.ANY);
       } catch (EventLogException e) {
         assertThat(e.kind()).isEqualTo(EventLogException.Kind.INDEFINITE);
-        assertThat(e).hasMessageContaining("look at what is there before you delete it again");
+        assertThat(e).hasMessageContaining("read it before you retry the deletion");
       }
       boolean acknowledged = begun.getFirst() instanceof AppendResult.Written;
       assertThat(left(other)).isEqualTo(acknowledged ? List.of(since.id()) : List.of());

@@ -78,15 +78,15 @@ class DeciderFixtureTest {
   @Test
   void refusalsAreTold() {
     assertThatThrownBy(() -> rich.when(-101).thenNothing())
-        .hasMessageContaining("it was refused, but was to be carried out")
+        .hasMessageContaining("expected the command to succeed, but it was rejected")
         .hasCauseInstanceOf(Poor.class);
     assertThatThrownBy(() -> rich.when(-1).thenRefused(Poor.class))
-        .hasMessageEndingWith("by Poor, but was carried out: [Withdrawn[amount=1, by=ada]]");
+        .hasMessageEndingWith("with Poor, but it succeeded: [Withdrawn[amount=1, by=ada]]");
     assertThatThrownBy(() -> rich.when(-101).thenRefused("closed"))
-        .hasMessageContaining("with \"closed\", but was refused by")
+        .hasMessageContaining("containing \"closed\", but it was rejected with")
         .hasMessageEndingWith("only 100 are there");
     assertThatThrownBy(() -> rich.when(-101).thenRefused(ArithmeticException.class))
-        .hasMessageContaining("by ArithmeticException, but was refused by");
+        .hasMessageContaining("with ArithmeticException, but it was rejected with");
   }
 
   @Test
@@ -103,6 +103,6 @@ class DeciderFixtureTest {
   void whatHoldsInOneOrderOnlyFails() {
     assertThatThrownBy(() -> rich.whenConcurrently(50, -150).thenSecondRefused(Poor.class))
         .hasMessageContaining("when\n    50\n    -150\n")
-        .hasMessageContaining("but was carried out");
+        .hasMessageContaining("but it succeeded");
   }
 }

@@ -41,7 +41,7 @@ class GoldenEventsTest {
     assertThatThrownBy(() -> golden(FIRST).check(new First.Opened("ada")))
         .isInstanceOf(AssertionError.class)
         .hasMessage(
-            "Opened.1.json is missing: run this test once with -Dgolden.write=true, and keep the file");
+            "Opened.1.json is missing: run this test once with -Dgolden.write=true and commit the file");
 
     golden(FIRST).writing(true).check(new First.Opened("ada"));
 
@@ -58,7 +58,7 @@ class GoldenEventsTest {
     assertThatThrownBy(
             () -> golden(JsonEvents.of(Second.Opened.class)).check(new Second.Opened("ada")))
         .hasMessageContaining("the sample is written as {\"owner\":\"ada\"}, but version 1 has")
-        .hasMessageContaining("this event is [{\"Opened\":{\"owner\":null}}] today, but was to be");
+        .hasMessageContaining("this event is read as [{\"Opened\":{\"owner\":null}}], but ");
   }
 
   @Test
@@ -75,6 +75,6 @@ class GoldenEventsTest {
     assertThat(files).isDirectoryContaining("glob:**Opened.3.json");
     assertThatThrownBy(() -> golden(FIRST).check())
         .hasMessageContaining("Opened.2.json can no longer be read")
-        .hasMessageContaining("it comes from a newer application");
+        .hasMessageContaining("it was written by a newer application");
   }
 }

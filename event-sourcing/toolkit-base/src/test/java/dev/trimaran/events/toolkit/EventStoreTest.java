@@ -118,7 +118,7 @@ class EventStoreTest {
     assertThatThrownBy(
             () -> store.retrying(RetryPolicy.NONE).handle("show-1", rival, new Book("1", 7)))
         .isInstanceOf(ConflictException.class)
-        .hasMessageContaining("stream show-1 was changed by others during each of 1 attempts");
+        .hasMessageContaining("stream show-1 was modified concurrently during each of 1 attempts");
   }
 
   @Test

@@ -109,13 +109,12 @@ class ProcessLimitsTest {
 
   @Test
   void aProcessHasSoManySteps() throws Exception {
-    assertStuck(
-        new ProcessLimits(4, 9), 6, "process 1 has 4 steps, and more are not allowed: raise");
+    assertStuck(new ProcessLimits(4, 9), 6, "process 1 has reached the limit of 4 steps: raise");
   }
 
   @Test
   void aProcessHasSoManyDeadlines() throws Exception {
     assertStuck(
-        new ProcessLimits(9, 1), 3, "process 1 would have 2 open deadlines, and 1 are allowed");
+        new ProcessLimits(9, 1), 3, "process 1 would have 2 pending deadlines, but the limit is 1");
   }
 }

@@ -266,8 +266,7 @@ class ProcessWorkerTest {
     assertThat(worker.stuck())
         .singleElement()
         .satisfies(stuck ->
-            assertThat(stuck.reason())
-                .contains("answers each refusal with another refused command"));
+            assertThat(stuck.reason()).contains("responds to each rejection with another command"));
   }
 
   // ---- several workers

@@ -1,6 +1,6 @@
--- Chooses what scripts see, and makes it read-only. Runs once, with Lua's own libraries, before any script.
--- It gets the functions that are written in Java. It returns the outermost error handler, the global variables of
--- scripts and those of a library's code, and the metatable that chooses between the two.
+-- Selects the globals that scripts can see and makes them read-only. This file runs once, before any script, with
+-- Lua's standard libraries. It receives the host functions written in Java. It returns the outermost error handler,
+-- the globals for scripts, the globals for loading a library, and the metatable that switches between the two.
 local host = ...
 
 local error, getinfo, loadstring, rawget, select, tonumber, type, unpack, xpcall =
@@ -14,7 +14,7 @@ local function refuse_change()
   error("Attempt to modify a readonly table", 2)
 end
 
--- A library is a userdata: rawset and table.insert would write into a table.
+-- A library is a userdata, because rawset and table.insert could modify a table.
 local contents_of = {}
 
 local function read_only(contents)
@@ -25,7 +25,7 @@ local function read_only(contents)
   return proxy
 end
 
--- Portable scripts probe for features, as in rawget(_G, "server"). No function may return the contents themselves.
+-- Portable scripts probe for features, as in rawget(_G, "server"). No function may expose the underlying table.
 local next, pairs = next, pairs
 
 local function library_rawget(value, ...)
@@ -51,7 +51,7 @@ local strict = {
 
 -- Errors.
 
--- An error that passes a function of this file gets the position of the script's call, or none.
+-- An error that propagates through this file gets the position of the script's call, or no position.
 local function reposition(err)
   local text = type(err) == "string" and match(err, "^sandbox:%d+: (.*)")
   if not text then
@@ -103,12 +103,12 @@ local function handled(handler, ok, ...)
   return false, (select(2, pcall(handler, (...))))
 end
 
--- A script's handler runs after the stack has unwound: before, no hook could end a loop in it.
+-- A script's error handler runs after the stack has unwound. Before that, no hook could abort a loop in it.
 local function late_xpcall(f, handler)
   return handled(handler, xpcall(f, catch))
 end
 
--- Guards of functions whose C code trusts its caller.
+-- Argument checks for functions whose C code trusts its caller.
 
 local MOST_RESULTS, MOST_INDEX = 8000, 2 ^ 31
 
@@ -123,7 +123,7 @@ local function guarded_unpack(list, first, last)
   return unpack(list, first, last)
 end
 
--- The matcher calls itself for each of these signs of a pattern, on the thread's stack.
+-- The pattern matcher recurses on the thread's stack for each of these special characters.
 local MOST_REPEATS = 10000
 
 local function check_pattern(_, pattern)
@@ -135,7 +135,7 @@ end
 
 do
   local find, gmatch = string.find, string.gmatch
-  -- Errors repeat the name by which a function was called.
+  -- Error messages contain the name by which a function was called.
   function string.find(...)
     local _, _, _, plain = ...
     if not plain then
@@ -177,7 +177,7 @@ local function load_pieces(reader, name)
   return load_source(concat(pieces), name or "=(load)")
 end
 
--- How the collector works is not a script's to change.
+-- Scripts may not reconfigure the garbage collector.
 local collectgarbage = collectgarbage
 local function collect_only(option, ...)
   if option == "stop" or option == "setpause" or option == "setstepmul" then
@@ -186,7 +186,7 @@ local function collect_only(option, ...)
   return collectgarbage(option, ...)
 end
 
--- What scripts see.
+-- The globals that scripts can see.
 
 math.random, math.randomseed = host.random, host.randomseed
 
@@ -217,7 +217,7 @@ end
 globals._G = read_only(setmetatable(globals, strict))
 getmetatable("").__metatable = read_only({ __index = globals.string })
 
--- The code of a library sees nothing else, so it does the same whenever it runs.
+-- Library code sees only these globals while it loads, so that loading is deterministic.
 local while_loading = { register_function = host.register_function }
 for name, value in pairs(host.redis) do
   if name == "log" or match(name, "^LOG_") or match(name, "^REDIS_") then

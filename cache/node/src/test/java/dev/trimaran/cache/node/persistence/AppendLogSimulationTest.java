@@ -249,7 +249,7 @@ final class AppendLogSimulationTest {
     simulation.disk(NODE).flipBit(Layout.log(1), size - 1, 0);
     assertThatThrownBy(() -> new Life(simulation, SyncPolicy.ALWAYS))
         .isInstanceOf(DamagedFileException.class)
-        .hasMessageContaining("a log follows");
+        .hasMessageContaining("a later log exists");
   }
 
   @Test

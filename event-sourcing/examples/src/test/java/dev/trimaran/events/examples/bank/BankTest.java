@@ -54,7 +54,7 @@ class BankTest {
   @Test
   void onlyWhatIsThereCanBeTakenOut() {
     ada.when(new Withdraw(100)).then(new Withdrawn(100)).thenState(new Active("ada", 0));
-    ada.when(new Withdraw(101)).thenRefused("only 100 cents are there");
+    ada.when(new Withdraw(101)).thenRefused("insufficient funds: the balance is 100 cents");
     DeciderFixture.of(Account.DECIDER).when(new Deposit(1)).thenRefused("no such account");
   }
 
@@ -62,7 +62,7 @@ class BankTest {
   void alsoByTwoAtTheSameTime() {
     ada.whenConcurrently(new Withdraw(60), new Withdraw(60))
         .then(new Withdrawn(60))
-        .thenSecondRefused("only 40 cents are there");
+        .thenSecondRefused("insufficient funds: the balance is 40 cents");
   }
 
   @Test

@@ -176,10 +176,10 @@ public final class ProcessDefinition<S, E> {
       }
     }
     throw new IllegalStateException(
-"""
-no decider is registered for the command %s of the process %s: add one with \
-ProcessDefinition.commands\
-"""
+        """
+        no decider is registered for the command %s of the process %s: add one with \
+        ProcessDefinition.commands\
+        """
             .formatted(command.getClass().getName(), name));
   }
 

@@ -42,11 +42,11 @@ public record JdbcDatabase(String url) implements DataSource {
   private static ProjectionException refused(String url, @Nullable SQLException reason) {
     String plain = LOGIN.matcher(url.replaceFirst("[?;].*", "")).replaceFirst("$1***@");
     return new ProjectionException(
-"""
-no JDBC driver accepts the URL %s: use jdbc:sqlite:FILE, jdbc:h2:FILE or \
-jdbc:postgresql://HOST/DATABASE?user=NAME&password=WORD, and make sure that the \
-driver is on the class path\
-"""
+        """
+        no JDBC driver accepts the URL %s: use jdbc:sqlite:FILE, jdbc:h2:FILE or \
+        jdbc:postgresql://HOST/DATABASE?user=NAME&password=WORD, and make sure that the \
+        driver is on the class path\
+        """
             .formatted(plain),
         reason);
   }

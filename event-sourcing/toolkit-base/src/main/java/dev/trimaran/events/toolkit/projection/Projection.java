@@ -95,10 +95,10 @@ public final class Projection {
     for (String index : TableNames.indexes(more)) {
       if (!TableNames.mentions(index, tables)) {
         throw new ProjectionException(
-"""
-the name of index %s must include its table in braces, as in {balances}_amount, \
-because a rebuild creates a second index\
-"""
+            """
+            the name of index %s must include its table in braces, as in {balances}_amount, \
+            because a rebuild creates a second index\
+            """
                 .formatted(index));
       }
     }

@@ -88,10 +88,10 @@ final class Rebuild {
       while (!swap(current, next)) {
         if (!SWAPS.again(++failed)) {
           throw new ProjectionException(
-"""
-the rebuild of %s is complete, but readers hold locks on the old tables: end \
-their transactions and rebuild again\
-"""
+              """
+              the rebuild of %s is complete, but readers hold locks on the old tables: end \
+              their transactions and rebuild again\
+              """
                   .formatted(projection.name()));
         }
         waits.sleep(SWAPS.pause(failed));

@@ -61,7 +61,7 @@ class FirstReadModelTest {
     try (var running = projector(database).inline(Bank.BALANCES)) {
       assertThatThrownBy(() -> running.await(0, ProjectionContract.LONG))
           .isInstanceOf(ProjectionException.class)
-          .hasMessageContaining("a database in memory is gone with its connection")
+          .hasMessageContaining("this in-memory database is not shared between connections")
           .hasMessageContaining("DB_CLOSE_DELAY=-1");
     }
     assertThatThrownBy(() -> Projector.list(database)).hasMessageContaining("in memory");
@@ -161,7 +161,7 @@ class FirstReadModelTest {
           .get()
           .isInstanceOf(QuarantineException.class)
           .asString()
-          .contains("poisoned leaves stream account-ann out", "unlucky", "retry the stream");
+          .contains("poisoned has quarantined stream account-ann", "unlucky", "retry the stream");
     }
     assertThat(reported).containsExactly("poisoned account-ann");
 
@@ -183,8 +183,8 @@ class FirstReadModelTest {
     }
     assertThatThrownBy(() -> Projector.list(database))
         .isInstanceOf(ProjectionException.class)
-        .hasMessageContaining("have format 2, and this release knows up to 1")
-        .hasMessageContaining("a later release made them");
+        .hasMessageContaining("have format 2, but this release supports formats up to 1")
+        .hasMessageContaining("use the release that created them");
     try (var running = projector(database).inline(Bank.BALANCES)) {
       assertThatThrownBy(() -> running.await(0, ProjectionContract.LONG))
           .hasMessageContaining("have format 2");

@@ -23,7 +23,7 @@ class LiveRunTest {
       assertThat(running.await(bank.deposit("ann", 1), ProjectionContract.LONG)).isTrue();
       assertThat(running.failure())
           .hasValueSatisfying(failure ->
-              assertThat(failure).hasMessageContaining("a live projection has no effects"));
+              assertThat(failure).hasMessageContaining("a live projection cannot have effects"));
     }
   }
 }

@@ -287,7 +287,7 @@ abstract class ProjectionContract {
     try (var running = projector.inline(second)) {
       assertThatThrownBy(() -> running.await(last, LONG))
           .isInstanceOf(ProjectionException.class)
-          .hasMessageContaining("its tables were filled by version 1: rebuild it");
+          .hasMessageContaining("its tables were built by version 1: rebuild it");
       projector.rebuild(second, 1, _ -> {});
       assertThat(running.await(last, LONG)).isTrue();
       assertThat(Bank.shown(database())).containsEntry("ann", 7L);
@@ -368,7 +368,7 @@ abstract class ProjectionContract {
 
     assertThatThrownBy(() -> generations.begin(Bank.BALANCES, before, 1))
         .isInstanceOf(ProjectionException.class)
-        .hasMessageContaining("another rebuild of balances was faster");
+        .hasMessageContaining("another rebuild of balances finished first");
     Ownership current = generations.current(Bank.BALANCES);
     generations.remove(
         Bank.BALANCES, current.generation()); // as after a swap whose answer was lost

@@ -142,7 +142,7 @@ class SqlProjectionTest {
       assertThatThrownBy(
               () -> Projection.named("totals").schema("CREATE TABLE {totals} (total INT)", index))
           .isInstanceOf(ProjectionException.class)
-          .hasMessageContaining("index " + name + " needs its table in braces");
+          .hasMessageContaining("index " + name + " must include its table in braces");
     }
   }
 }

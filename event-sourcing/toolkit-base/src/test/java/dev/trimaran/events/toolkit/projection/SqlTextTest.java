@@ -81,11 +81,11 @@ class SqlTextTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "-- on A~INSERT INTO {t} VALUES (?) | a question mark has no value",
-        "INSERT INTO {t} VALUES (:a);~-- on A | needs a line '-- on EVENT_TYPE'",
+        "-- on A~INSERT INTO {t} VALUES (?) | placeholders are not supported",
+        "INSERT INTO {t} VALUES (:a);~-- on A | needs an '-- on EVENT_TYPE' line",
         "-- on A~BEGIN; DELETE FROM {t}; COMMIT; | remove 'BEGIN'",
         "-- on A~CREATE TABLE {u} (a INT) | move it above",
-        "-- on A~-- projection other | a file describes one projection",
+        "-- on A~-- projection other | a file can define only one projection",
         "-- on A; | double quotes around a type"
       })
   void aMistakeInAFileIsNamed(String lines, String reason) {

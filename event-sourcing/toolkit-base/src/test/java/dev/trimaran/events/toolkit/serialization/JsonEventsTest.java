@@ -139,7 +139,7 @@ class JsonEventsTest {
     RecordedEvent lost = recorded("Lost", 1, "{}");
     assertThatThrownBy(() -> TODAY.read(lost))
         .isInstanceOf(SerializationException.class)
-        .hasMessageContaining("event 3 of order-1 has the type Lost");
+        .hasMessageContaining("event 3 of order-1 has the unknown type Lost");
     assertThat(TODAY.ignoringUnknown().read(lost)).isEmpty();
   }
 
@@ -172,26 +172,26 @@ class JsonEventsTest {
   @Test
   void anEventOfANewerApplicationIsAnError() {
     assertThatThrownBy(() -> TODAY.read(recorded("Placed", 4, "{}")))
-        .hasMessageContaining("is a Placed of version 4, and only version 3 is known");
+        .hasMessageContaining("is a Placed of version 4, but the latest known version is 3");
     assertThatThrownBy(() -> TODAY.read(recorded("Sent", 2, "{}")))
-        .hasMessageContaining("is a Sent of version 2, and only version 1 is known");
+        .hasMessageContaining("is a Sent of version 2, but the latest known version is 1");
   }
 
   @Test
   void stepsThatCannotBeAreRefused() {
     assertThatThrownBy(() -> TODAY.changed("Placed", 2, _ -> {}))
         .hasMessage(
-            "Placed is known up to version 3, so the next step leads on from there, not from 2");
+            "Placed is currently at version 3, so the next upcaster must start from that version, not from 2");
     assertThatThrownBy(() -> TODAY.renamed("Placed", "Ordered"))
-        .hasMessageContaining("Placed cannot go on as Ordered");
+        .hasMessageContaining("cannot rename Placed to Ordered");
     JsonEvents lying =
         EVENTS.split(
             "Old", 1, List.of("Sent"), old -> List.of(new VersionedEvent("Packed", 1, old.data())));
     assertThatThrownBy(() -> lying.read(recorded("Old", 1, "{}")))
-        .hasMessage("Old of version 1 became Packed, but was declared to become [Sent]");
+        .hasMessage("Old version 1 returned Packed, but was declared to return [Sent]");
     JsonEvents circling = EVENTS.split("Sent", 1, List.of("Sent"), List::of);
     assertThatThrownBy(() -> circling.read(recorded("Sent", 1, "{}")))
-        .hasMessage("Sent of version 1 became version 1, which is no step forward");
+        .hasMessage("Sent version 1 returned version 1, but must return a higher version");
   }
 
   @Test

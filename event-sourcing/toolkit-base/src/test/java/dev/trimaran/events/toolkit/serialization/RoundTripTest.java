@@ -244,7 +244,7 @@ class RoundTripTest {
     assertThat(read(json, write(json, event))).isEqualTo(event);
     assertThatThrownBy(() -> write(json, new Kept(new Shut(7))))
         .isInstanceOf(SerializationException.class)
-        .hasMessageContaining("Kept would be written but never read");
+        .hasMessageContaining("Kept can be written as JSON but not read back");
   }
 
   @Test
@@ -255,7 +255,7 @@ class RoundTripTest {
       assertThatThrownBy(() -> write(json, new Loose(value, Map.of())))
           .isInstanceOf(SerializationException.class)
           .hasMessageStartingWith("Loose.value was the ")
-          .hasMessageContaining("give that component a type");
+          .hasMessageContaining("give that component a more specific type");
       assertThatThrownBy(() -> write(json, new Loose("", Map.of("a", value))))
           .hasMessageStartingWith("Loose.more was the ");
       assertThatThrownBy(() -> write(json, new Box<>(value))).hasMessageStartingWith("Box.content");

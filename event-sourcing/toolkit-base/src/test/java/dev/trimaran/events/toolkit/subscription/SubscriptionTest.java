@@ -106,7 +106,7 @@ class SubscriptionTest {
   void aStreamHasNoPositionsToFollow() {
     assertThatThrownBy(() -> new Subscription(log, Read.stream("colours"), Backoff.NONE))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("reads a query forwards");
+        .hasMessageContaining("must read a query forwards");
   }
 
   /** Unavailable to its first readers. */
