@@ -139,7 +139,7 @@ class EventStoreAutoConfigurationTest {
   @ParameterizedTest
   @CsvSource({
     "endpoints=db, a node address must be host:port",
-    "timeout=0s, the timeout is positive",
+    "timeout=0s, the timeout must be positive",
     "tls-ca=nowhere.pem, nowhere.pem",
   })
   void aWrongValueIsNamed(String property, String reason) {

@@ -112,7 +112,7 @@ class LostAnswersTest {
       EventLogException failure =
           catchThrowableOfType(EventLogException.class, () -> log.append(append));
       assertThat(failure.kind()).isEqualTo(EventLogException.Kind.INDEFINITE);
-      assertThat(failure).hasMessageContaining("send it again with the same ids");
+      assertThat(failure).hasMessageContaining("retry the append with the same ids");
     }
     try (var log = connect(Duration.ofSeconds(30), () -> false)) {
       assertThat(log.append(append))

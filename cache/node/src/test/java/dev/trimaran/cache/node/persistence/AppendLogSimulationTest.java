@@ -239,7 +239,7 @@ final class AppendLogSimulationTest {
     assertThatThrownBy(() -> new Life(simulation, SyncPolicy.ALWAYS))
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining("cache-0000000000000001.log is damaged at offset " + second)
-        .hasMessageContaining("Restore the file from a copy");
+        .hasMessageContaining("Restore the file from a backup");
   }
 
   @Test
