@@ -78,7 +78,7 @@ final class Runs<R> {
     }
     throw new IllegalStateException(
         running
-            ? "no %s named '%s' is running (running: %s): define it as a bean"
+            ? "no %s named '%s' is running, only %s: define it as a bean"
                 .formatted(kind, name, new TreeSet<>(runs.keySet()))
             : "the %s '%s' is not running: it starts after all beans have been created,"
                     .formatted(kind, name)

@@ -120,9 +120,9 @@ class RunningBeansTest {
         .withUserConfiguration(OwnRuns.class)
         .run(context -> {
           assertThatThrownBy(() -> context.getBean(RunningProjections.class).get("shipments"))
-              .hasMessageContaining("runs no projection named 'shipments'");
+              .hasMessageContaining("no projection named 'shipments' is running");
           assertThatThrownBy(() -> context.getBean(RunningProcesses.class).get("shipping"))
-              .hasMessageContaining("runs no process named 'shipping'");
+              .hasMessageContaining("no process named 'shipping' is running");
         });
   }
 
@@ -147,7 +147,7 @@ class RunningBeansTest {
         .run(context ->
             assertThat(context)
                 .getFailure()
-                .hasStackTraceContaining("projection wrong cannot go on"));
+                .hasStackTraceContaining("projection wrong cannot continue"));
     assertThat(projectionThreads()).isEmpty();
   }
 

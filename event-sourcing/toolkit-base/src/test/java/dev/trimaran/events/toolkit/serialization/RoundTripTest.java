@@ -228,8 +228,8 @@ class RoundTripTest {
     assertThatThrownBy(() -> JsonEvents.of(Task.class))
         .isInstanceOf(SerializationException.class)
         .hasMessage(
-            "Task.work is a java.lang.Runnable, which could be written but never read: keep the"
-                + " values that it is made of");
+            "Task.work is a java.lang.Runnable, which could be written but never read back: store"
+                + " plain values instead");
     assertThatThrownBy(() -> JsonEvents.of(Deferred.class)).hasMessageContaining("Deferred.values");
   }
 
