@@ -128,7 +128,7 @@ class ConfigTest {
   @Test
   void wrongValuesSayWhatGaveThem() throws IOException {
     assertThatThrownBy(() -> read("--max-txn-ops", "many"))
-        .hasMessage("--max-txn-ops is 'many'; it is a number from 1 to 2147483647");
+        .hasMessage("--max-txn-ops is 'many'; expected a number from 1 to 2147483647");
     assertThatThrownBy(() -> read("--listen-peer", "127.0.0.1"))
         .hasMessageContaining("which has no port");
     assertThatThrownBy(() -> read("--listen-peer", "127.0.0.1:70000"))
@@ -233,7 +233,8 @@ class ConfigTest {
     assertThatThrownBy(() -> read("--roles", "cash"))
         .hasMessageContaining("a comma-separated list of kv, events and cache");
     assertThatThrownBy(() -> read("--cache-max-memory", "lots")).hasMessageContaining("512mb");
-    assertThatThrownBy(() -> read("--cache-save", "60")).hasMessageContaining("in turn");
+    assertThatThrownBy(() -> read("--cache-save", "60"))
+        .hasMessageContaining("pairs of seconds and changes");
   }
 
   @Test
@@ -242,7 +243,7 @@ class ConfigTest {
     assertThat(read("--cache-databases=" + most).cache().config().memory().databases())
         .isEqualTo(most);
     assertThatThrownBy(() -> read("--cache-databases=" + (most + 1)))
-        .hasMessage("--cache-databases is '1025'; it is a number from 1 to 1024");
+        .hasMessage("--cache-databases is '1025'; expected a number from 1 to 1024");
   }
 
   @Test
@@ -305,7 +306,7 @@ class ConfigTest {
         .isEqualTo("events.example");
     assertThat(read("--events-authentication=on").events().authentication()).isTrue();
     assertThatThrownBy(() -> read("--events-max-append-bytes=1gb"))
-        .hasMessageContaining("from 1 to 33554432 bytes");
+        .hasMessageContaining("between 1 and 33554432 bytes");
     assertThatThrownBy(() -> read("--events-max-event-bytes=3mb", "--events-max-append-bytes=2mb"))
         .hasMessageContaining("from 1 to 2097152 bytes");
   }

@@ -212,7 +212,7 @@ class EtcdFlagsTest {
     assertThat(retention("revision", "1000")).isEqualTo(new HistoryRetention.Revisions(1000));
     assertThat(retention("revision", "0")).isEqualTo(new HistoryRetention.All());
     assertThatThrownBy(() -> retention("revision", "5m"))
-        .hasMessageContaining("--auto-compaction-retention is '5m'; it is a number");
+        .hasMessageContaining("--auto-compaction-retention is '5m'; expected a number");
     assertThatThrownBy(() -> retention("periodic", "-1"))
         .hasMessageContaining("--auto-compaction-retention is '-1'");
     assertThatThrownBy(() -> retention("hourly", "1"))
