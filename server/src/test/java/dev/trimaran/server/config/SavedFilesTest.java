@@ -82,11 +82,11 @@ class SavedFilesTest {
         "[client]~listen = 127.0.0.1:2379 | a.toml | line 2",
         "[client]~~~listen = “x” | a.toml | line 4",
         "[member]~name = 'a'~name = 'b' | a.toml | line 3",
-        "[member]~Name = 'a' | a.toml | the nearest is member.name",
+        "[member]~Name = 'a' | a.toml | did you mean member.name",
         "[client]~listen = [{a = 1}] | a.toml | client.listen",
         "{~\"member\": {~\"name\": \"a\",~}} | a.json | line 4",
         "{\"member\": {\"name\": \"a\", \"name\": \"b\"}} | a.json | Duplicate",
-        "[1, 2] | a.json | no settings by name",
+        "[1, 2] | a.json | maps setting names to values",
         "{} {} | a.json | line 1",
         "[member]~name = 'zoë' | latin.toml | line 2",
       })
@@ -100,7 +100,7 @@ class SavedFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--cache-password-file, ' ', all its lines are empty",
+    "--cache-password-file, ' ', the file is blank",
     "--events-master-key-file, abc, line 1 is not a key of 64 hexadecimal digits",
     "--events-master-key-file, # none, there is no key"
   })
