@@ -308,7 +308,7 @@ class ConfigTest {
     assertThatThrownBy(() -> read("--events-max-append-bytes=1gb"))
         .hasMessageContaining("between 1 and 33554432 bytes");
     assertThatThrownBy(() -> read("--events-max-event-bytes=3mb", "--events-max-append-bytes=2mb"))
-        .hasMessageContaining("from 1 to 2097152 bytes");
+        .hasMessageContaining("between 1 and 2097152 bytes");
   }
 
   @Test
