@@ -76,7 +76,7 @@ class RunCommandTest {
     open();
     assertThatThrownBy(() -> runOnce(String.format(Locale.ROOT, MODEL, 1, "PRIMARY KY")))
         .isInstanceOf(ProjectionException.class)
-        .hasMessageContaining("seen cannot go on")
+        .hasMessageContaining("seen cannot continue")
         .hasMessageContaining("KY");
   }
 
@@ -88,7 +88,7 @@ class RunCommandTest {
     told.reset();
     assertThatThrownBy(() -> runOnce(String.format(Locale.ROOT, MODEL, 2, "")))
         .isInstanceOf(ProjectionException.class)
-        .hasMessageContaining("filled by version 1: rebuild it");
+        .hasMessageContaining("built by version 1: rebuild it");
     assertThat(told.toString(StandardCharsets.UTF_8)).doesNotContain("has processed all events");
   }
 
@@ -103,8 +103,8 @@ class RunCommandTest {
     open();
     assertThatThrownBy(() -> runOnce(String.format(Locale.ROOT, MODEL, 1, ""), url))
         .isInstanceOf(ProjectionException.class)
-        .hasMessageContaining("no driver takes the address jdbc:")
-        .hasMessageContaining("write jdbc:sqlite:FILE")
+        .hasMessageContaining("no JDBC driver accepts the URL jdbc:")
+        .hasMessageContaining("use jdbc:sqlite:FILE")
         .hasMessageNotContaining("secret");
   }
 
