@@ -56,8 +56,8 @@ record ProjectionContext(
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
-              "projection %s has handled all events before position %d, but the log ends before %d,"
-                  + " so it was restored from a backup or is a different log: reset the projection",
+              "projection %s has handled all events before position %d, but the log ends before %d:"
+                  + " reset it, because the log was restored from a backup or is a different log",
               projection,
               known,
               end.last() + 1));

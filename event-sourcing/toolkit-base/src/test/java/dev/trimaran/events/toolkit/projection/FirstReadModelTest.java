@@ -64,7 +64,7 @@ class FirstReadModelTest {
           .hasMessageContaining("this in-memory database is not shared between connections")
           .hasMessageContaining("DB_CLOSE_DELAY=-1");
     }
-    assertThatThrownBy(() -> Projector.list(database)).hasMessageContaining("in memory");
+    assertThatThrownBy(() -> Projector.list(database)).hasMessageContaining("in-memory");
   }
 
   @Test

@@ -188,10 +188,12 @@ class JsonEventsTest {
         EVENTS.split(
             "Old", 1, List.of("Sent"), old -> List.of(new VersionedEvent("Packed", 1, old.data())));
     assertThatThrownBy(() -> lying.read(recorded("Old", 1, "{}")))
-        .hasMessage("Old version 1 returned Packed, but was declared to return [Sent]");
+        .hasMessage(
+            "the upcaster for Old version 1 returned Packed, but was declared to return [Sent]");
     JsonEvents circling = EVENTS.split("Sent", 1, List.of("Sent"), List::of);
     assertThatThrownBy(() -> circling.read(recorded("Sent", 1, "{}")))
-        .hasMessage("Sent version 1 returned version 1, but must return a higher version");
+        .hasMessage(
+            "the upcaster for Sent version 1 returned version 1, but must return a higher version");
   }
 
   @Test

@@ -65,7 +65,7 @@ class OtherApplicationsTest {
             plain("{\"thing\":\"chair\",\"side\":\"left\"}"))) {
       assertThatThrownBy(() -> read(SHOP, other))
           .isInstanceOf(SerializationException.class)
-          .hasMessageStartingWith("event 0 of placed-1 is no " + Placed.class.getName())
+          .hasMessageStartingWith("event 0 of placed-1 cannot be read as " + Placed.class.getName())
           .hasMessageContaining("lacks cents")
           .hasMessageContaining("JsonEvents.named");
     }
