@@ -57,7 +57,7 @@ record ProjectionContext(
           String.format(
               Locale.ROOT,
               "projection %s has handled all events before position %d, but the log ends before %d:"
-                  + " reset it, because the log was restored from a backup or is a different log",
+                  + " reset the projection, because the log was restored from a backup or replaced",
               projection,
               known,
               end.last() + 1));

@@ -333,7 +333,7 @@ abstract class ProjectionContract {
       assertThatThrownBy(() -> running.await(last, LONG))
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining(
-              "all events before position 4, but the log ends before 2: reset it");
+              "all events before position 4, but the log ends before 2: reset the projection");
     }
   }
 
@@ -350,7 +350,8 @@ abstract class ProjectionContract {
             .hasValueSatisfying(failure ->
                 assertThat(failure)
                     .isInstanceOf(ProjectionException.class)
-                    .hasMessageContaining("position 4, but the log ends before 2: reset it"));
+                    .hasMessageContaining(
+                        "position 4, but the log ends before 2: reset the projection"));
       }
     }
   }
