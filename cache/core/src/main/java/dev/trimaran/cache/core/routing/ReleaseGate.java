@@ -1,9 +1,12 @@
 package dev.trimaran.cache.core.routing;
 
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.ring.NodeFacts;
 import dev.trimaran.cache.core.ring.OwnershipTable;
 import dev.trimaran.cache.core.ring.RingNode;
+import dev.trimaran.cache.core.script.LibraryPayload;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Rejects a function library that a node of release 0.2.0 could not load. Every node loads all
@@ -17,9 +20,21 @@ final class ReleaseGate {
   static boolean rejects(Arguments request, OwnershipTable table) {
     return request.count() > 2
         && request.text(0).equalsIgnoreCase("function")
-        && request.text(1).equalsIgnoreCase("load")
         && table.nodes().values().stream().anyMatch(ReleaseGate::lacksServerName)
-        && usesServerName(request.text(request.count() - 1));
+        && needsServerName(request);
+  }
+
+  private static boolean needsServerName(Arguments request) {
+    if (request.text(1).equalsIgnoreCase("load")) {
+      return usesServerName(request.text(request.count() - 1));
+    }
+    try {
+      return request.text(1).equalsIgnoreCase("restore")
+          && LibraryPayload.codes(request.copy(2)).stream()
+              .anyMatch(code -> usesServerName(new String(code, StandardCharsets.UTF_8)));
+    } catch (CommandException _) {
+      return false; // The command itself reports the corrupt payload.
+    }
   }
 
   private static boolean lacksServerName(RingNode node) {

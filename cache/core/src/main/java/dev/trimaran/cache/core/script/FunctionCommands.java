@@ -14,8 +14,6 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.packed.View;
-import dev.trimaran.cache.core.rdb.BadPayloadException;
-import dev.trimaran.cache.core.rdb.RdbInput;
 import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.reply.Reply;
 import dev.trimaran.cache.core.scan.Pattern;
@@ -211,27 +209,9 @@ final class FunctionCommands {
                   "ERR Wrong restore policy given, value should be either FLUSH, APPEND or"
                       + " REPLACE.");
         };
-    libraries.add(codes(call.arguments().copy(2)), policy, runner::loadTimer);
+    libraries.add(LibraryPayload.codes(call.arguments().copy(2)), policy, runner::loadTimer);
     call.dirty(1);
     call.reply().ok();
-  }
-
-  private static List<byte[]> codes(byte[] payload) {
-    if (!RdbInput.isSound(payload, 0, payload.length)) {
-      throw new CommandException("ERR DUMP payload version or checksum are wrong");
-    }
-    List<byte[]> codes = new ArrayList<>();
-    try {
-      for (RdbInput in = new RdbInput(payload, 0, payload.length); !in.atEnd(); ) {
-        if (in.type() != RdbOutput.LIBRARY) {
-          throw new CommandException("ERR given type is not a function");
-        }
-        codes.add(in.string());
-      }
-    } catch (BadPayloadException _) {
-      throw new CommandException("ERR Failed loading library payload");
-    }
-    return codes;
   }
 
   private void stats(Call call) {

@@ -1,8 +1,10 @@
 package dev.trimaran.cache.core.routing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.rdb.RdbOutput;
 import dev.trimaran.cache.core.ring.NodeFacts;
 import dev.trimaran.cache.core.ring.OwnershipTable;
 import dev.trimaran.cache.core.ring.RingShape;
@@ -28,6 +30,22 @@ class ReleaseGateTest {
     assertThat(ReleaseGate.rejects(valkey, mixed)).isTrue();
     assertThat(ReleaseGate.rejects(redis, mixed)).isFalse();
     assertThat(ReleaseGate.rejects(valkey, join(mixed, NodeFacts.RELEASE))).isFalse();
+  }
+
+  @Test
+  void aRestoredLibraryIsCheckedLikeALoadedOne() {
+    OwnershipTable mixed = join(OwnershipTable.EMPTY, 1);
+    assertThat(ReleaseGate.rejects(restore("redis.log()", "server.log()"), mixed)).isTrue();
+    assertThat(ReleaseGate.rejects(restore("redis.log()"), mixed)).isFalse();
+    assertThat(ReleaseGate.rejects(Arguments.of("FUNCTION", "RESTORE", "server"), mixed)).isFalse();
+  }
+
+  private static Arguments restore(String... codes) {
+    RdbOutput payload = new RdbOutput();
+    for (String code : codes) {
+      payload.library(code.getBytes(UTF_8));
+    }
+    return Arguments.of("FUNCTION".getBytes(UTF_8), "RESTORE".getBytes(UTF_8), payload.finish());
   }
 
   @ParameterizedTest
