@@ -181,7 +181,8 @@ class JsonEventsTest {
   void stepsThatCannotBeAreRefused() {
     assertThatThrownBy(() -> TODAY.changed("Placed", 2, _ -> {}))
         .hasMessage(
-            "Placed is currently at version 3, so the next upcaster must start from that version, not from 2");
+            "Placed is currently at version 3, so the next upcaster must start from"
+                + " that version, not from 2");
     assertThatThrownBy(() -> TODAY.renamed("Placed", "Ordered"))
         .hasMessageContaining("cannot rename Placed to Ordered");
     JsonEvents lying =
