@@ -9,8 +9,10 @@ import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,16 +49,16 @@ final class CacheClusterCommand implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
-      defaultValue = "3",
-      description = "Number of times each measurement is repeated on both clusters (default: 3).")
-  int rounds;
+      description =
+          "Number of times each measurement is repeated on both clusters (default: 3, or 1 with"
+              + " --quick).")
+  @Nullable Integer rounds;
 
   @Option(
       names = "--seconds",
       converter = Durations.Seconds.class,
-      defaultValue = "2",
-      description = "Duration of each measurement, in seconds (default: 2).")
-  double seconds;
+      description = "Duration of each measurement, in seconds (default: 2, or 1 with --quick).")
+  @Nullable Double seconds;
 
   @Option(
       names = "--warm-up",
@@ -135,8 +137,16 @@ final class CacheClusterCommand implements Callable<Integer> {
   }
 
   private ThroughputPlan plan() {
-    return options.quick
-        ? new ThroughputPlan(1, 1, warmUp / 5, 0.2, rows, pipelines, sizes, clients, KEYS)
-        : new ThroughputPlan(rounds, seconds, warmUp, 0.5, rows, pipelines, sizes, clients, KEYS);
+    boolean quick = options.quick;
+    return new ThroughputPlan(
+        Objects.requireNonNullElse(rounds, quick ? 1 : 3),
+        Objects.requireNonNullElse(seconds, quick ? 1.0 : 2.0),
+        quick ? warmUp / 5 : warmUp,
+        quick ? 0.2 : 0.5,
+        rows,
+        pipelines,
+        sizes,
+        clients,
+        KEYS);
   }
 }

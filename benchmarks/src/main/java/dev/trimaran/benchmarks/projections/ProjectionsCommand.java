@@ -84,7 +84,8 @@ public final class ProjectionsCommand implements Callable<Integer> {
     double loop =
         loopEvents
             * 1e9
-            / new Balances(database, new GeneratedLog(loopEvents, (int) loopEvents / 50))
+            / new Balances(
+                    database, new GeneratedLog(loopEvents, Math.max(1, (int) loopEvents / 50)))
                 .loop(loopEvents);
     out.printf(Locale.ROOT, "%-28s %,12.0f events/s%n", "a commit for each event", loop);
     long expected = LongStream.range(accounts, events).map(position -> position % 1000).sum();
