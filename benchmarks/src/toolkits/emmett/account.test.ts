@@ -19,7 +19,7 @@ const decide = ({ type, data: { amount } }: AccountCommand, balance: number): Ac
     case 'Deposit':
       return { type: 'Deposited', data: { amount } };
     case 'Withdraw':
-      if (amount > balance) throw new Error(`only ${balance} are there`);
+      if (amount > balance) throw new Error(`insufficient funds: the balance is ${balance}`);
       return { type: 'Withdrawn', data: { amount } };
   }
 };
@@ -42,7 +42,7 @@ test('nobody takes out more than is there', () => {
     .then({ type: 'Withdrawn', data: { amount: 30 } });
   given
     .when({ type: 'Withdraw', data: { amount: 101 } })
-    .thenThrows((error) => error.message === 'only 100 are there');
+    .thenThrows((error) => error.message === 'insufficient funds: the balance is 100');
 });
 
 test('the store keeps what happened', async () => {

@@ -17,7 +17,7 @@ public class Account
 
     public Withdrawn Withdraw(long amount) =>
         amount > Balance
-            ? throw new InvalidOperationException($"only {Balance} are there")
+            ? throw new InvalidOperationException($"insufficient funds: the balance is {Balance}")
             : new(amount);
 }
 
@@ -34,7 +34,7 @@ public class AccountTest
         account.Apply(new Deposited(100));
         Assert.Equal(new Withdrawn(30), account.Withdraw(30));
         var refusal = Assert.Throws<InvalidOperationException>(() => account.Withdraw(101));
-        Assert.Equal("only 100 are there", refusal.Message);
+        Assert.Equal("insufficient funds: the balance is 100", refusal.Message);
     }
 
     [Fact]

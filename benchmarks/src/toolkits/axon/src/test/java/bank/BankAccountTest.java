@@ -43,7 +43,7 @@ class BankAccountTest {
     @CommandHandler
     int handle(Withdraw command, EventAppender events) {
       if (command.amount() > balance) {
-        throw new IllegalStateException("only " + balance + " are there");
+        throw new IllegalStateException("insufficient funds: the balance is " + balance);
       }
       events.append(new Withdrawn(command.account(), command.amount()));
       return balance;
@@ -70,7 +70,7 @@ class BankAccountTest {
     var fixture = AxonTestFixture.with(bank());
     var account = fixture.given().event(new Deposited("7", 100));
     var refusal = account.when().command(new Withdraw("7", 101)).then();
-    refusal.exception(IllegalStateException.class, "only 100 are there");
+    refusal.exception(IllegalStateException.class, "insufficient funds: the balance is 100");
     fixture.when().command(new Withdraw("7", 30)).then().events(new Withdrawn("7", 30));
     fixture.stop();
   }

@@ -28,7 +28,7 @@ class BankAccountTest {
   static Stream<Event> withdraw(Stream<Event> events, int amount) {
     int balance = balance(events);
     if (amount > balance) {
-      throw new IllegalStateException("only " + balance + " are there");
+      throw new IllegalStateException("insufficient funds: the balance is " + balance);
     }
     return Stream.of(new Withdrawn(amount));
   }
@@ -49,7 +49,7 @@ class BankAccountTest {
     List<Event> given = List.of(new Deposited(100));
     assertEquals(List.of(new Withdrawn(30)), withdraw(given.stream(), 30).toList());
     var refusal = assertThrows(IllegalStateException.class, () -> withdraw(given.stream(), 101));
-    assertEquals("only 100 are there", refusal.getMessage());
+    assertEquals("insufficient funds: the balance is 100", refusal.getMessage());
   }
 
   @Test

@@ -3,7 +3,7 @@
  * that a client sends, and within HTTP/2 from the request method.
  *
  * <pre>
- *   connection ── FirstBytes ─┬─ "PRI " ── the gRPC server's own HTTP/2 pipeline
+ *   ProtocolDetector ─────────┬─ "PRI " ── the gRPC server's own HTTP/2 pipeline
  *                             │              └─ not a POST ── Http2Requests ── HttpRoutes
  *                             ├─ a letter ── HTTP/1.1 codec ── HttpHandler ── HttpRoutes
  *                             └─ anything else, or a timeout ── closed

@@ -58,7 +58,9 @@ final class CrankyFile implements DiskFile {
     return failed
         ? failure ->
             completion.done(
-                failure != null ? failure : new IOException("cranky: cannot " + what + path()))
+                failure != null
+                    ? failure
+                    : new IOException("cranky: cannot " + what + " " + path()))
         : completion;
   }
 }
