@@ -35,8 +35,8 @@ final class CacheBenchCommand implements Callable<Integer> {
   public Integer call() {
     String[] options = quick ? new String[] {"--quick"} : new String[0];
     int worst = 0;
-    for (CommandLine verb : List.copyOf(spec.commandLine().getSubcommands().values())) {
-      worst = Math.max(worst, verb.execute(options));
+    for (CommandLine subcommand : List.copyOf(spec.commandLine().getSubcommands().values())) {
+      worst = Math.max(worst, subcommand.execute(options));
     }
     return worst;
   }

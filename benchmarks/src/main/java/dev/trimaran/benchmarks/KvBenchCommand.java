@@ -32,7 +32,7 @@ final class KvBenchCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  @Mixin RivalOptions rivals = new RivalOptions();
+  @Mixin KvProgramOptions rivals = new KvProgramOptions();
 
   @Option(
       names = "--rounds",

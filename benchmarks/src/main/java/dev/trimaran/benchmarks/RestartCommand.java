@@ -29,7 +29,7 @@ final class RestartCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  @Mixin RivalOptions rivals = new RivalOptions();
+  @Mixin KvProgramOptions rivals = new KvProgramOptions();
 
   @Option(
       names = "--keys",

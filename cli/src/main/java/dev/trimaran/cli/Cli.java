@@ -1,6 +1,6 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.cli.cache.CacheVerbs;
+import dev.trimaran.cli.cache.CacheSubcommands;
 import dev.trimaran.cli.cluster.DownCommand;
 import dev.trimaran.cli.cluster.FaultCommand;
 import dev.trimaran.cli.cluster.LogsCommand;
@@ -8,21 +8,21 @@ import dev.trimaran.cli.cluster.PsCommand;
 import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
 import dev.trimaran.cli.demo.DemoCommand;
-import dev.trimaran.cli.kv.KvVerbs;
+import dev.trimaran.cli.kv.KvSubcommands;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.model.Verb;
+import dev.trimaran.cli.model.Subcommand;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
-import dev.trimaran.cli.projection.ProjectionVerbs;
-import dev.trimaran.cli.ring.RingVerbs;
+import dev.trimaran.cli.projection.ProjectionSubcommands;
+import dev.trimaran.cli.ring.RingSubcommands;
 import dev.trimaran.cli.status.MemberCommand;
 import dev.trimaran.cli.status.MemberListCommand;
 import dev.trimaran.cli.status.StatusCommand;
-import dev.trimaran.cli.stream.StreamVerbs;
-import dev.trimaran.cli.stream.SubscriptionVerbs;
+import dev.trimaran.cli.stream.StreamSubcommands;
+import dev.trimaran.cli.stream.SubscriptionSubcommands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -40,32 +40,33 @@ import picocli.CommandLine.ParameterException;
 final class Cli {
 
   private final Console console;
-  private final List<Verb> verbs;
+  private final List<Subcommand> subcommands;
 
   Cli(Console console) {
     this.console = console;
-    this.verbs =
+    this.subcommands =
         List.of(
-            Verb.leaf(
+            Subcommand.leaf(
                 "demo", () -> new DemoCommand(console, (on, words) -> new Cli(on).run(words))),
-            Verb.leaf("up", () -> new UpCommand(console)),
-            Verb.leaf("down", () -> new DownCommand(console)),
-            Verb.leaf("ps", () -> new PsCommand(console)),
-            Verb.leaf("logs", () -> new LogsCommand(console)),
-            Verb.leaf("status", () -> new StatusCommand(console)),
-            Verb.leaf("fault", () -> new FaultCommand(console)),
-            KvVerbs.of(console),
-            CacheVerbs.of(console),
-            RingVerbs.of(console),
-            StreamVerbs.of(console),
-            SubscriptionVerbs.of(console),
-            ProjectionVerbs.of(console),
-            new Verb(
+            Subcommand.leaf("up", () -> new UpCommand(console)),
+            Subcommand.leaf("down", () -> new DownCommand(console)),
+            Subcommand.leaf("ps", () -> new PsCommand(console)),
+            Subcommand.leaf("logs", () -> new LogsCommand(console)),
+            Subcommand.leaf("status", () -> new StatusCommand(console)),
+            Subcommand.leaf("fault", () -> new FaultCommand(console)),
+            KvSubcommands.of(console),
+            CacheSubcommands.of(console),
+            RingSubcommands.of(console),
+            StreamSubcommands.of(console),
+            SubscriptionSubcommands.of(console),
+            ProjectionSubcommands.of(console),
+            new Subcommand(
                 "member",
                 MemberCommand::new,
-                List.of(Verb.leaf("list", () -> new MemberListCommand(console)))),
-            Verb.leaf("completion", () -> new CompletionCommand(console, this::whole)),
-            Verb.leaf("version", () -> new VersionCommand(console)));
+                List.of(Subcommand.leaf("list", () -> new MemberListCommand(console)))),
+            Subcommand.leaf(
+                "completion", () -> new CompletionCommand(console, this::withAllSubcommands)),
+            Subcommand.leaf("version", () -> new VersionCommand(console)));
   }
 
   /** Runs a command line and returns its exit code. */
@@ -75,7 +76,7 @@ final class Cli {
     try {
       if (words.length > 1
           && words[0].equals("help")
-          && Subcommands.OF_LAUNCHER.contains(words[1])) {
+          && Subcommands.LAUNCHER_COMMANDS.contains(words[1])) {
         return helpOfLauncher(words);
       }
       args = resolved(words);
@@ -84,7 +85,7 @@ final class Cli {
       return e.exit().number();
     }
     CommandLine command =
-        configure(command(RootCommand::new, verbs, Set.copyOf(Arrays.asList(args))));
+        configure(command(RootCommand::new, subcommands, Set.copyOf(Arrays.asList(args))));
     command.setExecutionExceptionHandler((failure, _, _) -> {
       if (failure instanceof InterruptedException) {
         Thread.currentThread().interrupt();
@@ -107,7 +108,7 @@ final class Cli {
    */
   private String[] resolved(String... words) {
     List<String> path = new ArrayList<>();
-    List<Verb> next = verbs;
+    List<Subcommand> next = subcommands;
     boolean isHelp = words.length == 0;
     int i = 0;
     for (; i < words.length && !next.isEmpty() && !words[i].startsWith("-"); i++) {
@@ -116,13 +117,13 @@ final class Cli {
         isHelp = true;
         continue;
       }
-      List<Verb> known = next;
+      List<Subcommand> known = next;
       next =
           known.stream()
-              .filter(verb -> verb.name().equals(word))
+              .filter(subcommand -> subcommand.name().equals(word))
               .findFirst()
               .orElseThrow(() -> Subcommands.unknown(path, word, known))
-              .verbs();
+              .subcommands();
       path.add(word);
     }
     List<String> args = new ArrayList<>(path);
@@ -159,25 +160,27 @@ final class Cli {
   }
 
   /** Returns the command with all of its subcommands. */
-  CommandLine whole() {
-    return configure(command(RootCommand::new, verbs, Set.of()));
+  CommandLine withAllSubcommands() {
+    return configure(command(RootCommand::new, subcommands, Set.of()));
   }
 
   /**
    * Builds a command with only the subcommands that appear on the command line. If none appears,
    * all are added, so that help and suggestions are complete.
    */
-  private static CommandLine command(Supplier<Object> object, List<Verb> verbs, Set<String> words) {
+  private static CommandLine command(
+      Supplier<Object> object, List<Subcommand> subcommands, Set<String> words) {
     CommandLine command = new CommandLine(object.get());
     // An argument that starts with @ is an ordinary key or value, not a file.
     command.setExpandAtFiles(false);
     if (words.contains("-V") || words.contains("--version")) {
       command.getCommandSpec().version("trimaran " + Main.version());
     }
-    boolean any = verbs.stream().anyMatch(verb -> words.contains(verb.name()));
-    for (Verb verb : verbs) {
-      if (!any || words.contains(verb.name())) {
-        command.addSubcommand(verb.name(), command(verb.command(), verb.verbs(), words));
+    boolean any = subcommands.stream().anyMatch(subcommand -> words.contains(subcommand.name()));
+    for (Subcommand subcommand : subcommands) {
+      if (!any || words.contains(subcommand.name())) {
+        command.addSubcommand(
+            subcommand.name(), command(subcommand.command(), subcommand.subcommands(), words));
       }
     }
     return command;
@@ -191,7 +194,7 @@ final class Cli {
       near.addAll(unmatched.getSuggestions());
     }
     if (failure.getCause() instanceof InvalidPathException) {
-      return unnameable(message);
+      return badFileName(message);
     }
     String help = command.getCommandSpec().qualifiedName() + " --help";
     String hint = near.isEmpty() ? help : "did you mean " + String.join(" or ", near) + "? " + help;
@@ -203,14 +206,14 @@ final class Cli {
   }
 
   /** Returns the error for a file name that the locale's character set cannot represent. */
-  private static CliError unnameable(String message) {
+  private static CliError badFileName(String message) {
     return new CliError(
         ExitCode.USAGE, "BAD_FILE_NAME", message, "set LC_ALL=C.UTF-8 in the environment");
   }
 
   private CliError unexpected(Exception failure) {
     if (failure instanceof InvalidPathException) {
-      return unnameable(String.valueOf(failure.getMessage()));
+      return badFileName(String.valueOf(failure.getMessage()));
     }
     if (System.getenv("TRIMARAN_DEBUG") != null) {
       failure.printStackTrace(console.err());

@@ -40,30 +40,30 @@ final class CommandJar {
         .getMainAttributes()
         .put(Attributes.Name.CLASS_PATH, String.join(" ", args[1].split("\\s+")));
     try (JarFile picocli = new JarFile(args[0]);
-        JarOutputStream made = new JarOutputStream(new FileOutputStream(args[2]), manifest)) {
+        JarOutputStream output = new JarOutputStream(new FileOutputStream(args[2]), manifest)) {
       for (JarEntry entry : Collections.list(picocli.entries())) {
         if (entry.getName().startsWith("picocli/") && entry.getName().endsWith(".class")) {
-          made.putNextEntry(new JarEntry(entry.getName()));
-          made.write(renewed(picocli.getInputStream(entry).readAllBytes()));
+          output.putNextEntry(new JarEntry(entry.getName()));
+          output.write(upgrade(picocli.getInputStream(entry).readAllBytes()));
         }
       }
     }
   }
 
   /** Returns the class in the current class file version, with the required stack maps. */
-  static byte[] renewed(byte[] old) {
+  static byte[] upgrade(byte[] old) {
     ClassModel model = FILES.parse(old);
     return FILES.build(
         model.thisClass().asSymbol(),
-        made -> {
-          made.withVersion(ClassFile.JAVA_25_VERSION, 0);
+        output -> {
+          output.withVersion(ClassFile.JAVA_25_VERSION, 0);
           for (ClassElement element : model) {
             switch (element) {
               case ClassFileVersion _ -> {}
               case MethodModel method ->
-                  made.transformMethod(
+                  output.transformMethod(
                       method, MethodTransform.transformingCode(CodeTransform.ACCEPT_ALL));
-              default -> made.with(element);
+              default -> output.with(element);
             }
           }
         });

@@ -68,7 +68,7 @@ public final class Main {
     String[] typed;
     try {
       typed = CommandLineText.arguments(args);
-      CommandLineText.requireKnown(System.getenv(), "TRIMARAN_");
+      CommandLineText.requireDecodable(System.getenv(), "TRIMARAN_");
     } catch (IllegalArgumentException e) {
       console.err().println("trimaran: " + e.getMessage());
       return ExitCode.USAGE.number();

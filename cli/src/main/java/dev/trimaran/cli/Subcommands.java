@@ -2,7 +2,7 @@ package dev.trimaran.cli;
 
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Verb;
+import dev.trimaran.cli.model.Subcommand;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class Subcommands {
 
   /** The subcommands that the launcher runs as separate programs. */
-  static final List<String> OF_LAUNCHER =
+  static final List<String> LAUNCHER_COMMANDS =
       List.of("server", "etcd", "trace", "learn", "bench", "chaos", "package");
 
   /** Each line lists a subcommand, followed by its synonyms in other tools and in the manual. */
@@ -77,7 +77,7 @@ final class Subcommands {
       """;
 
   /** Subcommands of etcdctl that the CLI does not have. */
-  private static final Set<String> OF_ETCDCTL =
+  private static final Set<String> ETCDCTL_COMMANDS =
       Set.of("alarm", "defrag", "elect", "lock", "move-leader");
 
   private Subcommands() {}
@@ -86,26 +86,27 @@ final class Subcommands {
    * Returns the error for a word that is not a subcommand.
    *
    * @param path the subcommands that precede the word
-   * @param verbs the subcommands that are valid at this position
+   * @param subcommands the subcommands that are valid at this position
    */
-  static CliError unknown(List<String> path, String word, List<Verb> verbs) {
+  static CliError unknown(List<String> path, String word, List<Subcommand> subcommands) {
     String command = String.join(" ", Stream.concat(Stream.of("trimaran"), path.stream()).toList());
-    List<String> names = new ArrayList<>(verbs.stream().map(Verb::name).toList());
+    List<String> names = new ArrayList<>(subcommands.stream().map(Subcommand::name).toList());
     if (path.isEmpty()) {
-      names.addAll(OF_LAUNCHER);
+      names.addAll(LAUNCHER_COMMANDS);
     }
     String lower = word.toLowerCase(Locale.ROOT);
-    List<String> meant =
+    List<String> suggestions =
         new ArrayList<>(names.stream().filter(name -> means(lower, name)).toList());
-    meant.addAll(nested(verbs, lower::equals));
-    if (meant.isEmpty()) {
-      meant.addAll(names.stream().filter(name -> isMisspelling(lower, name)).toList());
+    suggestions.addAll(nested(subcommands, lower::equals));
+    if (suggestions.isEmpty()) {
+      suggestions.addAll(names.stream().filter(name -> isMisspelling(lower, name)).toList());
     }
-    if (meant.isEmpty()) {
-      meant.addAll(nested(verbs, name -> means(lower, name)));
+    if (suggestions.isEmpty()) {
+      suggestions.addAll(nested(subcommands, name -> means(lower, name)));
     }
-    String advice = meant.isEmpty() ? "" : "did you mean " + String.join(" or ", meant) + "? ";
-    if (OF_ETCDCTL.contains(lower) && (path.isEmpty() || path.equals(List.of("kv")))) {
+    String advice =
+        suggestions.isEmpty() ? "" : "did you mean " + String.join(" or ", suggestions) + "? ";
+    if (ETCDCTL_COMMANDS.contains(lower) && (path.isEmpty() || path.equals(List.of("kv")))) {
       advice = "for the key-value store, use etcdctl " + lower + "; " + advice;
     } else if (path.equals(List.of("cache"))) {
       advice += "trimaran cache do " + word + " ... sends any Redis command; ";
@@ -118,13 +119,13 @@ final class Subcommands {
   }
 
   /** Returns the subcommands on the next level whose names match. */
-  private static List<String> nested(List<Verb> verbs, Predicate<String> matches) {
-    return verbs.stream()
-        .flatMap(verb ->
-            verb.verbs().stream()
-                .map(Verb::name)
+  private static List<String> nested(List<Subcommand> subcommands, Predicate<String> matches) {
+    return subcommands.stream()
+        .flatMap(subcommand ->
+            subcommand.subcommands().stream()
+                .map(Subcommand::name)
                 .filter(matches)
-                .map(name -> verb.name() + " " + name))
+                .map(name -> subcommand.name() + " " + name))
         .toList();
   }
 

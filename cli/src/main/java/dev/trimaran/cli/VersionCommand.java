@@ -29,6 +29,6 @@ final class VersionCommand implements Runnable {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("version", version);
     data.put("java", Runtime.version().toString());
-    output.on(console).answer(data, "trimaran %s (Java %s)".formatted(version, Runtime.version()));
+    output.on(console).result(data, "trimaran %s (Java %s)".formatted(version, Runtime.version()));
   }
 }

@@ -15,13 +15,13 @@ import redis.clients.jedis.Jedis;
 /** The cache of a local cluster of real processes, by the verbs that a user has. */
 class CacheClusterIT extends WithLocalCluster {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int TIMEOUT_MILLIS = 60_000;
   private static final String[] KEYS =
       IntStream.range(0, 300).mapToObj(i -> "key:" + i).toArray(String[]::new);
 
   private Jedis client(int index) {
     HostAndPort at = HostAndPort.from(LocalCluster.cacheEndpoints(cluster()).get(index));
-    return new Jedis(at.getHost(), at.getPort(), PATIENCE_MILLIS);
+    return new Jedis(at.getHost(), at.getPort(), TIMEOUT_MILLIS);
   }
 
   private void write(int index) {

@@ -34,7 +34,7 @@ class CliPageTest {
     PrintStream nowhere =
         new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
     var cli = new Cli(new Console(InputStream.nullInputStream(), nowhere, nowhere, false));
-    collect(cli.whole(), page, missing);
+    collect(cli.withAllSubcommands(), page, missing);
     assertThat(missing).isEmpty();
   }
 

@@ -26,7 +26,8 @@ class CommandLineTest {
 
   private static CommandLine whole() {
     var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-    return new Cli(new Console(InputStream.nullInputStream(), nowhere, nowhere, false)).whole();
+    return new Cli(new Console(InputStream.nullInputStream(), nowhere, nowhere, false))
+        .withAllSubcommands();
   }
 
   private static Stream<CommandSpec> all(CommandLine command) {

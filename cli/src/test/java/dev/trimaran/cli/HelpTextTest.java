@@ -23,7 +23,8 @@ class HelpTextTest {
 
   private static CommandLine root() {
     var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-    return new Cli(new Console(InputStream.nullInputStream(), nowhere, nowhere, false)).whole();
+    return new Cli(new Console(InputStream.nullInputStream(), nowhere, nowhere, false))
+        .withAllSubcommands();
   }
 
   private static Stream<CommandSpec> commands(CommandLine command) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     name = "check",
     description = "Compiles your class and grades it, stopping at the first failing step.",
     footer = {"%nExample:", "  trimaran learn check --week 1 --step split-vote"})
-final class CheckCommand extends ProjectVerb {
+final class CheckCommand extends ProjectSubcommand {
 
   @Option(
       names = "--week",
@@ -48,9 +48,9 @@ final class CheckCommand extends ProjectVerb {
     Week week = week(number == null ? project.number("week") : number);
     List<Step> steps = only == null ? Course.steps(week) : List.of(Lab.step(week, only));
     if (seed != null && (only == null || steps.getFirst().gate() != Gate.SEEDS)) {
-      throw wrongUse("--seed needs --step, and that step must be one that runs random seeds");
+      throw usageError("--seed needs --step, and that step must be one that runs random seeds");
     }
-    say("Week %d: %s", week.number(), week.title());
+    print("Week %d: %s", week.number(), week.title());
     String name = "lab." + week.exercise();
     try (URLClassLoader loader =
         Compilation.compile(
@@ -70,13 +70,13 @@ final class CheckCommand extends ProjectVerb {
       switch (Grader.grade(step, solution, onlySeed)) {
         case Verdict.Passed(String note) -> {
           if (i >= earlier) {
-            say(row("ok", step) + (note.isEmpty() ? "" : " (" + note + ")"));
+            print(row("ok", step) + (note.isEmpty() ? "" : " (" + note + ")"));
           } else if (i == earlier - 1) {
-            say("  ok    the %d examples and stories of earlier weeks", earlier);
+            print("  ok    the %d examples and stories of earlier weeks", earlier);
           }
         }
         case Verdict.Failed failed -> {
-          say(row("FAIL", step));
+          print(row("FAIL", step));
           explain(project, week, step, failed);
           remember(project, week, Math.max(0, i - earlier));
           return 1;
@@ -86,7 +86,7 @@ final class CheckCommand extends ProjectVerb {
     if (only == null) {
       project.set("hint.for", "");
       remember(project, week, week.steps().size());
-      say("%nAll steps of week %d pass. Next: %s", week.number(), next(project, week.number()));
+      print("%nAll steps of week %d pass. Next: %s", week.number(), next(project, week.number()));
     }
     return 0;
   }
@@ -106,18 +106,18 @@ final class CheckCommand extends ProjectVerb {
 
   private void explain(Project project, Week week, Step step, Verdict.Failed failed)
       throws IOException {
-    say("");
-    failed.explain(only != null).forEach(this::say);
+    print("");
+    failed.explain(only != null).forEach(this::print);
     String replay =
         command("check", project) + " --week " + week.number() + " --step " + step.name();
-    say(
+    print(
         "%nreplay:  %s",
         replay + (failed.seed().isEmpty() ? "" : " --seed " + failed.seed().getAsLong()));
     if (!failed.story().trace().isEmpty()) {
       String viewer = viewer(failed.story(), project.output().resolve("failure.ndjson"));
-      say("viewer:  %s --at %d", viewer, failed.story().micros());
+      print("viewer:  %s --at %d", viewer, failed.story().micros());
     }
-    say("hint:    %s", command("hint", project));
+    print("hint:    %s", command("hint", project));
     String subject = "step " + step.name() + ", " + failed.rule().name();
     if (!subject.equals(project.text("hint.for"))) {
       project.set("hint.for", subject);

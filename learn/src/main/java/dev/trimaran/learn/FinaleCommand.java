@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
         "Runs your Raft as the leader of two production nodes, in real processes that are killed"
             + " and restarted.",
     footer = {"%nExample:", "  trimaran learn finale --dir ~/lab"})
-final class FinaleCommand extends ProjectVerb {
+final class FinaleCommand extends ProjectSubcommand {
 
   private static final String CONSENSUS = "lab.Finale";
 
@@ -30,11 +30,11 @@ final class FinaleCommand extends ProjectVerb {
     }
     Path classes = project.output().resolve("finale");
     Compilation.compile(project.sources(), classes, List.of(CONSENSUS)).close();
-    boolean passed = Finale.run(launcher(), CONSENSUS, classes, this::say);
+    boolean passed = Finale.run(launcher(), CONSENSUS, classes, this::print);
     project = project(); // reload, because a check may have run in the meantime
     project.set("finale", passed ? 1 : 0);
     project.save();
-    say("%nNext: %s", passed ? next(project, 4) : command("check", project) + " --week 4");
+    print("%nNext: %s", passed ? next(project, 4) : command("check", project) + " --week 4");
     return passed ? 0 : 1;
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(name = "hint", description = "Shows the next of three hints for the most recent failure.")
-final class HintCommand extends ProjectVerb {
+final class HintCommand extends ProjectSubcommand {
 
   private static final List<String> KINDS = List.of("Ask yourself", "Look at", "Read");
 
@@ -14,13 +14,13 @@ final class HintCommand extends ProjectVerb {
   public Integer call() throws IOException {
     Project project = project();
     if (project.text("hint.for").isEmpty()) {
-      say("No step has failed. Run %s", command("check", project));
+      print("No step has failed. Run %s", command("check", project));
       return 0;
     }
     int shown = Math.min(KINDS.size(), project.number("hint.shown") + 1);
-    say("Hints for %s:", project.text("hint.for"));
+    print("Hints for %s:", project.text("hint.for"));
     for (int i = 1; i <= shown; i++) {
-      say("  %d of %d  %s: %s", i, KINDS.size(), KINDS.get(i - 1), project.text("hint." + i));
+      print("  %d of %d  %s: %s", i, KINDS.size(), KINDS.get(i - 1), project.text("hint." + i));
     }
     project.set("hint.shown", shown);
     project.save();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "  trimaran learn hunt 1",
       "  trimaran learn hunt 1 --rule c --line 7"
     })
-final class HuntCommand extends Verb {
+final class HuntCommand extends Subcommand {
 
   @Parameters(
       arity = "0..1",
@@ -63,15 +63,15 @@ final class HuntCommand extends Verb {
   public Integer call() throws IOException {
     if (number == null) {
       for (int i = 0; i < Hunts.ALL.size(); i++) {
-        say("%2d  %s", i + 1, Hunts.ALL.get(i).title());
+        print("%2d  %s", i + 1, Hunts.ALL.get(i).title());
       }
-      say(
+      print(
           "%nEach hunt takes about ten minutes and needs no code. Start with: %s learn hunt 1",
           trimaran());
       return 0;
     }
     if (number < 1 || number > Hunts.ALL.size()) {
-      throw wrongUse("there is no hunt " + number + "; the hunts are 1 to " + Hunts.ALL.size());
+      throw usageError("there is no hunt " + number + "; the hunts are 1 to " + Hunts.ALL.size());
     }
     Hunt hunt = Hunts.ALL.get(number - 1);
     Hunt.Played played = hunt.play(seed);
@@ -92,55 +92,56 @@ final class HuntCommand extends Verb {
   }
 
   private void pose(int which, Hunt hunt, Story story) throws IOException {
-    say("Hunt %d: %s (seed %d)", which, hunt.title(), seed);
-    say("Three nodes run Raft with one bug. The text after => is the node's new state. A log is");
-    say("shown as the term of each entry, and 3@2 means the entry at index 3 with term 2.\n");
+    print("Hunt %d: %s (seed %d)", which, hunt.title(), seed);
+    print("Three nodes run Raft with one bug. The text after => is the node's new state. A log is");
+    print("shown as the term of each entry, and 3@2 means the entry at index 3 with term 2.\n");
     List<String> lines = story.lines();
     for (int i = 0; i < lines.size(); i++) {
-      say("%2d %s", i + 1, lines.get(i));
+      print("%2d %s", i + 1, lines.get(i));
     }
-    say("\nWhich rule is broken first, and in which line?");
+    print("\nWhich rule is broken first, and in which line?");
     for (int i = 0; i < Hunt.CHOICES.size(); i++) {
       Rule choice = Hunt.CHOICES.get(i);
-      say("  %c  %s: %s", (char) ('a' + i), choice.name(), choice.statement());
+      print("  %c  %s: %s", (char) ('a' + i), choice.name(), choice.statement());
     }
     String same = trimaran() + " learn hunt " + which + (seed == 1 ? "" : " --seed " + seed);
     Path file = trace == null ? Path.of("target", "learn", "hunt-" + which + ".ndjson") : trace;
-    say("%nanswer:  %s --rule LETTER --line N", same);
-    say("viewer:  %s", viewer(story, file));
+    print("%nanswer:  %s --rule LETTER --line N", same);
+    print("viewer:  %s", viewer(story, file));
   }
 
   private int judge(Hunt hunt, Hunt.Played played, Cluster.Finding finding) {
     int choice =
         rule == null || rule.length() != 1 ? -1 : Character.toLowerCase(rule.charAt(0)) - 'a';
     if (line == null || choice < 0 || choice >= Hunt.CHOICES.size()) {
-      throw wrongUse("an answer needs both --rule, with a letter from the list, and --line");
+      throw usageError("an answer needs both --rule, with a letter from the list, and --line");
     }
     boolean rightRule = Hunt.CHOICES.get(choice).equals(finding.violation().rule());
     if (rightRule && line == finding.line()) {
-      say("Right.\n");
+      print("Right.\n");
       explain(hunt, played, finding);
       return 0;
     }
     if (rightRule) {
-      say(
+      print(
           "That is the right rule, but it is first broken in %s line.",
           line < finding.line() ? "a later" : "an earlier");
     } else if (line == finding.line()) {
-      say("That is the right line, but another rule is broken there.");
+      print("That is the right line, but another rule is broken there.");
     } else {
-      say("Neither is right. Follow one node at a time, and compare each message with its state.");
+      print(
+          "Neither is right. Follow one node at a time, and compare each message with its state.");
     }
-    say("Try again, or add --reveal.");
+    print("Try again, or add --reveal.");
     return 1;
   }
 
   private void explain(Hunt hunt, Hunt.Played played, Cluster.Finding finding) {
-    say("%2d %s%n", finding.line(), played.story().lines().get(finding.line() - 1));
-    say(
+    print("%2d %s%n", finding.line(), played.story().lines().get(finding.line() - 1));
+    print(
         "%s: %s.",
         finding.violation().rule().name(), String.valueOf(finding.violation().getMessage()));
-    hunt.explanation().forEach(this::say);
-    say("Read: %s", hunt.source());
+    hunt.explanation().forEach(this::print);
+    print("Read: %s", hunt.source());
   }
 }

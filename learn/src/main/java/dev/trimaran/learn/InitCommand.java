@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         "Creates a Maven project for a week, or adds the week to your project. Existing files are"
             + " never overwritten.",
     footer = {"%nExample:", "  trimaran learn init 1 ~/lab"})
-final class InitCommand extends Verb {
+final class InitCommand extends Subcommand {
 
   @Parameters(index = "0", paramLabel = "WEEK", description = "Number of the week, from 1 to 12.")
   private int number;
@@ -30,12 +30,12 @@ final class InitCommand extends Verb {
     Week week = week(number);
     Project project = Project.init(directory, week);
     Path lesson = launcher().resolveSibling(week.page());
-    say("Week %d: %s (about %d hours)", number, week.title(), week.hours());
-    say(
+    print("Week %d: %s (about %d hours)", number, week.title(), week.hours());
+    print(
         "  read   %s",
         Files.exists(lesson) ? shown(lesson) : week.page() + " in the Trimaran repository");
-    say("  write  %s", shown(project.root().resolve(Project.source(week.exercise()))));
-    say("  run    %s", command("check", project));
+    print("  write  %s", shown(project.root().resolve(Project.source(week.exercise()))));
+    print("  run    %s", command("check", project));
     return 0;
   }
 }

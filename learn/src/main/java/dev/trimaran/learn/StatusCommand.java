@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description = "Shows your progress in each week, as of its most recent check.")
-final class StatusCommand extends ProjectVerb {
+final class StatusCommand extends ProjectSubcommand {
 
   @Override
   public Integer call() throws IOException {
@@ -34,7 +34,7 @@ final class StatusCommand extends ProjectVerb {
               week.title(),
               bar,
               passed > 0 || number == current ? state : "");
-      say(row.stripTrailing());
+      print(row.stripTrailing());
     }
     return 0;
   }

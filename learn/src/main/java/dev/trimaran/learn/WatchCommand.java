@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "watch",
     description = "Runs the check every time you save a file, until you press Ctrl-C.")
-final class WatchCommand extends ProjectVerb {
+final class WatchCommand extends ProjectSubcommand {
 
   private static final long POLL_MILLIS = 300;
 
@@ -37,7 +37,7 @@ final class WatchCommand extends ProjectVerb {
                 launcher().toString(), "learn", "check", "--dir", project.root().toString());
         check.environment().put("TRIMARAN_NO_BUILD", "1");
         check.inheritIO().start().waitFor();
-        say("%n--- Watching %s. Press Ctrl-C to stop. ---", shown(project.sources()));
+        print("%n--- Watching %s. Press Ctrl-C to stop. ---", shown(project.sources()));
       }
       Thread.sleep(POLL_MILLIS);
     }

@@ -24,7 +24,7 @@ final class Lifecycle {
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
   /** The timeout for a graceful shutdown. */
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
 
   private Lifecycle() {}
 
@@ -167,7 +167,7 @@ final class Lifecycle {
     Thread closing = Thread.ofPlatform().daemon().name("trimaran-close").start(node::close);
     try {
       await(node);
-      closing.join(STOP_LIMIT);
+      closing.join(SHUTDOWN_TIMEOUT);
       LOG.info("{} has stopped", name);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -175,7 +175,7 @@ final class Lifecycle {
       LOG.error(
           "{} did not shut down within {}; exiting without finishing the shutdown",
           name,
-          STOP_LIMIT);
+          SHUTDOWN_TIMEOUT);
     } catch (ExecutionException e) {
       LOG.error("{} failed during shutdown: {}", name, String.valueOf(e.getCause()));
     }
@@ -189,7 +189,7 @@ final class Lifecycle {
       throws InterruptedException, ExecutionException, TimeoutException {
     while (true) {
       try {
-        node.allStopped().get(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        node.allStopped().get(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         return;
       } catch (TimeoutException e) {
         if (!node.isSaving()) {

@@ -64,11 +64,11 @@ public final class Main {
   private static Optional<List<String>> typed(String[] args, PrintStream err) {
     try {
       List<String> words = Arrays.asList(CommandLineText.arguments(args));
-      CommandLineText.requireKnown(System.getenv(), "TRIMARAN_");
-      CommandLineText.requireKnown(System.getenv(), "ETCD_");
+      CommandLineText.requireDecodable(System.getenv(), "TRIMARAN_");
+      CommandLineText.requireDecodable(System.getenv(), "ETCD_");
       if (words.contains(IMAGE)) {
         for (String prefix : List.of("REDIS_", "KURRENTDB_", "EVENTSTORE_")) {
-          CommandLineText.requireKnown(System.getenv(), prefix);
+          CommandLineText.requireDecodable(System.getenv(), prefix);
         }
       }
       return Optional.of(words);

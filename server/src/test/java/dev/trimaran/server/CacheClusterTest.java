@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
 /** Servers in this process whose caches are one cluster, with the table on their Raft group. */
 class CacheClusterTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String WHOLE = "--cache-vnodes=1";
 
   private enum Port {
@@ -101,13 +101,13 @@ class CacheClusterTest {
     for (RunningRoles node : running.values()) {
       node.ready()
           .thenCompose(_ -> requireNonNull(node.cache()).ready())
-          .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+          .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
           .join();
     }
   }
 
   private Jedis client(int node) {
-    return new Jedis("127.0.0.1", port(node, Port.PLAIN), (int) PATIENCE.toMillis());
+    return new Jedis("127.0.0.1", port(node, Port.PLAIN), (int) TIMEOUT.toMillis());
   }
 
   private void assertHolds(int node, String value) {
@@ -131,7 +131,7 @@ class CacheClusterTest {
     start(2, "--roles=kv");
     start(3, "--roles=kv");
     for (RunningRoles node : running.values()) {
-      assertThat(node.ready()).succeedsWithin(PATIENCE);
+      assertThat(node.ready()).succeedsWithin(TIMEOUT);
     }
     try (Jedis client = client(1)) {
       client.set("key", "old");
@@ -156,7 +156,7 @@ class CacheClusterTest {
   void aNodeIsNotReadyBeforeItsCacheIs() throws Exception {
     start(1, "--roles=kv,events,cache", WHOLE);
     start(2, "--roles=kv,events");
-    assertThat(requireNonNull(running.get(1)).ready()).succeedsWithin(PATIENCE);
+    assertThat(requireNonNull(running.get(1)).ready()).succeedsWithin(TIMEOUT);
     for (Port port : List.of(Port.CLIENT, Port.EVENTS)) {
       HttpResponse<String> reply = get(1, port, "/readyz");
       assertThat(reply.statusCode()).isEqualTo(503);
@@ -184,7 +184,7 @@ class CacheClusterTest {
 
     String seeds = "--cache-seeds=" + at(2, Port.BUS);
     assertThat(start(4, "--cache-vnodes=256", seeds).anyStopped())
-        .failsWithin(PATIENCE)
+        .failsWithin(TIMEOUT)
         .withThrowableThat()
         .havingCause()
         .isInstanceOf(RefusedByClusterException.class)
@@ -197,6 +197,6 @@ class CacheClusterTest {
     try (Jedis client = client(2)) {
       client.sendCommand(() -> new byte[] {'R', 'I', 'N', 'G'}, "REMOVE", "n4");
     }
-    assertThat(joined.anyStopped()).succeedsWithin(PATIENCE);
+    assertThat(joined.anyStopped()).succeedsWithin(TIMEOUT);
   }
 }

@@ -27,7 +27,7 @@ final class FileImage {
     int dirtySectors;
 
     /** Whether a sync of the page failed. Later syncs skip the page until it is rewritten. */
-    boolean forgotten;
+    boolean syncFailed;
 
     Shadow(byte @Nullable [] durable) {
       this.durable = durable;
@@ -96,7 +96,7 @@ final class FileImage {
   }
 
   void sync() {
-    shadows.values().removeIf(shadow -> !shadow.forgotten);
+    shadows.values().removeIf(shadow -> !shadow.syncFailed);
     durableSize = size;
   }
 
@@ -105,7 +105,7 @@ final class FileImage {
    * a failed sync once.
    */
   void syncFailed() {
-    shadows.values().forEach(shadow -> shadow.forgotten = true);
+    shadows.values().forEach(shadow -> shadow.syncFailed = true);
   }
 
   /** Loses unsynced changes: each changed sector survives with the probability {@code survival}. */
@@ -175,7 +175,7 @@ final class FileImage {
     for (int sector = offset / SECTOR; sector <= (offset + length - 1) / SECTOR; sector++) {
       shadow.dirtySectors |= 1 << sector;
     }
-    shadow.forgotten = false;
+    shadow.syncFailed = false;
     int first = number * SECTORS;
     unreadable.clear(first + offset / SECTOR, first + (offset + length - 1) / SECTOR + 1);
     if (page == null) {

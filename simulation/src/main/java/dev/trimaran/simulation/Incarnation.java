@@ -65,9 +65,9 @@ final class Incarnation {
     deferred.clear();
   }
 
-  void die() {
+  void terminate() {
     alive = false;
     deferred.clear();
-    disk.die();
+    disk.terminate();
   }
 }

@@ -100,7 +100,7 @@ final class SimulatedDisk implements Disk {
   }
 
   /** Simulates a crash. Some of the pending writes still reach the files. */
-  void die() {
+  void terminate() {
     for (DiskQueue queue : queues) {
       queue.crash(image);
     }

@@ -127,7 +127,7 @@ public final class Simulation {
     }
     trace.record(node.id.value(), Trace.Kind.CRASH, 0);
     node.incarnation = null;
-    incarnation.die();
+    incarnation.terminate();
     for (SimulatedNode peer : nodes.values()) {
       if (peer.incarnation != null && !context.fabric().link(node, peer).cut) {
         context.fabric().hint(peer.incarnation, node);

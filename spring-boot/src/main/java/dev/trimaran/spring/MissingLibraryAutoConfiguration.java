@@ -39,7 +39,7 @@ class MissingLibraryAutoConfiguration {
     }
 
     /** Throws if the property belongs to this library, which is known to be missing. */
-    void refuse(String name, String value) {
+    void reject(String name, String value) {
       if (name.startsWith(property)) {
         throw new InvalidConfigurationPropertyValueException(
             "trimaran." + name,
@@ -63,7 +63,7 @@ class MissingLibraryAutoConfiguration {
               .orElse(Map.of());
       for (Library library : Library.values()) {
         if (!ClassUtils.isPresent(library.type, factory.getBeanClassLoader())) {
-          properties.forEach(library::refuse);
+          properties.forEach(library::reject);
         }
       }
     };

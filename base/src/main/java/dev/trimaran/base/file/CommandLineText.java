@@ -48,7 +48,7 @@ public final class CommandLineText {
     String[] typed = new String[decoded.length];
     for (int i = 0; i < typed.length; i++) {
       int word = words.size() - typed.length + i; // The JVM's own options come first.
-      typed[i] = word < 0 ? known(decoded[i], i) : text(words.get(word), i);
+      typed[i] = word < 0 ? requireDecoded(decoded[i], i) : text(words.get(word), i);
     }
     return typed;
   }
@@ -70,13 +70,13 @@ public final class CommandLineText {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(word)).toString();
     } catch (CharacterCodingException _) {
-      throw refused("argument " + (index + 1));
+      throw notUtf8("argument " + (index + 1));
     }
   }
 
-  private static String known(String decoded, int index) {
+  private static String requireDecoded(String decoded, int index) {
     if (decoded.indexOf(LOST) >= 0) {
-      throw refused("argument " + (index + 1));
+      throw notUtf8("argument " + (index + 1));
     }
     return decoded;
   }
@@ -87,15 +87,15 @@ public final class CommandLineText {
    * @param prefix only variables whose names start with this prefix are checked
    * @throws IllegalArgumentException naming the first such variable
    */
-  public static void requireKnown(Map<String, String> environment, String prefix) {
+  public static void requireDecodable(Map<String, String> environment, String prefix) {
     environment.forEach((name, value) -> {
       if (name.startsWith(prefix) && value.indexOf(LOST) >= 0) {
-        throw refused("the variable " + name);
+        throw notUtf8("the variable " + name);
       }
     });
   }
 
-  private static IllegalArgumentException refused(String what) {
+  private static IllegalArgumentException notUtf8(String what) {
     return new IllegalArgumentException(
         what
             + " is not UTF-8, or the locale does not use UTF-8; set LC_ALL=C.UTF-8 and enter the"

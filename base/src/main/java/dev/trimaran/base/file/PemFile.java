@@ -70,7 +70,7 @@ public final class PemFile {
   public static Identity identity(Path certificates, Path key) throws IOException {
     List<X509Certificate> chain = certificates(certificates);
     PrivateKey secret = PrivateKeys.of(key, blocks(key));
-    if (!belongs(secret, chain.getFirst().getPublicKey())) {
+    if (!matches(secret, chain.getFirst().getPublicKey())) {
       throw new IOException(
           "the private key in %s does not match the first certificate in %s;"
                   .formatted(key, certificates)
@@ -153,7 +153,7 @@ public final class PemFile {
     return blocks;
   }
 
-  private static boolean belongs(PrivateKey key, PublicKey certified) throws IOException {
+  private static boolean matches(PrivateKey key, PublicKey certified) throws IOException {
     if (key instanceof RSAKey secret && certified instanceof RSAKey known) {
       return secret.getModulus().equals(known.getModulus());
     }

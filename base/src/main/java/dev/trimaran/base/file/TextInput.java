@@ -33,14 +33,14 @@ public final class TextInput implements Closeable {
    * The maximum input size. It is far larger than any handwritten file, and produces a quick error
    * when the user names a disk device or a log by mistake.
    */
-  static final int MOST_BYTES = 64 << 20;
+  static final int MAX_BYTES = 64 << 20;
 
   private static final String MARK = "\uFEFF";
 
   private final InputStream in;
   private final String name;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private boolean isBegun;
+  private boolean started;
   private boolean isUtf16;
   private boolean isLittleEndian;
   private int line;
@@ -137,8 +137,8 @@ public final class TextInput implements Closeable {
   /** Reads one UTF-8 byte or one UTF-16 code unit. Returns -1 at the end of the input. */
   private int unit() throws IOException {
     int first = count(in.read());
-    if (!isBegun) {
-      isBegun = true;
+    if (!started) {
+      started = true;
       if (first == 0xFE || first == 0xFF) {
         if (first + count(in.read()) != 0xFE + 0xFF) {
           line = 1;
@@ -160,13 +160,13 @@ public final class TextInput implements Closeable {
   }
 
   private int count(int next) throws IOException {
-    if (next >= 0 && ++total > MOST_BYTES) {
+    if (next >= 0 && ++total > MAX_BYTES) {
       throw new IOException(
           String.format(
               Locale.ROOT,
               "%s is larger than %d MiB; is it the right file?",
               name,
-              MOST_BYTES >> 20));
+              MAX_BYTES >> 20));
     }
     return next;
   }

@@ -58,8 +58,8 @@ class CommandLineTextTest {
   @Test
   void aLostLetterInAVariableIsRefused() {
     Map<String, String> environment = Map.of("OTHER", "\uFFFD", "TRIMARAN_NAME", "zo\uFFFD");
-    CommandLineText.requireKnown(environment, "ETCD_");
-    assertThatThrownBy(() -> CommandLineText.requireKnown(environment, "TRIMARAN_"))
+    CommandLineText.requireDecodable(environment, "ETCD_");
+    assertThatThrownBy(() -> CommandLineText.requireDecodable(environment, "TRIMARAN_"))
         .hasMessageContaining("TRIMARAN_NAME");
   }
 }

@@ -17,21 +17,22 @@ public final class Cluster implements AutoCloseable {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
 
-  private final KvProgram rival;
+  private final KvProgram program;
   private final Scratch scratch;
   private final List<Member> members;
   private final List<ServerProcess> processes = new ArrayList<>();
 
-  private Cluster(KvProgram rival, Scratch scratch, List<Member> members) {
-    this.rival = rival;
+  private Cluster(KvProgram program, Scratch scratch, List<Member> members) {
+    this.program = program;
     this.scratch = scratch;
     this.members = members;
   }
 
   /** Starts the nodes and waits until each one responds and knows the leader. */
-  public static Cluster start(KvProgram rival, int nodes) throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create("trimaran-bench-" + rival.name() + "-");
-    Cluster cluster = new Cluster(rival, scratch, members(nodes));
+  public static Cluster start(KvProgram program, int nodes)
+      throws IOException, InterruptedException {
+    Scratch scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
+    Cluster cluster = new Cluster(program, scratch, members(nodes));
     try {
       for (int i = 0; i < nodes; i++) {
         cluster.processes.add(cluster.launch(i));
@@ -59,7 +60,7 @@ public final class Cluster implements AutoCloseable {
   private ServerProcess launch(int node) throws IOException {
     Member self = members.get(node);
     return ServerProcess.start(
-        rival.commandLine(self, members, scratch.directory().resolve(self.name())),
+        program.commandLine(self, members, scratch.directory().resolve(self.name())),
         scratch.directory().resolve(self.name() + ".log"));
   }
 
@@ -68,7 +69,7 @@ public final class Cluster implements AutoCloseable {
     try (StatusClient status = new StatusClient(endpoint(node))) {
       while (status.leader() == 0) {
         if (!processes.get(node).isAlive() || System.nanoTime() > deadline) {
-          throw new IOException(rival.name() + " did not start" + output(node));
+          throw new IOException(program.name() + " did not start" + output(node));
         }
         TimeUnit.MILLISECONDS.sleep(50);
       }
@@ -99,7 +100,7 @@ public final class Cluster implements AutoCloseable {
         }
       }
     }
-    throw new IOException(rival.name() + " has no leader");
+    throw new IOException(program.name() + " has no leader");
   }
 
   public List<Long> pids() {
@@ -130,7 +131,7 @@ public final class Cluster implements AutoCloseable {
     try (StatusClient status = new StatusClient(endpoint(node))) {
       while (!status.answersReads()) {
         if (!processes.get(node).isAlive() || System.nanoTime() - from > START_LIMIT.toNanos()) {
-          throw new IOException(rival.name() + " did not restart" + output(node));
+          throw new IOException(program.name() + " did not restart" + output(node));
         }
         TimeUnit.MILLISECONDS.sleep(5);
       }
@@ -140,7 +141,7 @@ public final class Cluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    processes.forEach(ServerProcess::askToStop);
+    processes.forEach(ServerProcess::requestStop);
     processes.forEach(ServerProcess::stop);
     scratch.close();
   }

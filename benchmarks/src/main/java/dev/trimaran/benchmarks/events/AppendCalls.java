@@ -29,7 +29,7 @@ final class AppendCalls extends Appends {
   }
 
   @Override
-  public boolean isRight(int client, int told, int bytes) {
-    return told == SUCCESS;
+  public boolean isCorrect(int client, int capturedByte, int bytes) {
+    return capturedByte == SUCCESS;
   }
 }

@@ -61,7 +61,7 @@ final class BatchAppends extends Appends {
   }
 
   @Override
-  public boolean isRight(int client, int told, int bytes) {
-    return told == SUCCESS;
+  public boolean isCorrect(int client, int capturedByte, int bytes) {
+    return capturedByte == SUCCESS;
   }
 }

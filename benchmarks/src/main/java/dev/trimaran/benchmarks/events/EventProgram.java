@@ -14,6 +14,6 @@ public record EventProgram(String name, String version, Starter starter) {
   /** Starts a system and waits until it is ready. */
   @FunctionalInterface
   interface Starter {
-    EventRival start() throws IOException, InterruptedException;
+    EventSystem start() throws IOException, InterruptedException;
   }
 }

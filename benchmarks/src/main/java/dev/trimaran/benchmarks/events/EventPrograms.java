@@ -21,13 +21,13 @@ public final class EventPrograms {
       String name, String trimaran, String released, String postgres, String kafka)
       throws IOException {
     return switch (name) {
-      case "trimaran" -> TrimaranRival.program(name, trimaran, 1, false);
-      case "trimaran3" -> TrimaranRival.program(name, trimaran, 3, false);
-      case "trimaran-calls" -> TrimaranRival.program(name, trimaran, 1, true);
-      case "released" -> TrimaranRival.program(name, ProgramVersion.released(released), 1, false);
-      case "postgres" -> PostgresRival.program(name, postgres, 0);
-      case "postgres3" -> PostgresRival.program(name, postgres, 2);
-      case "kafka" -> KafkaRival.program(kafka);
+      case "trimaran" -> TrimaranSystem.program(name, trimaran, 1, false);
+      case "trimaran3" -> TrimaranSystem.program(name, trimaran, 3, false);
+      case "trimaran-calls" -> TrimaranSystem.program(name, trimaran, 1, true);
+      case "released" -> TrimaranSystem.program(name, ProgramVersion.released(released), 1, false);
+      case "postgres" -> PostgresSystem.program(name, postgres, 0);
+      case "postgres3" -> PostgresSystem.program(name, postgres, 2);
+      case "kafka" -> KafkaSystem.program(kafka);
       default ->
           throw new IOException(
               "unknown system "

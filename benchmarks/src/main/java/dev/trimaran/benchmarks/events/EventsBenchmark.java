@@ -26,7 +26,7 @@ public final class EventsBenchmark {
     this.progress = progress;
   }
 
-  private record Running(String name, EventRival rival) {}
+  private record Running(String name, EventSystem system) {}
 
   private interface Part {
     void run(Running running) throws IOException, InterruptedException;
@@ -42,25 +42,25 @@ public final class EventsBenchmark {
    * Starts the remaining systems recursively, so that each is closed reliably, and measures once
    * all are running.
    */
-  private void run(List<EventProgram> programs, List<Running> rivals)
+  private void run(List<EventProgram> programs, List<Running> systems)
       throws IOException, InterruptedException {
-    if (rivals.size() == programs.size()) {
-      measure(rivals);
+    if (systems.size() == programs.size()) {
+      measure(systems);
       return;
     }
-    EventProgram program = programs.get(rivals.size());
+    EventProgram program = programs.get(systems.size());
     progress.accept("starting " + program.name());
-    try (EventRival rival = program.starter().start()) {
-      Running running = new Running(program.name(), rival);
+    try (EventSystem system = program.starter().start()) {
+      Running running = new Running(program.name(), system);
       part(running, this::prepare);
-      rivals.add(running);
-      run(programs, rivals);
+      systems.add(running);
+      run(programs, systems);
     }
   }
 
-  private void measure(List<Running> rivals) throws IOException, InterruptedException {
+  private void measure(List<Running> systems) throws IOException, InterruptedException {
     for (int round = 1; round <= plan.rounds(); round++) {
-      List<Running> inTurn = round % 2 == 0 ? rivals.reversed() : rivals;
+      List<Running> inTurn = round % 2 == 0 ? systems.reversed() : systems;
       for (EventRow row : plan.rows()) {
         measure(inTurn, row, round);
       }
@@ -71,7 +71,7 @@ public final class EventsBenchmark {
     try {
       part.run(running);
     } catch (IOException | RuntimeException e) {
-      String files = "; files are kept in " + running.rival().keepFiles();
+      String files = "; files are kept in " + running.system().keepFiles();
       throw new IOException(running.name() + ": " + e.getMessage() + files, e);
     }
   }
@@ -80,19 +80,19 @@ public final class EventsBenchmark {
    * Fills and warms up a system. Servers are long-running, so startup performance is not measured.
    */
   private void prepare(Running running) throws IOException, InterruptedException {
-    EventRival rival = running.rival();
-    rival.fill(plan);
+    EventSystem system = running.system();
+    system.fill(plan);
     for (EventRow row : plan.rows()) {
-      if (plan.settleSeconds() > 0 && rival.does(row)) {
-        rival.run(row, Duration.ZERO, millis(plan.settleSeconds()), new CpuProbe(rival));
+      if (plan.settleSeconds() > 0 && system.supports(row)) {
+        system.run(row, Duration.ZERO, millis(plan.settleSeconds()), new CpuProbe(system));
       }
     }
   }
 
-  private void measure(List<Running> rivals, EventRow row, int round)
+  private void measure(List<Running> systems, EventRow row, int round)
       throws IOException, InterruptedException {
-    for (Running running : rivals) {
-      if (running.rival().does(row)) {
+    for (Running running : systems) {
+      if (running.system().supports(row)) {
         part(running, each -> measure(each, row, round));
       }
     }
@@ -100,9 +100,9 @@ public final class EventsBenchmark {
 
   private void measure(Running running, EventRow row, int round)
       throws IOException, InterruptedException {
-    var probe = new CpuProbe(running.rival());
+    var probe = new CpuProbe(running.system());
     LoadResult load =
-        running.rival().run(row, millis(plan.warmUpSeconds()), millis(plan.seconds()), probe);
+        running.system().run(row, millis(plan.warmUpSeconds()), millis(plan.seconds()), probe);
     EventCell cell = EventCell.of(row, running.name(), round, load, probe.reading);
     cells.add(cell);
     progress.accept(EventsReport.line(cell));
@@ -118,17 +118,17 @@ public final class EventsBenchmark {
   /** Measures the CPU use of the server processes that exist when the measurement window opens. */
   private static final class CpuProbe implements LoadGenerator.Probe {
 
-    private final EventRival rival;
+    private final EventSystem system;
     private CpuMeter meter = new CpuMeter(List.of());
     private CpuReading reading = new CpuReading(1, 0, 0, 0);
 
-    CpuProbe(EventRival rival) {
-      this.rival = rival;
+    CpuProbe(EventSystem system) {
+      this.system = system;
     }
 
     @Override
     public void opened() {
-      meter = new CpuMeter(rival.pids());
+      meter = new CpuMeter(system.pids());
       meter.start();
     }
 

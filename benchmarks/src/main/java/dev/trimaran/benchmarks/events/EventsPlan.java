@@ -32,7 +32,7 @@ public record EventsPlan(
   public static final int STREAM_EVENTS = 100;
 
   static final int BATCH = 100;
-  private static final int MOST_CLIENTS = 256;
+  private static final int MAX_CLIENTS = 256;
 
   public EventsPlan {
     only = Set.copyOf(only);
@@ -46,7 +46,7 @@ public record EventsPlan(
       throw new IllegalArgumentException("--log must be at least " + STREAM_EVENTS + " events");
     }
     for (int count : writers) {
-      if (count < 1 || count > MOST_CLIENTS) {
+      if (count < 1 || count > MAX_CLIENTS) {
         throw new IllegalArgumentException("--writers must be from 1 to 256, not " + count);
       }
     }

@@ -60,16 +60,16 @@ public final class EventsReport {
             "foreign",
             "ratio of pairs"));
     for (EventRow row : plan.rows()) {
-      for (String rival : rivals()) {
-        row(out, row, rival);
+      for (String system : systems()) {
+        row(out, row, system);
       }
       out.append(System.lineSeparator());
     }
     return out.toString();
   }
 
-  private void row(StringBuilder out, EventRow row, String rival) {
-    List<EventCell> picked = pick(row, rival);
+  private void row(StringBuilder out, EventRow row, String system) {
+    List<EventCell> picked = pick(row, system);
     if (picked.isEmpty()) {
       return;
     }
@@ -80,7 +80,7 @@ public final class EventsReport {
             "%-11s%8d  %-15s%,13.0f%8.1f%10.2f%10.2f%10.1f%10.1f%8.0f %%  %s%s%n",
             row.name(),
             row.clients(),
-            rival,
+            system,
             median(picked, EventCell::eventsPerSecond),
             median(picked, EventCell::eventsPerSecond) * plan.dataBytes() / 1e6,
             median(picked, EventCell::p50Ms),
@@ -88,12 +88,12 @@ public final class EventsReport {
             median(picked, EventCell::serverMicros),
             median(picked, EventCell::clientMicros),
             median(picked, EventCell::foreignPercent),
-            ratio(row, rival),
+            ratio(row, system),
             errors == 0 ? "" : "  " + errors + " ERRORS"));
   }
 
-  private String ratio(EventRow row, String rival) {
-    double[] ratios = ratios(row, rival);
+  private String ratio(EventRow row, String system) {
+    double[] ratios = ratios(row, system);
     return ratios.length == 0
         ? ""
         : String.format(
@@ -104,13 +104,13 @@ public final class EventsReport {
    * Returns, for each round, the first system's throughput divided by the given system's
    * throughput. The result is empty for the first system itself.
    */
-  public double[] ratios(EventRow row, String rival) {
-    String first = rivals().getFirst();
-    if (rival.equals(first)) {
+  public double[] ratios(EventRow row, String system) {
+    String first = systems().getFirst();
+    if (system.equals(first)) {
       return new double[0];
     }
     List<EventCell> ours = pick(row, first);
-    List<EventCell> theirs = pick(row, rival);
+    List<EventCell> theirs = pick(row, system);
     List<Double> ratios = new ArrayList<>();
     for (int i = 0; i < Math.min(ours.size(), theirs.size()); i++) {
       ratios.add(ours.get(i).eventsPerSecond() / theirs.get(i).eventsPerSecond());
@@ -119,14 +119,14 @@ public final class EventsReport {
   }
 
   /** Returns the system names in the order in which they ran. */
-  public List<String> rivals() {
+  public List<String> systems() {
     return cells.stream().map(EventCell::rival).distinct().toList();
   }
 
-  private List<EventCell> pick(EventRow row, String rival) {
+  private List<EventCell> pick(EventRow row, String system) {
     return cells.stream()
         .filter(c -> c.row().equals(row.name()) && c.clients() == row.clients())
-        .filter(c -> c.rival().equals(rival))
+        .filter(c -> c.rival().equals(system))
         .toList();
   }
 

@@ -24,7 +24,7 @@ final class Fill implements Workload {
   }
 
   @Override
-  public boolean isRight(int client, int told, int bytes) {
-    return appends.isRight(client, told, bytes);
+  public boolean isCorrect(int client, int capturedByte, int bytes) {
+    return appends.isCorrect(client, capturedByte, bytes);
   }
 }

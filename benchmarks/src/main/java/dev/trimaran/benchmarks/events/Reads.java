@@ -66,7 +66,7 @@ final class Reads implements Workload {
   }
 
   @Override
-  public boolean isRight(int client, int told, int bytes) {
+  public boolean isCorrect(int client, int capturedByte, int bytes) {
     EventParser answer = answers[client];
     return answer.events() == events && answer.dataBytes() == (long) events * dataBytes;
   }

@@ -41,30 +41,30 @@ public final class KvBenchmark {
   }
 
   /** Runs all rounds and returns the cells in order of measurement. */
-  public List<KvCell> run(List<KvProgram> rivals) throws IOException, InterruptedException {
+  public List<KvCell> run(List<KvProgram> programs) throws IOException, InterruptedException {
     try (LoadGenerator generator = new LoadGenerator()) {
       for (int round = 1; round <= plan.rounds(); round++) {
-        for (KvProgram rival : rivals) {
-          turn(generator, rival, round);
+        for (KvProgram program : programs) {
+          turn(generator, program, round);
         }
       }
     }
     return List.copyOf(cells);
   }
 
-  private void turn(LoadGenerator generator, KvProgram rival, int round)
+  private void turn(LoadGenerator generator, KvProgram program, int round)
       throws IOException, InterruptedException {
-    progress.accept("round " + round + ": starting " + rival.name());
-    try (Cluster cluster = Cluster.start(rival, plan.nodes())) {
+    progress.accept("round " + round + ": starting " + program.name());
+    try (Cluster cluster = Cluster.start(program, plan.nodes())) {
       try {
         Workload fill = Puts.inOrder(keys, plan.valueBytes());
         LoadResult filled =
             generator.runCalls(fill, shape(cluster, WARM_UP_CLIENTS), keys.size(), LOAD_LIMIT);
         if (filled.errors() > 0) {
-          throw new IOException(rival.name() + " rejected a put: " + filled.firstError());
+          throw new IOException(program.name() + " rejected a put: " + filled.firstError());
         }
-        measure(generator, cluster, new KvCell.Place("range", 0, rival.name(), round));
-        measure(generator, cluster, new KvCell.Place("put", 0, rival.name(), round));
+        measure(generator, cluster, new KvCell.Place("range", 0, program.name(), round));
+        measure(generator, cluster, new KvCell.Place("put", 0, program.name(), round));
       } catch (IOException | RuntimeException e) {
         throw new IOException(
             e.getMessage() + "; logs and data are kept in " + cluster.keepFiles(), e);

@@ -59,8 +59,8 @@ public final class KvReport {
             "foreign"));
     for (String operation : List.of("put", "range")) {
       for (int clients : plan.clients()) {
-        for (String rival : rivals()) {
-          row(out, pick(operation, clients, rival));
+        for (String system : systems()) {
+          row(out, pick(operation, clients, system));
         }
         ratio(out, operation, clients);
       }
@@ -117,12 +117,12 @@ public final class KvReport {
    * throughput.
    */
   public double[] ratios(String operation, int clients) {
-    List<String> rivals = rivals();
-    if (rivals.size() < 2) {
+    List<String> systems = systems();
+    if (systems.size() < 2) {
       return new double[0];
     }
-    List<KvCell> ours = pick(operation, clients, rivals.get(0));
-    List<KvCell> theirs = pick(operation, clients, rivals.get(1));
+    List<KvCell> ours = pick(operation, clients, systems.get(0));
+    List<KvCell> theirs = pick(operation, clients, systems.get(1));
     double[] ratios = new double[Math.min(ours.size(), theirs.size())];
     for (int i = 0; i < ratios.length; i++) {
       ratios[i] = ours.get(i).perSecond() / theirs.get(i).perSecond();
@@ -131,14 +131,14 @@ public final class KvReport {
   }
 
   /** Returns the system names in the order in which they ran. */
-  public List<String> rivals() {
+  public List<String> systems() {
     return cells.stream().map(KvCell::rival).distinct().toList();
   }
 
-  private List<KvCell> pick(String operation, int clients, String rival) {
+  private List<KvCell> pick(String operation, int clients, String system) {
     return cells.stream()
         .filter(c -> c.operation().equals(operation))
-        .filter(c -> c.clients() == clients && c.rival().equals(rival))
+        .filter(c -> c.clients() == clients && c.rival().equals(system))
         .toList();
   }
 

@@ -186,15 +186,16 @@ final class Http2Connection extends ByteToMessageDecoder {
    */
   private boolean completed(Call call, String failure) {
     ReplyState reply = call.reply;
-    boolean good = failure.isEmpty() && workload.isRight(call.client, reply.told(), reply.bytes());
+    boolean good =
+        failure.isEmpty() && workload.isCorrect(call.client, reply.capturedByte(), reply.bytes());
     if (!good) {
-      run.refused(
+      run.recordError(
           "grpc-status "
               + (failure.isEmpty() ? "0" : failure)
               + ", reply of "
               + reply.bytes()
               + " bytes, field "
-              + (reply.told() >> 3));
+              + (reply.capturedByte() >> 3));
     }
     return run.completed(call.startedNanos, good);
   }

@@ -58,14 +58,14 @@ final class LoadRun {
     return --left > 0;
   }
 
-  void refused(String why) {
+  void recordError(String why) {
     if (firstError.isEmpty()) {
       firstError = why;
     }
   }
 
   void fail(String why) {
-    refused(why);
+    recordError(why);
     errors++;
   }
 

@@ -51,7 +51,7 @@ public final class Puts implements Workload {
   }
 
   @Override
-  public boolean isRight(int client, int told, int bytes) {
+  public boolean isCorrect(int client, int capturedByte, int bytes) {
     return bytes >= GrpcMessage.PREFIX + 2;
   }
 }

@@ -28,7 +28,7 @@ public final class Ranges implements Workload {
   }
 
   @Override
-  public boolean isRight(int client, int told, int bytes) {
+  public boolean isCorrect(int client, int capturedByte, int bytes) {
     return bytes >= GrpcMessage.PREFIX + valueBytes + KeySpace.KEY_BYTES;
   }
 }

@@ -7,7 +7,7 @@ final class ReplyState {
 
   private final int checkedByte;
   private int bytes;
-  private int told;
+  private int capturedByte;
 
   /**
    * The prefix of the first message read as one number. This equals the message size, because the
@@ -27,7 +27,7 @@ final class ReplyState {
   void begin() {
     bytes = 0;
     size = 0;
-    told = -1;
+    capturedByte = -1;
   }
 
   void add(ByteBuf piece) {
@@ -38,7 +38,7 @@ final class ReplyState {
     }
     int at = checkedByte - bytes;
     if (at >= 0 && at < length) {
-      told = piece.getUnsignedByte(from + at);
+      capturedByte = piece.getUnsignedByte(from + at);
     }
     bytes += length;
   }
@@ -54,7 +54,7 @@ final class ReplyState {
   }
 
   /** Returns the captured byte, or -1 if it has not been received. */
-  int told() {
-    return told;
+  int capturedByte() {
+    return capturedByte;
   }
 }

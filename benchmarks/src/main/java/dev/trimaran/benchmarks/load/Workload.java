@@ -29,7 +29,7 @@ public interface Workload {
 
   /**
    * Returns the offset of the byte in the first response message that is passed to {@link
-   * #isRight}.
+   * #isCorrect}.
    */
   default int checkedByte() {
     return 0;
@@ -49,5 +49,5 @@ public interface Workload {
    *     -1 if there is none
    * @param bytes the total size of all response messages, including their prefixes
    */
-  boolean isRight(int client, int told, int bytes);
+  boolean isCorrect(int client, int capturedByte, int bytes);
 }

@@ -58,7 +58,7 @@ public final class ServerProcess {
   }
 
   /** Sends SIGTERM without waiting. */
-  public void askToStop() {
+  public void requestStop() {
     process.destroy();
   }
 

@@ -22,9 +22,9 @@ public final class RestartBenchmark {
   private RestartBenchmark() {}
 
   /** Runs the benchmark for one system. */
-  public static RestartResult run(KvProgram rival, int nodes, long keys, int valueBytes)
+  public static RestartResult run(KvProgram program, int nodes, long keys, int valueBytes)
       throws IOException, InterruptedException {
-    try (Cluster cluster = Cluster.start(rival, nodes);
+    try (Cluster cluster = Cluster.start(program, nodes);
         LoadGenerator generator = new LoadGenerator()) {
       int leader = cluster.leader();
       int node = (leader + 1) % nodes;
@@ -47,7 +47,7 @@ public final class RestartBenchmark {
       long disk = cluster.diskBytes(node);
       long nanos = cluster.restart(node);
       return new RestartResult(
-          rival.name(),
+          program.name(),
           keys,
           valueBytes,
           load.perSecond(),

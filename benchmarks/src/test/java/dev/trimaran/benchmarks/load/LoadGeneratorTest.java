@@ -133,7 +133,7 @@ class LoadGeneratorTest {
     }
 
     @Override
-    public boolean isRight(int client, int told, int bytes) {
+    public boolean isCorrect(int client, int told, int bytes) {
       return told == client + 1 && bytes == GrpcMessage.PREFIX + 2;
     }
   }

@@ -49,7 +49,7 @@ public record Operation(
   }
 
   /** Returns the response, or throws {@link IllegalStateException} if there is none. */
-  public Answer told() {
+  public Answer requireAnswer() {
     if (answer == null) {
       throw new IllegalStateException("operation " + id + " has no answer");
     }

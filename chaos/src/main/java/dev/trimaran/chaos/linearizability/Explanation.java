@@ -13,39 +13,39 @@ final class Explanation {
   private Explanation() {}
 
   static String of(String key, List<Operation> partial, Object state, List<Operation> stuck) {
-    StringBuilder words = new StringBuilder();
-    words.append("key ").append(key).append(" is not linearizable. The longest order found");
+    StringBuilder text = new StringBuilder();
+    text.append("key ").append(key).append(" is not linearizable. The longest order found");
     if (partial.isEmpty()) {
-      words.append(" is empty");
+      text.append(" is empty");
     } else {
-      words.append(partial.size() > SHOWN ? " ends with" : " is");
+      text.append(partial.size() > SHOWN ? " ends with" : " is");
     }
     for (Operation one : partial.subList(Math.max(0, partial.size() - SHOWN), partial.size())) {
-      words.append("\n  ").append(describe(one));
+      text.append("\n  ").append(describe(one));
     }
-    words.append("\nwhich results in ").append(state);
-    words.append("; none of these operations can come next:");
+    text.append("\nwhich results in ").append(state);
+    text.append("; none of these operations can come next:");
     for (Operation one : stuck.subList(0, Math.min(SHOWN, stuck.size()))) {
-      words.append("\n  ").append(describe(one));
+      text.append("\n  ").append(describe(one));
     }
-    return words.toString();
+    return text.toString();
   }
 
   static String describe(Operation operation) {
-    StringBuilder words = new StringBuilder();
-    words.append("process ").append(operation.process()).append(": ");
-    words.append(describe(operation.command()));
+    StringBuilder text = new StringBuilder();
+    text.append("process ").append(operation.process()).append(": ");
+    text.append(describe(operation.command()));
     Answer answer = operation.answer();
     if (answer != null) {
-      describe(operation.command(), answer, words);
+      describe(operation.command(), answer, text);
     } else {
-      words.append(", outcome unknown");
+      text.append(", outcome unknown");
     }
-    words.append(" [").append(millis(operation.invokedNanos())).append(" ms");
+    text.append(" [").append(millis(operation.invokedNanos())).append(" ms");
     if (operation.endedNanos() >= 0) {
-      words.append(" to ").append(millis(operation.endedNanos())).append(" ms");
+      text.append(" to ").append(millis(operation.endedNanos())).append(" ms");
     }
-    return words.append("]").toString();
+    return text.append("]").toString();
   }
 
   private static String describe(Command command) {
@@ -57,20 +57,20 @@ final class Explanation {
     };
   }
 
-  private static void describe(Command command, Answer answer, StringBuilder words) {
+  private static void describe(Command command, Answer answer, StringBuilder text) {
     if (command.readOnly()) {
-      words.append(" found ").append(answer.succeeded() ? answer.value() : "nothing");
+      text.append(" found ").append(answer.succeeded() ? answer.value() : "nothing");
     } else {
-      words.append(answer.succeeded() ? " done" : " not done");
+      text.append(answer.succeeded() ? " done" : " not done");
     }
-    number(words, "revision", answer.revision());
-    number(words, "mod revision", answer.modRevision());
-    number(words, "version", answer.version());
+    number(text, "revision", answer.revision());
+    number(text, "mod revision", answer.modRevision());
+    number(text, "version", answer.version());
   }
 
-  private static void number(StringBuilder words, String name, long value) {
+  private static void number(StringBuilder text, String name, long value) {
     if (value != Answer.NOT_GIVEN) {
-      words.append(", ").append(name).append(' ').append(value);
+      text.append(", ").append(name).append(' ').append(value);
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 public sealed interface Verdict {
 
   /** Returns whether the history is proven linearizable. */
-  default boolean green() {
+  default boolean isLegal() {
     return this instanceof Legal;
   }
 
@@ -23,14 +23,14 @@ public sealed interface Verdict {
    *
    * @param window the smallest non-linearizable part that was found, in order of invocation
    * @param partial the longest valid order for a prefix of the history
-   * @param words a readable explanation
+   * @param explanation a readable explanation
    */
-  record Illegal(String key, List<Operation> window, List<Operation> partial, String words)
+  record Illegal(String key, List<Operation> window, List<Operation> partial, String explanation)
       implements Verdict {
 
     @Override
     public String toString() {
-      return words;
+      return explanation;
     }
   }
 

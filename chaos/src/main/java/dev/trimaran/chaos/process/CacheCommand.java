@@ -64,7 +64,7 @@ final class CacheCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     CacheReport report =
-        CacheRun.run(plan(), hit -> print(spec.commandLine().getErr(), List.of(hit.line())));
+        CacheRun.run(plan(), fault -> print(spec.commandLine().getErr(), List.of(fault.line())));
     print(spec.commandLine().getOut(), report.lines());
     return report.ok() ? 0 : 1;
   }

@@ -51,7 +51,7 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
   @Override
   public @Nullable Held after(Held state, Operation operation) {
     return switch (operation.command()) {
-      case Command.Get get -> found(state, operation.told());
+      case Command.Get get -> found(state, operation.requireAnswer());
       case Command.Put put -> written(state, true, put.value(), operation.answer());
       case Command.CompareAndSet cas ->
           written(state, cas.expected().equals(state.value()), cas.value(), operation.answer());
@@ -65,7 +65,7 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
    */
   @Override
   public boolean tooLate(Held state, Operation operation) {
-    Answer answer = operation.told();
+    Answer answer = operation.requireAnswer();
     if (answer.revision() == Answer.NOT_GIVEN) {
       return false;
     }
@@ -80,17 +80,19 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
     }
     Held learned = state;
     if (state.value() != null && answer.modRevision() != Answer.NOT_GIVEN) {
-      long told = answer.modRevision();
-      if (state.known() ? told != state.modRevision() : told <= state.modRevision()) {
+      long reported = answer.modRevision();
+      if (state.known() ? reported != state.modRevision() : reported <= state.modRevision()) {
         return null;
       }
-      learned = new Held(state.value(), told, true, state.version(), Math.max(told, state.seen()));
+      learned =
+          new Held(
+              state.value(), reported, true, state.version(), Math.max(reported, state.seen()));
     }
     return learned.seeing(answer.revision());
   }
 
-  private static boolean differs(long told, long is) {
-    return told != Answer.NOT_GIVEN && told != is;
+  private static boolean differs(long reported, long is) {
+    return reported != Answer.NOT_GIVEN && reported != is;
   }
 
   private static @Nullable Held written(

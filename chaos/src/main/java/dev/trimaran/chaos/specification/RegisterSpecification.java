@@ -22,7 +22,7 @@ public final class RegisterSpecification implements Specification<RegisterSpecif
   public @Nullable Held after(Held state, Operation operation) {
     return switch (operation.command()) {
       case Command.Get get ->
-          Objects.equals(operation.told().value(), state.value()) ? state : null;
+          Objects.equals(operation.requireAnswer().value(), state.value()) ? state : null;
       case Command.Put put -> new Held(put.value());
       case Command.CompareAndSet cas ->
           conditional(state, cas.expected().equals(state.value()), cas.value(), operation.answer());

@@ -92,7 +92,7 @@ final class KnownHistories {
   /** Names of the histories that {@code checker} judges wrongly. */
   static List<String> misjudged(Function<History, Verdict> checker) {
     return ALL.stream()
-        .filter(known -> checker.apply(HistoryScript.of(known.script())).green() != known.legal())
+        .filter(known -> checker.apply(HistoryScript.of(known.script())).isLegal() != known.legal())
         .map(Known::name)
         .toList();
   }

@@ -26,9 +26,9 @@ class LinearizabilityCheckerTest {
   @Test
   void aRegisterNeedsNoRevisions() {
     var checker = new LinearizabilityChecker<>(new RegisterSpecification(), Budget.DEFAULT);
-    assertThat(checker.check(HistoryScript.of("a:put 1 | a:ok @5 | b:get | b:found 1")).green())
+    assertThat(checker.check(HistoryScript.of("a:put 1 | a:ok @5 | b:get | b:found 1")).isLegal())
         .isTrue();
-    assertThat(checker.check(HistoryScript.of("a:put 1 | a:ok | b:get | b:nothing")).green())
+    assertThat(checker.check(HistoryScript.of("a:put 1 | a:ok | b:get | b:nothing")).isLegal())
         .isFalse();
   }
 
@@ -46,7 +46,7 @@ class LinearizabilityCheckerTest {
     assertThat(verdict).isInstanceOf(Verdict.Illegal.class);
     Verdict.Illegal illegal = (Verdict.Illegal) verdict;
     assertThat(illegal.window()).hasSizeLessThanOrEqualTo(2);
-    assertThat(illegal.words())
+    assertThat(illegal.explanation())
         .contains("key k is not linearizable")
         .contains("put 49 done")
         .contains("process 2: get found 7");
@@ -65,7 +65,7 @@ class LinearizabilityCheckerTest {
             new KeyValueSpecification(), new Budget(10_000, Duration.ofSeconds(30)));
     Verdict verdict = checker.check(HistoryScript.of(script.toString()));
     assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
-    assertThat(verdict.green()).isFalse();
+    assertThat(verdict.isLegal()).isFalse();
   }
 
   @Test

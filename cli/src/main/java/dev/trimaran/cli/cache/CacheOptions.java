@@ -35,7 +35,7 @@ public final class CacheOptions {
 
   private static final String ENDPOINT = "TRIMARAN_CACHE_ENDPOINT";
   private static final String PASSWORD = "TRIMARAN_CACHE_PASSWORD";
-  private static final String HERE = "127.0.0.1:6379";
+  private static final String DEFAULT_ENDPOINT = "127.0.0.1:6379";
 
   @Option(
       names = {"--endpoint", "--endpoints"},
@@ -119,11 +119,11 @@ public final class CacheOptions {
           "there is no local cluster with a cache in " + directory,
           "start one with: trimaran up --dir " + directory);
     }
-    return Endpoints.of(local.isEmpty() ? List.of(HERE) : local);
+    return Endpoints.of(local.isEmpty() ? List.of(DEFAULT_ENDPOINT) : local);
   }
 
   /** Connects, runs {@code work}, and converts any failure to a {@link CliError}. */
-  public <T extends @Nullable Object> T ask(Function<Connection, T> work) {
+  public <T extends @Nullable Object> T execute(Function<Connection, T> work) {
     Endpoints named = endpoints();
     List<String> all =
         Stream.concat(named.addresses().stream(), fallbacks.stream()).distinct().toList();
@@ -131,14 +131,14 @@ public final class CacheOptions {
       String address = all.get(i);
       Connection connection;
       try {
-        connection = reported(address, () -> connect(address, named));
+        connection = translateErrors(address, () -> connect(address, named));
       } catch (CliError e) {
         if (e.exit() != ExitCode.UNREACHABLE || i == all.size() - 1) {
           throw e;
         }
         continue;
       }
-      return reported(
+      return translateErrors(
           address,
           () -> {
             try (connection) {
@@ -150,7 +150,7 @@ public final class CacheOptions {
     }
   }
 
-  private static <T extends @Nullable Object> T reported(String address, Supplier<T> work) {
+  private static <T extends @Nullable Object> T translateErrors(String address, Supplier<T> work) {
     try {
       return work.get();
     } catch (JedisAccessControlException e) {
@@ -160,7 +160,7 @@ public final class CacheOptions {
           String.valueOf(e.getMessage()),
           "set the password in the environment variable " + PASSWORD);
     } catch (JedisDataException e) {
-      throw refused(String.valueOf(e.getMessage()));
+      throw rejected(String.valueOf(e.getMessage()));
     } catch (JedisConnectionException e) {
       throw TransportErrors.of(address, e).orElseGet(() -> unreachable(address, e));
     }
@@ -196,7 +196,7 @@ public final class CacheOptions {
     return new Connection(HostAndPort.from(address), config.build());
   }
 
-  private static CliError refused(String text) {
+  private static CliError rejected(String text) {
     if (text.contains("may or may not last")) {
       return new CliError(
           ExitCode.INDEFINITE,

@@ -54,11 +54,11 @@ public record CacheStatus(
    *
    * @throws dev.trimaran.cli.model.CliError if the request fails
    */
-  public static CacheStatus ask(String endpoint, Duration timeout) {
+  public static CacheStatus fetch(String endpoint, Duration timeout) {
     CacheOptions options = new CacheOptions();
     options.endpoint = endpoint;
     options.timeout = timeout;
-    Object text = options.ask(open -> RedisReply.of(open, "INFO", List.of("everything")));
+    Object text = options.execute(open -> RedisReply.of(open, "INFO", List.of("everything")));
     return of(endpoint, InfoFields.of(String.valueOf(text)));
   }
 
@@ -104,7 +104,7 @@ public record CacheStatus(
   }
 
   /** Returns the hit ratio as a percentage, or a dash if there have been no lookups. */
-  public String hitShare() {
+  public String hitRatio() {
     long lookups = hits + misses;
     return lookups == 0 ? "-" : Math.round(100.0 * hits / lookups) + " %";
   }

@@ -47,7 +47,7 @@ final class ScanCommand implements Runnable {
 
   @Override
   public void run() {
-    List<String> keys = List.copyOf(connection.ask(this::scan));
+    List<String> keys = List.copyOf(connection.execute(this::scan));
     // Redis modules can add types, so an unknown type is an error only if no key has it.
     if (keys.isEmpty() && type != null && !type.matches("(?i)string|hash|list|set|zset|stream")) {
       throw new CliError(
@@ -56,7 +56,7 @@ final class ScanCommand implements Runnable {
           "'" + type + "' is not a type of key",
           "--type string, hash, list, set, zset or stream");
     }
-    output.on(console).answer(Map.of("keys", keys), out -> keys.forEach(out::println));
+    output.on(console).result(Map.of("keys", keys), out -> keys.forEach(out::println));
   }
 
   private SortedSet<String> scan(Connection open) {

@@ -158,7 +158,7 @@ final class ClusterDirectory {
     List<Integer> added = new ArrayList<>();
     for (String text : properties.getProperty(ADDED, "").split(",", -1)) {
       int number = text.strip().matches("\\d{1,2}") ? Integer.parseInt(text.strip()) : 0;
-      if (number > layout.nodes() && number <= Layout.MOST_WITH_ADDED) {
+      if (number > layout.nodes() && number <= Layout.MAX_WITH_ADDED) {
         added.add(number);
       } else if (!text.isBlank()) {
         throw badFile(
@@ -186,9 +186,9 @@ final class ClusterDirectory {
     return Files.exists(home(member).resolve("leaving"));
   }
 
-  void leaves(Member member, boolean leaves) throws IOException {
+  void setLeaving(Member member, boolean setLeaving) throws IOException {
     Path mark = home(member).resolve("leaving");
-    if (leaves) {
+    if (setLeaving) {
       Files.write(mark, new byte[0]);
     } else {
       Files.deleteIfExists(mark);
@@ -335,7 +335,7 @@ final class ClusterDirectory {
   /** Deletes the data left by an unfinished restore, but keeps the logs. */
   void clearUnfinishedRestore() throws IOException {
     Checks.that(isRestoreUnfinished(), "only the data of an unfinished restore may be deleted");
-    for (int i = 1; i <= Layout.MOST_NODES; i++) {
+    for (int i = 1; i <= Layout.MAX_NODES; i++) {
       clear(path.resolve("n" + i).resolve("data"));
     }
   }
@@ -363,7 +363,7 @@ final class ClusterDirectory {
   /**
    * Deletes the layout and the secret, so that the directory can be used for a different cluster.
    */
-  void forgetLayout() throws IOException {
+  void deleteLayout() throws IOException {
     Files.deleteIfExists(layoutFile());
     Files.deleteIfExists(secretFile());
   }

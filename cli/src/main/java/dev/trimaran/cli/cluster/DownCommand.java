@@ -67,24 +67,24 @@ public final class DownCommand implements Callable<Integer> {
       NodeProcess process = cluster.process(member);
       process.running().ifPresent(handle -> running.put(member, handle));
       if (process.state() == NodeProcess.State.DEAD) {
-        process.forget();
+        process.deletePidFile();
       }
     }
     running.values().forEach(ProcessHandle::destroy);
-    Map<Member, ProcessHandle> stubborn = await(cluster, running, timeout);
-    if (force && !stubborn.isEmpty()) {
-      stubborn.values().forEach(ProcessHandle::destroyForcibly);
-      stubborn = await(cluster, running, KILL_TIMEOUT);
+    Map<Member, ProcessHandle> stillRunning = await(cluster, running, timeout);
+    if (force && !stillRunning.isEmpty()) {
+      stillRunning.values().forEach(ProcessHandle::destroyForcibly);
+      stillRunning = await(cluster, running, KILL_TIMEOUT);
     }
     List<String> stopped = new ArrayList<>();
     for (Member member : running.keySet()) {
-      if (!stubborn.containsKey(member)) {
-        cluster.process(member).forget();
+      if (!stillRunning.containsKey(member)) {
+        cluster.process(member).deletePidFile();
         stopped.add(member.name());
       }
     }
-    if (!stubborn.isEmpty()) {
-      String names = String.join(", ", stubborn.keySet().stream().map(Member::name).toList());
+    if (!stillRunning.isEmpty()) {
+      String names = String.join(", ", stillRunning.keySet().stream().map(Member::name).toList());
       throw new CliError(
           ExitCode.FAILED,
           "STILL_RUNNING",
@@ -98,7 +98,7 @@ public final class DownCommand implements Callable<Integer> {
         stopped.isEmpty()
             ? "nothing was running in " + cluster.path()
             : "stopped " + String.join(", ", stopped);
-    output.on(console).answer(Map.of("stopped", stopped), line);
+    output.on(console).result(Map.of("stopped", stopped), line);
     return ExitCode.OK.number();
   }
 

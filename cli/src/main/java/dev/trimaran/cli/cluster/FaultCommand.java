@@ -129,9 +129,9 @@ public final class FaultCommand implements Callable<Integer> {
     if (node.isEmpty() && fault != Fault.heal) {
       throw usage("the fault " + fault + " requires a node", "trimaran fault " + fault + " leader");
     }
-    boolean lasts = !Set.of(Fault.resume, Fault.restart, Fault.heal).contains(fault);
-    onlyIf(lasts, "--for");
-    onlyIf(isOfNetwork() || fault == Fault.heal, "--to");
+    boolean hasDuration = !Set.of(Fault.resume, Fault.restart, Fault.heal).contains(fault);
+    onlyIf(hasDuration, "--for");
+    onlyIf(isNetworkFault() || fault == Fault.heal, "--to");
     onlyIf(fault == Fault.slow, "--delay");
     onlyIf(fault == Fault.lossy, "--loss");
     ClusterDirectory cluster = directory.open();
@@ -145,15 +145,19 @@ public final class FaultCommand implements Callable<Integer> {
             ? "nothing to "
                 + fault
                 + (node.isEmpty() ? "" : ": " + node + " is neither killed nor paused")
-            : fault + " " + String.join(", ", names) + (lasts ? " for " + seconds + " s" : "");
+            : fault
+                + " "
+                + String.join(", ", names)
+                + (hasDuration ? " for " + seconds + " s" : "");
     output
         .on(console)
-        .answer(
-            Map.of("fault", fault.name(), "nodes", names, "seconds", lasts ? seconds : 0), line);
+        .result(
+            Map.of("fault", fault.name(), "nodes", names, "seconds", hasDuration ? seconds : 0),
+            line);
     return ExitCode.OK.number();
   }
 
-  private boolean isOfNetwork() {
+  private boolean isNetworkFault() {
     return Set.of(Fault.cut, Fault.oneway, Fault.slow, Fault.lossy).contains(fault);
   }
 
@@ -171,7 +175,7 @@ public final class FaultCommand implements Callable<Integer> {
     for (Member victim : node.isEmpty() ? all : List.of(victim(cluster))) {
       List<Member> others = new ArrayList<>(to.isEmpty() ? all : List.of(cluster.member(to)));
       others.remove(victim);
-      if (others.isEmpty() && isOfNetwork()) {
+      if (others.isEmpty() && isNetworkFault()) {
         throw usage(
             fault
                 + " affects the link between two nodes, but only "
@@ -196,14 +200,14 @@ public final class FaultCommand implements Callable<Integer> {
         }
         output.on(console).error(down);
       } else if (hasFault || fault != Fault.resume) {
-        hit(victim, others, processes, new NetworkFaults(cluster));
+        applyFault(victim, others, processes, new NetworkFaults(cluster));
         names.add(victim.name());
       }
     }
     return names;
   }
 
-  private void hit(
+  private void applyFault(
       Member victim, List<Member> others, ProcessFaults processes, NetworkFaults network)
       throws IOException, InterruptedException {
     switch (fault) {
@@ -238,10 +242,10 @@ public final class FaultCommand implements Callable<Integer> {
                     "specify a node by name, or end all faults with: trimaran fault heal")));
   }
 
-  private static void within(String option, long value, int most) {
-    if (value < 1 || value > most) {
+  private static void within(String option, long value, int max) {
+    if (value < 1 || value > max) {
       throw usage(
-          option + " is " + value + ", but must be from 1 to " + most, "trimaran fault --help");
+          option + " is " + value + ", but must be from 1 to " + max, "trimaran fault --help");
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The layout of a local cluster: its nodes, their address and their TCP ports. Node {@code i} adds
  * {@code 10 (i - 1)} to each port of node 1.
  *
- * @param nodes the initial number of nodes, from 1 to {@link #MOST_NODES}
+ * @param nodes the initial number of nodes, from 1 to {@link #MAX_NODES}
  * @param host the address that all nodes listen on
  * @param portBase the client port of node 1; its peer port is one higher
  * @param cachePort the cache port of node 1, or 0 if there is no cache
@@ -21,17 +21,17 @@ import java.util.stream.Stream;
  */
 record Layout(int nodes, String host, int portBase, int cachePort, int eventsPort, Ring ring) {
 
-  static final int MOST_NODES = 9;
+  static final int MAX_NODES = 9;
 
   /** Maximum number of nodes, including nodes started by {@code ring add}. */
-  static final int MOST_WITH_ADDED = 16;
+  static final int MAX_WITH_ADDED = 16;
 
   static final int STRIDE = 10;
   static final int DEFAULT_PORT_BASE = 2379;
   static final int LAST_PORT = 65_535;
 
   /** The highest port of node 1 that leaves room for all other nodes. */
-  private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MOST_WITH_ADDED;
+  private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MAX_WITH_ADDED;
 
   /** Offset of the cache port from the client port, which gives 6379 by default. */
   private static final int CACHE_DISTANCE = 4000;
@@ -64,7 +64,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   }
 
   Layout {
-    if (nodes < 1 || nodes > MOST_NODES) {
+    if (nodes < 1 || nodes > MAX_NODES) {
       throw usage("--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
     }
     int all = ring.added().isEmpty() ? nodes : ring.added().getLast();
@@ -153,26 +153,27 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   }
 
   /** Returns the initial nodes, which are the members of the Raft groups. */
-  List<Member> founders() {
+  List<Member> initialMembers() {
     return IntStream.rangeClosed(1, nodes).mapToObj(this::member).toList();
   }
 
   /** Returns the initial and the added nodes. */
   List<Member> members() {
-    return Stream.concat(founders().stream(), ring.added().stream().map(this::member)).toList();
+    return Stream.concat(initialMembers().stream(), ring.added().stream().map(this::member))
+        .toList();
   }
 
   /** Returns the name and ports for a node number, whether or not that node exists. */
   Member member(int number) {
     int offset = STRIDE * (number - 1);
-    boolean isFounder = number <= nodes;
+    boolean isInitialMember = number <= nodes;
     return new Member(
         "n" + number,
         host,
         portBase + offset,
-        isFounder ? portBase + offset + 1 : 0,
+        isInitialMember ? portBase + offset + 1 : 0,
         hasRing() || number == 1 ? cachePort + offset : 0,
-        isFounder && eventsPort != 0 ? eventsPort + offset : 0,
+        isInitialMember && eventsPort != 0 ? eventsPort + offset : 0,
         hasRing() ? ring.clusterPort() + offset : 0,
         hasRing() ? ring.clusterPort() + offset + 1 : 0);
   }

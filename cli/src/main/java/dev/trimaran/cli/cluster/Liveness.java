@@ -48,10 +48,10 @@ final class Liveness {
    */
   String start(long pid) throws IOException {
     List<String> fields = fields(pid);
-    Path run = processes.resolve("sys/kernel/random/boot_id");
-    return fields.size() <= START || !Files.exists(run)
+    Path bootIdFile = processes.resolve("sys/kernel/random/boot_id");
+    return fields.size() <= START || !Files.exists(bootIdFile)
         ? ""
-        : fields.get(START) + " " + Files.readString(run).strip();
+        : fields.get(START) + " " + Files.readString(bootIdFile).strip();
   }
 
   private boolean isZombie(long pid) throws IOException {

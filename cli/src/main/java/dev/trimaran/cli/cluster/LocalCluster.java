@@ -32,7 +32,7 @@ public final class LocalCluster {
   public static List<String> endpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
-        .map(layout -> layout.founders().stream().map(Member::client).toList())
+        .map(layout -> layout.initialMembers().stream().map(Member::client).toList())
         .orElse(List.of());
   }
 
@@ -56,7 +56,7 @@ public final class LocalCluster {
   public static List<String> eventsEndpoints(Path directory) {
     return new ClusterDirectory(directory)
         .layout()
-        .map(layout -> layout.founders().stream().map(Member::events).toList())
+        .map(layout -> layout.initialMembers().stream().map(Member::events).toList())
         .filter(addresses -> !addresses.getFirst().isEmpty())
         .orElse(List.of());
   }
@@ -87,7 +87,7 @@ public final class LocalCluster {
   }
 
   static Optional<String> leader(Path directory, Duration timeout) {
-    List<Member> founders = new ClusterDirectory(directory).existing().founders();
+    List<Member> founders = new ClusterDirectory(directory).existing().initialMembers();
     KvClientConfig all = KvClientConfig.of(founders.stream().map(Member::client).toList());
     Map<String, EndpointStatus> statuses = EndpointStatus.ofEach(all.withTimeout(timeout));
     TreeMap<Long, String> leaders = new TreeMap<>();
@@ -104,7 +104,7 @@ public final class LocalCluster {
     ClusterDirectory cluster = new ClusterDirectory(directory);
     try (FileChannel _ = cluster.lockFaults()) {
       List<Member> members = cluster.layout().map(Layout::members).orElse(List.of());
-      cluster.forgetLayout(); // A fault command waiting for the lock then finds no cluster.
+      cluster.deleteLayout(); // A fault command waiting for the lock then finds no cluster.
       for (Member member : members) {
         ProcessFaults.stopTimer(cluster.timer(member));
         cluster.process(member).running().ifPresent(ProcessHandle::destroyForcibly);
@@ -124,6 +124,6 @@ public final class LocalCluster {
   /** Like {@link #endpoints}, but throws an error if the directory contains no cluster. */
   public static List<String> existingEndpoints(Path directory) {
     return new ClusterDirectory(directory)
-        .existing().founders().stream().map(Member::client).toList();
+        .existing().initialMembers().stream().map(Member::client).toList();
   }
 }

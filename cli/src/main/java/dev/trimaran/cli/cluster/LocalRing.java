@@ -30,14 +30,14 @@ public final class LocalRing {
   }
 
   /** Returns the node numbers that are available for added nodes. */
-  private static IntStream further(Layout layout) {
-    return IntStream.rangeClosed(layout.nodes() + 1, Layout.MOST_WITH_ADDED);
+  private static IntStream addedNodeNumbers(Layout layout) {
+    return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_WITH_ADDED);
   }
 
   /** Returns the first node name that is used neither in the directory nor in the ring. */
   public String freeName(Set<String> inRing) {
     Layout layout = cluster.existing();
-    return further(layout)
+    return addedNodeNumbers(layout)
         .mapToObj(layout::member)
         .filter(member -> !layout.members().contains(member) && !inRing.contains(member.name()))
         .findFirst()
@@ -45,7 +45,7 @@ public final class LocalRing {
             new CliError(
                 ExitCode.FAILED,
                 "TOO_MANY_NODES",
-                "a local cluster can have at most " + Layout.MOST_WITH_ADDED + " nodes",
+                "a local cluster can have at most " + Layout.MAX_WITH_ADDED + " nodes",
                 "start more nodes manually: trimaran server --cache-seeds ..."))
         .name();
   }
@@ -53,27 +53,27 @@ public final class LocalRing {
   /** Returns the node with this name if it was ever added to this directory. */
   private Optional<Member> added(String name) {
     Layout layout = cluster.existing();
-    return further(layout)
+    return addedNodeNumbers(layout)
         .mapToObj(layout::member)
         .filter(member -> member.name().equals(name) && Files.isDirectory(cluster.home(member)))
         .findFirst();
   }
 
   /** Returns whether the node was added to this directory and is running. */
-  public boolean runs(String name) {
+  public boolean isRunning(String name) {
     return added(name).flatMap(member -> cluster.process(member).running()).isPresent();
   }
 
   /** Returns whether the node was added to this directory and is not running. */
   public boolean mayStart(String name) {
-    return added(name).isPresent() && !runs(name);
+    return added(name).isPresent() && !isRunning(name);
   }
 
   /** Records whether an added node is leaving the ring, so that {@code up} does not restart it. */
-  public void leaves(String name, boolean leaves) throws IOException {
+  public void setLeaving(String name, boolean setLeaving) throws IOException {
     Optional<Member> member = added(name);
     if (member.isPresent()) {
-      cluster.leaves(member.get(), leaves);
+      cluster.setLeaving(member.get(), setLeaving);
     }
   }
 
@@ -94,7 +94,7 @@ public final class LocalRing {
       Member member = layout.member(number);
       PortCheck.requireFree(layout, List.of(member));
       cluster.write(layout, cluster.eventsTransport());
-      cluster.leaves(member, false);
+      cluster.setLeaving(member, false);
       Process process = new Spawner(cluster, layout, serverFlags).start(member);
       boolean isNew = !layout.equals(before);
       return () -> requireAlive(member, process, isNew);
@@ -105,7 +105,7 @@ public final class LocalRing {
   private void requireAlive(Member member, Process process, boolean isNew) {
     try {
       if (!process.isAlive()) {
-        cluster.leaves(member, isNew);
+        cluster.setLeaving(member, isNew);
         throw Readiness.exited(cluster, member, process);
       }
     } catch (IOException e) {

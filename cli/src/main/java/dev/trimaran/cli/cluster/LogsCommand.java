@@ -104,6 +104,6 @@ public final class LogsCommand implements Callable<Integer> {
   private void print(String latin) {
     // readLine returns one char per byte, so decode the line again as UTF-8.
     String line = new String(latin.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    output.on(console).answer(Map.of("node", node, "line", line), line);
+    output.on(console).result(Map.of("node", node, "line", line), line);
   }
 }

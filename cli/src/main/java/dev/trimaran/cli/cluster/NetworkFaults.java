@@ -20,13 +20,13 @@ import java.util.Map;
  */
 record NetworkFaults(ClusterDirectory cluster) {
 
-  private static final int PATIENCE_MS = 2_000;
+  private static final int TIMEOUT_MS = 2_000;
 
   /** The fault in one direction of a link. The sending node ends it after {@code seconds}. */
   record Link(int lossPercent, long delayMs, long seconds) {}
 
   void from(Member victim, List<Member> others, Link link) {
-    if (!tell(victim, others, link)) {
+    if (!configureLinks(victim, others, link)) {
       throw ProcessFaults.notRunning(victim);
     }
   }
@@ -37,23 +37,23 @@ record NetworkFaults(ClusterDirectory cluster) {
    */
   void between(Member victim, List<Member> others, Link link) {
     from(victim, others, link);
-    others.forEach(other -> tell(other, List.of(victim), link));
+    others.forEach(other -> configureLinks(other, List.of(victim), link));
   }
 
   void heal(Member victim, List<Member> others) {
     var none = new Link(0, 0, 0);
-    tell(victim, others, none);
-    others.forEach(other -> tell(other, List.of(victim), none));
+    configureLinks(victim, others, none);
+    others.forEach(other -> configureLinks(other, List.of(victim), none));
   }
 
   /**
    * Configures the sender's links, and returns false if the sender does not respond. Raft
    * identifies a peer by its name, and the cache identifies it by its bus address.
    */
-  private boolean tell(Member sender, List<Member> receivers, Link link) {
+  private boolean configureLinks(Member sender, List<Member> receivers, Link link) {
     List<String> peers = new ArrayList<>();
     for (Member peer : receivers) {
-      peers.addAll(List.of(peer.name(), peer.bus(), Spawner.HERE + peer.busPort()));
+      peers.addAll(List.of(peer.name(), peer.bus(), Spawner.LOOPBACK + peer.busPort()));
     }
     Map<String, Object> order =
         Map.of(
@@ -64,8 +64,8 @@ record NetworkFaults(ClusterDirectory cluster) {
     try {
       URI uri = URI.create("http://" + cluster.existing().dashboard(sender) + "/api/links");
       var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-      call.setConnectTimeout(PATIENCE_MS);
-      call.setReadTimeout(PATIENCE_MS);
+      call.setConnectTimeout(TIMEOUT_MS);
+      call.setReadTimeout(TIMEOUT_MS);
       call.setDoOutput(true);
       String password = ":" + System.getenv().getOrDefault("TRIMARAN_DASHBOARD_PASSWORD", "");
       call.setRequestProperty(

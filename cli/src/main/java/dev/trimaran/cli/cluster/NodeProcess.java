@@ -53,7 +53,7 @@ final class NodeProcess {
     Files.writeString(file, handle.pid() + "\n" + start + "\n" + liveness.start(handle.pid()));
   }
 
-  void forget() throws IOException {
+  void deletePidFile() throws IOException {
     Files.deleteIfExists(file);
   }
 

@@ -89,7 +89,7 @@ final class ProcessFaults {
           shell.destroyForcibly();
           sleeping.forEach(ProcessHandle::destroyForcibly);
         });
-    timer.forget();
+    timer.deletePidFile();
     return isSet;
   }
 

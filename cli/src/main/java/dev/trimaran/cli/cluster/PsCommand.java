@@ -65,7 +65,7 @@ public final class PsCommand implements Runnable {
           member.eventsPort() == 0 ? "-" : member.events(),
           cluster.log(member));
     }
-    output.on(console).answer(Map.of("nodes", nodes), table::print);
+    output.on(console).result(Map.of("nodes", nodes), table::print);
   }
 
   private static Optional<Duration> uptime(ProcessHandle handle) {

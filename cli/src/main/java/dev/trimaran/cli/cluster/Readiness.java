@@ -67,7 +67,7 @@ final class Readiness {
    */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    List<Probe> probes = layout.founders().stream().map(Probe::of).toList();
+    List<Probe> probes = layout.initialMembers().stream().map(Probe::of).toList();
     for (Probe probe : probes) {
       awaitRead(probe, deadline);
     }
@@ -189,11 +189,11 @@ final class Readiness {
             "%s exited with code %d:\n%s",
             member.name(),
             process.exitValue(),
-            lastWords(cluster, member)),
+            logTail(cluster, member)),
         "see the full log in " + cluster.log(member));
   }
 
-  private static String lastWords(ClusterDirectory cluster, Member member) throws IOException {
+  private static String logTail(ClusterDirectory cluster, Member member) throws IOException {
     List<String> lines = cluster.logged(member);
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size()))
         .indent(4)

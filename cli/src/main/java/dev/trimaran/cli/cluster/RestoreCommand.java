@@ -87,7 +87,7 @@ public final class RestoreCommand implements Callable<Integer> {
     cluster.write(layout, new Transport.Clear());
     cluster.endRestore();
     String start = "trimaran up " + cluster.option();
-    answers.answer(
+    answers.result(
         Map.of("directory", cluster.path().toString(), "nodes", nodes, "start", start),
         "restored " + nodes + (nodes == 1 ? " node" : " nodes") + "; start with: " + start);
     return ExitCode.OK.number();

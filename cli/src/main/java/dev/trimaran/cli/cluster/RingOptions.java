@@ -9,8 +9,8 @@ import picocli.CommandLine.Option;
 /** The options of {@code up} that configure the cache cluster. */
 final class RingOptions {
 
-  private static final int WHOLE = 1;
-  private static final int SPREAD = 256;
+  private static final int UNSHARDED = 1;
+  private static final int SHARDED = 256;
 
   @Option(
       names = "--cache-vnodes",
@@ -31,7 +31,7 @@ final class RingOptions {
 
   /** Rejects options that are invalid regardless of the existing cluster. */
   void check(List<String> serverFlags) {
-    if (vnodes != null && vnodes != WHOLE && vnodes != SPREAD) {
+    if (vnodes != null && vnodes != UNSHARDED && vnodes != SHARDED) {
       throw usage(
           "--cache-vnodes is " + vnodes + ", but must be 1 or 256",
           "use --cache-vnodes 256 to shard the keys across all nodes");
@@ -61,9 +61,9 @@ final class RingOptions {
           "omit the flag to start this cluster, or create another cluster with --dir and"
               + " --port-base");
     }
-    boolean isAsked = vnodes != null || clusterPort != null;
+    boolean isRequested = vnodes != null || clusterPort != null;
     if (layout.cachePort() == 0 || (!layout.hasRing() && layout.nodes() == 1 && vnodes == null)) {
-      if (isAsked) {
+      if (isRequested) {
         throw layout.cachePort() == 0
             ? usage(
                 "this cluster has no cache", "create a cluster without --no-cache in a new --dir")
@@ -76,10 +76,10 @@ final class RingOptions {
     Layout next =
         layout.with(
             new Layout.Ring(
-                vnodes == null ? Math.max(WHOLE, ring.vnodes()) : vnodes,
+                vnodes == null ? Math.max(UNSHARDED, ring.vnodes()) : vnodes,
                 clusterPort == null ? usualPort : clusterPort,
                 ring.added()));
-    if (!isDown && isAsked && !next.equals(layout)) {
+    if (!isDown && isRequested && !next.equals(layout)) {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "OTHER_LAYOUT",

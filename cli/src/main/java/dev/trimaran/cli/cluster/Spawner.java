@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Starts nodes as background processes that keep running after the CLI exits. */
 final class Spawner {
 
-  static final String HERE = "127.0.0.1:";
+  static final String LOOPBACK = "127.0.0.1:";
 
   private final ClusterDirectory cluster;
   private final Layout layout;
@@ -87,12 +87,14 @@ final class Spawner {
       flags.addAll(
           List.of(
               "--cache-seeds",
-              founders(seed -> isEverywhere ? HERE + seed.busPort() : seed.bus())));
+              joinInitialMembers(seed -> isEverywhere ? LOOPBACK + seed.busPort() : seed.bus())));
     } else {
       roles.add("kv");
       flags.addAll(List.of("--listen-client", member.client()));
       flags.addAll(List.of("--listen-peer", member.peer()));
-      flags.addAll(List.of("--initial-cluster", founders(peer -> peer.name() + "=" + peer.peer())));
+      flags.addAll(
+          List.of(
+              "--initial-cluster", joinInitialMembers(peer -> peer.name() + "=" + peer.peer())));
     }
     if (member.eventsPort() != 0) {
       roles.add("events");
@@ -109,7 +111,7 @@ final class Spawner {
       flags.addAll(List.of("--cache-cluster-secret-file", absolute(cluster.secret())));
       if (isEverywhere) {
         // The nodes listen on all addresses, so they advertise loopback, which always exists.
-        flags.addAll(List.of("--cache-bus-advertise", HERE + member.busPort()));
+        flags.addAll(List.of("--cache-bus-advertise", LOOPBACK + member.busPort()));
       }
     }
     flags.addAll(List.of("--roles", String.join(",", roles)));
@@ -130,7 +132,8 @@ final class Spawner {
       flags.addAll(List.of("--dashboard-listen", layout.dashboard(member)));
       flags.addAll(
           List.of(
-              "--dashboard-nodes", founders(each -> each.name() + "=" + layout.dashboard(each))));
+              "--dashboard-nodes",
+              joinInitialMembers(each -> each.name() + "=" + layout.dashboard(each))));
     }
     if (isChaos) {
       flags.addAll(List.of("--chaos", "--chaos-cluster", absolute(cluster.path())));
@@ -138,8 +141,8 @@ final class Spawner {
     return flags;
   }
 
-  private String founders(Function<Member, String> word) {
-    return layout.founders().stream().map(word).collect(Collectors.joining(","));
+  private String joinInitialMembers(Function<Member, String> word) {
+    return layout.initialMembers().stream().map(word).collect(Collectors.joining(","));
   }
 
   private static String absolute(Path path) {

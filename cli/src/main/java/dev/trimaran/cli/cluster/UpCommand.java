@@ -223,12 +223,12 @@ public final class UpCommand implements Callable<Integer> {
     started.values().forEach(Process::destroyForcibly);
     for (Map.Entry<Member, Process> node : started.entrySet()) {
       node.getValue().onExit().join();
-      cluster.process(node.getKey()).forget();
+      cluster.process(node.getKey()).deletePidFile();
     }
     for (Member member : fresh) {
       cluster.clear(member);
     }
-    cluster.forgetLayout();
+    cluster.deleteLayout();
   }
 
   /**

@@ -27,7 +27,7 @@ record UpSummary(
     boolean hasDashboard) {
 
   void answer(Output output) {
-    output.answer(data(), this::print);
+    output.result(data(), this::print);
   }
 
   private Map<String, Object> data() {
@@ -62,7 +62,7 @@ record UpSummary(
   private void print(PrintStream out) {
     List<Member> members = layout.members();
     String nodes = members.size() == 1 ? "1 node" : members.size() + " nodes";
-    String endpoints = join(layout.founders(), Member::client);
+    String endpoints = join(layout.initialMembers(), Member::client);
     String flag =
         cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.option();
     out.printf(
@@ -81,18 +81,18 @@ record UpSummary(
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();
     if (layout.hasRing()) {
-      boolean isWhole = layout.ring().vnodes() == 1;
+      boolean isUnsharded = layout.ring().vnodes() == 1;
       out.printf(
           "  Redis     %s   (%s)%n",
-          join(members, Member::cache), isWhole ? "unsharded cluster" : "sharded cluster");
-      if (!isWhole) {
+          join(members, Member::cache), isUnsharded ? "unsharded cluster" : "sharded cluster");
+      if (!isUnsharded) {
         out.printf("            %s   (for cluster clients)%n", join(members, Member::cluster));
       }
     } else if (first.cachePort() != 0) {
       out.printf("  Redis     %s   (on %s)%n", first.cache(), first.name());
     }
     if (first.eventsPort() != 0) {
-      String events = join(layout.founders(), Member::events);
+      String events = join(layout.initialMembers(), Member::events);
       String tls =
           cluster.eventsTransport() instanceof Transport.Private(Path authority)
               ? "true&tlsCaFile=" + authority

@@ -56,6 +56,6 @@ public final class CompletionCommand implements Runnable {
         };
     output
         .on(console)
-        .answer(Map.of("shell", shell.name(), "script", script), script.stripTrailing());
+        .result(Map.of("shell", shell.name(), "script", script), script.stripTrailing());
   }
 }

@@ -66,14 +66,14 @@ public final class ConnectionOptions {
 
   /** Returns whether the endpoints are the nodes of a local cluster. */
   public boolean isLocal() {
-    return !isElsewhere()
+    return !hasExplicitEndpoints()
         && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
             .isEmpty();
   }
 
   /** Returns the cache addresses of the local cluster, or an empty list for other endpoints. */
   public List<String> caches() {
-    return isElsewhere()
+    return hasExplicitEndpoints()
         ? List.of()
         : LocalCluster.cacheEndpoints(
             directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
@@ -83,7 +83,7 @@ public final class ConnectionOptions {
    * Returns the event store addresses of the local cluster, or an empty list for other endpoints.
    */
   public List<String> events() {
-    return isElsewhere()
+    return hasExplicitEndpoints()
         ? List.of()
         : LocalCluster.eventsEndpoints(
             directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
@@ -96,7 +96,7 @@ public final class ConnectionOptions {
   }
 
   /** Returns whether the user specified endpoints, rather than a directory or the default. */
-  public boolean isElsewhere() {
+  public boolean hasExplicitEndpoints() {
     String variable = System.getenv(VARIABLE);
     return endpoints != null || directory == null && variable != null && !variable.isBlank();
   }
@@ -107,7 +107,7 @@ public final class ConnectionOptions {
   }
 
   /** Sends one request and returns the response. A failure is thrown as a {@link CliError}. */
-  public EtcdMessage ask(EtcdCall call, EtcdMessage request) {
+  public EtcdMessage execute(EtcdCall call, EtcdMessage request) {
     try {
       return client().call(call, request);
     } catch (KvException e) {

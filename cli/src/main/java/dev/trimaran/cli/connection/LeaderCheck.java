@@ -11,13 +11,13 @@ import java.util.Optional;
 /** Checks whether a request timed out because the cluster has no leader. */
 final class LeaderCheck {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private LeaderCheck() {}
 
   /** Returns an explanation if some nodes respond but none of them knows a leader. */
   static Optional<String> reason(List<String> endpoints) {
-    KvClientConfig config = KvClientConfig.of(endpoints).withTimeout(PATIENCE);
+    KvClientConfig config = KvClientConfig.of(endpoints).withTimeout(TIMEOUT);
     return reason(EndpointStatus.ofEach(config).values());
   }
 

@@ -24,8 +24,8 @@ final class RequestErrors {
               "cannot reach " + String.join(", ", endpoints) + ": " + failure.text(),
               "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
                   + " another cluster with --endpoints");
-      case UNAVAILABLE -> undecided(failure.text());
-      case REFUSED -> refused(failure);
+      case UNAVAILABLE -> unavailable(failure.text());
+      case REFUSED -> rejected(failure);
       case DENIED ->
           new CliError(
               ExitCode.DENIED, "DENIED", failure.text(), "check your credentials and permissions");
@@ -56,10 +56,10 @@ final class RequestErrors {
 
   /** Returns the error for a request that timed out because no node knows a leader. */
   static CliError leaderless(KvException failure, String why) {
-    return failure.definite() ? undecided(why) : indefinite(why);
+    return failure.definite() ? unavailable(why) : indefinite(why);
   }
 
-  private static CliError undecided(String why) {
+  private static CliError unavailable(String why) {
     return new CliError(
         ExitCode.FAILED,
         "UNAVAILABLE",
@@ -75,7 +75,7 @@ final class RequestErrors {
         "check whether the write was applied before you retry it");
   }
 
-  private static CliError refused(KvException failure) {
+  private static CliError rejected(KvException failure) {
     ExitCode exit =
         switch (failure.code()) {
           case NOT_FOUND, FAILED_PRECONDITION, OUT_OF_RANGE -> ExitCode.NOT_FOUND;

@@ -17,7 +17,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /** The demo's load on the cache. After an error, it connects to the next node. */
 final class DemoCache implements RecordedLoad.Target {
 
-  private static final int PATIENCE_MS = 2_000;
+  private static final int TIMEOUT_MS = 2_000;
   private static final int BATCH = 1_000;
 
   private final List<String> endpoints;
@@ -31,10 +31,10 @@ final class DemoCache implements RecordedLoad.Target {
   private Connection connect() {
     return new Connection(
         HostAndPort.from(endpoints.get(node++ % endpoints.size())),
-        DefaultJedisClientConfig.builder().resp2().timeoutMillis(PATIENCE_MS).build());
+        DefaultJedisClientConfig.builder().resp2().timeoutMillis(TIMEOUT_MS).build());
   }
 
-  private synchronized Object ask(Protocol.Command command, String... words) {
+  private synchronized Object send(Protocol.Command command, String... words) {
     Connection open = client == null ? connect() : client;
     // Drop the connection on error, because a late reply could be mistaken for the next one.
     client = null;
@@ -56,9 +56,9 @@ final class DemoCache implements RecordedLoad.Target {
   @Override
   public void write(int number) {
     int other = ThreadLocalRandom.current().nextInt(number + number / 8 + 1);
-    ask(Protocol.Command.GET, "demo:" + other);
-    ask(Protocol.Command.ZINCRBY, "demo:ranking", "1", "player-" + other % 500);
-    ask(Protocol.Command.SET, "demo:" + number, Integer.toString(number));
+    send(Protocol.Command.GET, "demo:" + other);
+    send(Protocol.Command.ZINCRBY, "demo:ranking", "1", "player-" + other % 500);
+    send(Protocol.Command.SET, "demo:" + number, Integer.toString(number));
   }
 
   @Override
@@ -67,7 +67,7 @@ final class DemoCache implements RecordedLoad.Target {
     for (int first = 0; first < end; first += BATCH) {
       String[] keys =
           IntStream.range(first, first + BATCH).mapToObj(i -> "demo:" + i).toArray(String[]::new);
-      List<?> values = (List<?>) ask(Protocol.Command.MGET, keys);
+      List<?> values = (List<?>) send(Protocol.Command.MGET, keys);
       for (int i = 0; i < BATCH; i++) {
         byte[] wanted = Integer.toString(first + i).getBytes(UTF_8);
         found.set(first + i, Arrays.equals(wanted, (byte[]) values.get(i)));

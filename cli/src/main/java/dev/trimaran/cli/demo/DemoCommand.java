@@ -55,7 +55,7 @@ public final class DemoCommand implements Callable<Integer> {
   private static final String KEYS =
       "k kill · p pause · c cut the leader · h heal · o open · q quit";
   private static final String FAULT_SECONDS = "15";
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration STORE_PAUSE = Duration.ofMillis(100);
   private static final Duration CACHE_PAUSE = Duration.ofMillis(20);
 
@@ -65,7 +65,7 @@ public final class DemoCommand implements Callable<Integer> {
   private static final int MAX_START_ATTEMPTS = 3;
 
   private final Console console;
-  private final ToIntBiFunction<Console, String[]> verbs;
+  private final ToIntBiFunction<Console, String[]> subcommands;
   private final List<Thread> threads = new ArrayList<>();
   private final Console silent;
   private Path cluster = Path.of("");
@@ -76,7 +76,7 @@ public final class DemoCommand implements Callable<Integer> {
    * Set when the user presses q or a signal arrives. Unlike an interrupt, it cannot be swallowed by
    * a subcommand.
    */
-  private volatile boolean isEnding;
+  private volatile boolean isStopping;
 
   @Option(
       names = "--port-base",
@@ -89,11 +89,11 @@ public final class DemoCommand implements Callable<Integer> {
   /**
    * Creates the command.
    *
-   * @param verbs runs the command line of another subcommand and returns its exit code
+   * @param subcommands runs the command line of another subcommand and returns its exit code
    */
-  public DemoCommand(Console console, ToIntBiFunction<Console, String[]> verbs) {
+  public DemoCommand(Console console, ToIntBiFunction<Console, String[]> subcommands) {
     this.console = console;
-    this.verbs = verbs;
+    this.subcommands = subcommands;
     var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
     this.silent = new Console(InputStream.nullInputStream(), nowhere, nowhere, false);
   }
@@ -105,7 +105,7 @@ public final class DemoCommand implements Callable<Integer> {
     Thread main = Thread.currentThread();
     Runnable atSignal =
         () -> {
-          isEnding = true;
+          isStopping = true;
           main.interrupt();
           cleanedUp.join();
         };
@@ -145,12 +145,12 @@ public final class DemoCommand implements Callable<Integer> {
               new PrintStream(out, true, UTF_8),
               new PrintStream(err, true, UTF_8),
               false);
-      int exit = verb(captured, words.toArray(String[]::new));
-      if (isEnding) {
+      int exit = runSubcommand(captured, words.toArray(String[]::new));
+      if (isStopping) {
         throw new InterruptedException();
       }
       if (exit == 0) {
-        greet(
+        printSummary(
             (System.nanoTime() - began) / 1e9,
             field(JsonReader.read(out.toByteArray()), "leader"),
             ports.taken());
@@ -178,14 +178,14 @@ public final class DemoCommand implements Callable<Integer> {
   private int run() throws IOException, InterruptedException {
     var events =
         RemoteConfig.of(String.join(",", LocalCluster.eventsEndpoints(cluster)))
-            .withAttemptTimeout(PATIENCE);
+            .withAttemptTimeout(TIMEOUT);
     try (Keyboard keyboard = new Keyboard(console.in())) {
       log = RemoteEventLog.connect(events);
       readModel = new DemoReadModel(log, cluster);
       List<RecordedLoad> loads = startLoads(log);
-      inBackground(new Coroner(cluster, loads, this::say)::run);
-      for (char key = ' '; key != 'q' && !isEnding; key = keyboard.next()) {
-        obey(key);
+      inBackground(new CrashMonitor(cluster, loads, this::printLine)::run);
+      for (char key = ' '; key != 'q' && !isStopping; key = keyboard.next()) {
+        handleKey(key);
         new Output(console, OutputFormat.table)
             .rewrite(
                 loads.stream().mapToInt(RecordedLoad::writes).sum()
@@ -194,31 +194,31 @@ public final class DemoCommand implements Callable<Integer> {
                     + " errors");
       }
     }
-    return (isEnding ? ExitCode.INTERRUPTED : ExitCode.OK).number();
+    return (isStopping ? ExitCode.INTERRUPTED : ExitCode.OK).number();
   }
 
-  private void greet(double seconds, String leader, List<Integer> taken) {
+  private void printSummary(double seconds, String leader, List<Integer> taken) {
     String command = System.getProperty("trimaran.command", "./trimaran");
 
-    say(String.format(Locale.ROOT, "✓ 3 nodes up in %.1f s    leader %s", seconds, leader));
-    say("  Dashboard  " + LocalCluster.dashboard(cluster));
-    say(
+    printLine(String.format(Locale.ROOT, "✓ 3 nodes up in %.1f s    leader %s", seconds, leader));
+    printLine("  Dashboard  " + LocalCluster.dashboard(cluster));
+    printLine(
         "  etcd API   %s    Redis %s    KurrentDB %s"
             .formatted(
                 LocalCluster.endpoints(cluster).getFirst(),
                 LocalCluster.cacheEndpoints(cluster).getFirst(),
                 LocalCluster.eventsEndpoints(cluster).getFirst()));
     if (!taken.isEmpty()) {
-      say(
+      printLine(
           "  Ports in use by another program, replaced by free ones: "
               + taken.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
-    say("  Try:  " + command + " fault slow n2 --dir " + cluster);
-    say("  " + KEYS);
+    printLine("  Try:  " + command + " fault slow n2 --dir " + cluster);
+    printLine("  " + KEYS);
   }
 
   private List<RecordedLoad> startLoads(EventLog log) {
-    var keys = KvClientConfig.of(LocalCluster.endpoints(cluster)).withTimeout(PATIENCE);
+    var keys = KvClientConfig.of(LocalCluster.endpoints(cluster)).withTimeout(TIMEOUT);
     List<RecordedLoad> loads =
         List.of(
             new RecordedLoad(new DemoKeys(new EtcdClient(keys)), STORE_PAUSE),
@@ -234,10 +234,11 @@ public final class DemoCommand implements Callable<Integer> {
    */
   private void createGroup() {
     int exit = ExitCode.FAILED.number();
-    while (!isEnding && exit != 0 && exit != ExitCode.NOT_FOUND.number()) {
+    while (!isStopping && exit != 0 && exit != ExitCode.NOT_FOUND.number()) {
       exit =
-          verb(silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start", "--timeout=60");
-      LockSupport.parkNanos(PATIENCE.toNanos());
+          runSubcommand(
+              silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start", "--timeout=60");
+      LockSupport.parkNanos(TIMEOUT.toNanos());
     }
   }
 
@@ -248,7 +249,7 @@ public final class DemoCommand implements Callable<Integer> {
           try {
             work.run();
           } catch (RuntimeException e) {
-            if (!isEnding) {
+            if (!isStopping) {
               throw e;
             }
           }
@@ -256,7 +257,7 @@ public final class DemoCommand implements Callable<Integer> {
     threads.add(Thread.ofPlatform().daemon().start(quietAtTheEnd));
   }
 
-  private void obey(char key) {
+  private void handleKey(char key) {
     switch (key) {
       case 'k' -> fault(silent, "kill", "leader");
       case 'p' -> fault(console, "pause", "leader");
@@ -267,13 +268,13 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  private void fault(Console told, String fault, String node) {
+  private void fault(Console target, String fault, String node) {
     new Output(console, OutputFormat.table).rewrite("");
-    var errors = new Console(silent.in(), told.out(), console.err(), false);
+    var errors = new Console(silent.in(), target.out(), console.err(), false);
     if (node.isEmpty()) {
-      verb(errors, "fault", fault);
+      runSubcommand(errors, "fault", fault);
     } else {
-      verb(errors, "fault", fault, node, "--for", FAULT_SECONDS);
+      runSubcommand(errors, "fault", fault, node, "--for", FAULT_SECONDS);
     }
   }
 
@@ -286,17 +287,17 @@ public final class DemoCommand implements Callable<Integer> {
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start();
     } catch (IOException _) {
-      say("open " + url + " in a browser");
+      printLine("open " + url + " in a browser");
     }
   }
 
-  private int verb(Console on, String... words) {
+  private int runSubcommand(Console on, String... words) {
     Stream<String> all = Stream.concat(Stream.of(words), Stream.of("--dir", cluster.toString()));
-    return verbs.applyAsInt(on, all.toArray(String[]::new));
+    return subcommands.applyAsInt(on, all.toArray(String[]::new));
   }
 
-  private synchronized void say(String line) {
-    if (isEnding) {
+  private synchronized void printLine(String line) {
+    if (isStopping) {
       return;
     }
     new Output(console, OutputFormat.table).rewrite("");
@@ -306,7 +307,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   /** Stops everything that writes into the directory before the directory is deleted. */
   private void cleanUp() {
-    isEnding = true;
+    isStopping = true;
     threads.forEach(Thread::interrupt);
     new Output(console, OutputFormat.table).rewrite("");
     try {

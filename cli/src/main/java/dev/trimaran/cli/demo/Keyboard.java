@@ -52,8 +52,8 @@ final class Keyboard implements AutoCloseable {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try (InputStream out = stty.getInputStream()) {
-      String said = new String(out.readAllBytes(), UTF_8).strip();
-      return stty.waitFor() == 0 ? said : "";
+      String output = new String(out.readAllBytes(), UTF_8).strip();
+      return stty.waitFor() == 0 ? output : "";
     }
   }
 

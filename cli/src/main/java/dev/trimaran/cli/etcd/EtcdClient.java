@@ -35,7 +35,7 @@ public final class EtcdClient {
     @Nullable KvException known = null;
     for (int i = 0; i < endpoints.size(); i++) {
       try {
-        return GatewayRequest.send(endpoints.get(endpoint), call, body, patience(call, deadline));
+        return GatewayRequest.send(endpoints.get(endpoint), call, body, timeout(call, deadline));
       } catch (NoGateway _) {
         known = null;
         break;
@@ -59,10 +59,10 @@ public final class EtcdClient {
   }
 
   /** Returns the timeout for the next attempt, in milliseconds. */
-  private int patience(EtcdCall call, long deadline) {
+  private int timeout(EtcdCall call, long deadline) {
     long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
     boolean isOneOfMany = call.isSafe() && config.endpoints().size() > 1;
-    long most = isOneOfMany ? config.attemptTimeout().toMillis() : Integer.MAX_VALUE;
-    return (int) Math.clamp(left, 1, most);
+    long max = isOneOfMany ? config.attemptTimeout().toMillis() : Integer.MAX_VALUE;
+    return (int) Math.clamp(left, 1, max);
   }
 }

@@ -98,7 +98,7 @@ final class GatewayRequest {
     try {
       return connection.getOutputStream();
     } catch (SocketTimeoutException _) {
-      throw silence(true);
+      throw timedOut(true);
     } catch (IOException _) {
       throw new NoGateway();
     }
@@ -107,7 +107,7 @@ final class GatewayRequest {
   /** Handles a connection that broke while or after the body was sent. */
   private KvException lost(IOException e) throws NoGateway {
     if (e instanceof SocketTimeoutException) {
-      return silence(call.isSafe());
+      return timedOut(call.isSafe());
     }
     if (call.isSafe()) {
       throw new NoGateway();
@@ -115,7 +115,7 @@ final class GatewayRequest {
     return KvException.of(Status.UNAVAILABLE.withCause(e), false);
   }
 
-  private KvException silence(boolean safe) {
+  private KvException timedOut(boolean safe) {
     String text = "no response within " + connection.getReadTimeout() / 1000.0 + " s";
     return KvException.of(Status.DEADLINE_EXCEEDED.withDescription(text), safe);
   }
@@ -138,10 +138,10 @@ final class GatewayRequest {
     if (status != OK && status < SERVER_ERRORS && !error.has("code") && !error.has("grpc_code")) {
       throw new NoGateway(); // Another HTTP server, such as the dashboard, has rejected the path.
     }
-    throw refusal(error);
+    throw rejection(error);
   }
 
-  private KvException refusal(EtcdMessage error) throws NoGateway {
+  private KvException rejection(EtcdMessage error) throws NoGateway {
     int code = (int) error.number(error.has("grpc_code") ? "grpc_code" : "code");
     String text = error.text(error.has("message") ? "message" : "error");
     if (text.equals("Not Found")) { // The gateway's error for an unknown path.

@@ -43,12 +43,12 @@ public final class CompactCommand implements Runnable {
   @Override
   public void run() {
     EtcdMessage response =
-        connection.ask(
+        connection.execute(
             EtcdCall.COMPACT,
             new EtcdMessage().with("revision", revision).with("physical", physical));
     output
         .on(console)
-        .answer(
+        .result(
             Map.of("header", Kvs.header(response), "compacted", revision),
             "compacted revision " + revision);
   }

@@ -28,9 +28,9 @@ public final class DelCommand implements Runnable {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.ask(EtcdCall.DELETE, options.request());
+    EtcdMessage response = connection.execute(EtcdCall.DELETE, options.request());
     output
         .on(console)
-        .answer(KvResponses.deleted(response), out -> KvResponses.printDeleted(out, response));
+        .result(KvResponses.deleted(response), out -> KvResponses.printDeleted(out, response));
   }
 }

@@ -43,12 +43,12 @@ public final class GetCommand implements Runnable {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.ask(EtcdCall.RANGE, options.request());
+    EtcdMessage response = connection.execute(EtcdCall.RANGE, options.request());
     if (options.range.isOneKey() && response.number("count") == 0 && !options.countOnly) {
       throw new CliError(
           ExitCode.NOT_FOUND, "NOT_FOUND", "there is no key " + options.range.key, "");
     }
-    output.on(console).answer(KvResponses.read(response), out -> print(out, response));
+    output.on(console).result(KvResponses.read(response), out -> print(out, response));
   }
 
   private void print(PrintStream out, EtcdMessage response) {

@@ -54,12 +54,12 @@ final class KeepAliveCommand implements Callable<Integer> {
           throw new CliError(
               ExitCode.NOT_FOUND,
               "NOT_FOUND",
-              "lease " + LeaseVerb.name(lease) + " expired or was revoked",
+              "lease " + LeaseSubcommand.name(lease) + " expired or was revoked",
               "");
         }
-        Map<String, Object> data = LeaseVerb.data(lease);
+        Map<String, Object> data = LeaseSubcommand.data(lease);
         data.put("ttl_seconds", ttl);
-        answers.answer(
+        answers.result(
             data, String.format(Locale.ROOT, "lease %s keepalived with TTL(%d)", id, ttl));
         if (once || console.out().checkError()) {
           return ExitCode.OK.number();

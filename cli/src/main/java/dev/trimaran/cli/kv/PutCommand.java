@@ -35,10 +35,10 @@ public final class PutCommand implements Runnable {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.ask(EtcdCall.PUT, options.request(this::standardInput));
+    EtcdMessage response = connection.execute(EtcdCall.PUT, options.request(this::standardInput));
     output
         .on(console)
-        .answer(KvResponses.put(response), out -> KvResponses.printPut(out, response));
+        .result(KvResponses.put(response), out -> KvResponses.printPut(out, response));
   }
 
   private byte[] standardInput() {

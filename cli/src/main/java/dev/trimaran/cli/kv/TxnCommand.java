@@ -89,10 +89,10 @@ public final class TxnCommand implements Runnable {
             .with("compare", compares.stream().map(TxnText::compare).toList())
             .with("success", success.stream().map(TxnText::operation).toList())
             .with("failure", failure.stream().map(TxnText::operation).toList());
-    EtcdMessage response = connection.ask(EtcdCall.TXN, request);
+    EtcdMessage response = connection.execute(EtcdCall.TXN, request);
     output
         .on(console)
-        .answer(KvResponses.txn(response), out -> KvResponses.printTxn(out, response));
+        .result(KvResponses.txn(response), out -> KvResponses.printTxn(out, response));
   }
 
   private void readStandardInput() {

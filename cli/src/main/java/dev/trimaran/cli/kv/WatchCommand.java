@@ -98,7 +98,7 @@ public final class WatchCommand implements Runnable {
         case QueueItem.Response(WatchResponse response) -> {
           for (Event event : response.getEventsList()) {
             if (left-- > 0) {
-              answers.answer(data(event), out -> print(out, event));
+              answers.result(data(event), out -> print(out, event));
             }
           }
         }
@@ -121,9 +121,9 @@ public final class WatchCommand implements Runnable {
       put(new QueueItem.End(reason));
     }
 
-    private void put(QueueItem heard) {
+    private void put(QueueItem item) {
       try {
-        queue.put(heard);
+        queue.put(item);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonReader {
 
-  private static final int DEEPEST = 200;
+  private static final int MAX_DEPTH = 200;
   private static final String NUMBER = "-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?";
 
   private final byte[] bytes;
@@ -37,7 +37,7 @@ public final class JsonReader {
     JsonReader reader = new JsonReader(utf8);
     Object value = reader.value(0);
     if (reader.next() >= 0) {
-      throw reader.wrong();
+      throw reader.syntaxError();
     }
     return value;
   }
@@ -58,8 +58,8 @@ public final class JsonReader {
   }
 
   private @Nullable Object value(int depth) throws IOException {
-    if (depth > DEEPEST) {
-      throw wrong();
+    if (depth > MAX_DEPTH) {
+      throw syntaxError();
     }
     return switch (next()) {
       case '{' -> object(depth);
@@ -81,11 +81,11 @@ public final class JsonReader {
     }
     do {
       if (next() != '"') {
-        throw wrong();
+        throw syntaxError();
       }
       String name = string();
       if (next() != ':') {
-        throw wrong();
+        throw syntaxError();
       }
       at++;
       object.put(name, value(depth + 1));
@@ -110,7 +110,7 @@ public final class JsonReader {
   private boolean isFollowed(char end) throws IOException {
     int b = next();
     if (b != ',' && b != end) {
-      throw wrong();
+      throw syntaxError();
     }
     at++;
     return b == ',';
@@ -124,7 +124,7 @@ public final class JsonReader {
         return escaped(from);
       }
       if (bytes[at] >= 0 && bytes[at] < ' ') {
-        throw wrong();
+        throw syntaxError();
       }
       ascii &= bytes[at++] >= 0;
     }
@@ -133,7 +133,7 @@ public final class JsonReader {
 
   private String end(String text) throws IOException {
     if (at == bytes.length) {
-      throw wrong();
+      throw syntaxError();
     }
     at++;
     return text;
@@ -145,7 +145,7 @@ public final class JsonReader {
     int plain = from;
     while (at < bytes.length && bytes[at] != '"') {
       if (bytes[at] >= 0 && bytes[at] < ' ') {
-        throw wrong();
+        throw syntaxError();
       }
       if (bytes[at] == '\\') {
         text.append(new String(bytes, plain, at - plain, UTF_8));
@@ -169,7 +169,7 @@ public final class JsonReader {
       case 'r' -> '\r';
       case 't' -> '\t';
       case 'u' -> unit();
-      default -> throw wrong();
+      default -> throw syntaxError();
     };
   }
 
@@ -178,7 +178,7 @@ public final class JsonReader {
     for (int i = 0; i < 4; i++) {
       int digit = at < bytes.length ? Character.digit(bytes[at++], 16) : -1;
       if (digit < 0) {
-        throw wrong();
+        throw syntaxError();
       }
       unit = unit << 4 | digit;
     }
@@ -188,7 +188,7 @@ public final class JsonReader {
   private @Nullable Object word(String word, @Nullable Object value) throws IOException {
     for (int i = 0; i < word.length(); i++) {
       if (at == bytes.length || bytes[at] != word.charAt(i)) {
-        throw wrong();
+        throw syntaxError();
       }
       at++;
     }
@@ -203,7 +203,7 @@ public final class JsonReader {
     }
     String text = new String(bytes, from, at - from, ISO_8859_1);
     if (!text.matches(NUMBER)) {
-      throw wrong();
+      throw syntaxError();
     }
     try {
       return Long.valueOf(text);
@@ -212,7 +212,7 @@ public final class JsonReader {
     }
   }
 
-  private IOException wrong() {
+  private IOException syntaxError() {
     return new IOException("not JSON at byte " + at);
   }
 }

@@ -23,7 +23,7 @@ public final class Output {
    * @param data the result for JSON and YAML output, as maps, lists, strings, numbers and booleans
    * @param text prints the result for text output
    */
-  public void answer(Object data, Consumer<PrintStream> text) {
+  public void result(Object data, Consumer<PrintStream> text) {
     switch (format) {
       case table -> text.accept(console.out());
       case json -> console.out().println(Json.write(data));
@@ -33,8 +33,8 @@ public final class Output {
   }
 
   /** Writes one result whose text form is a single line. */
-  public void answer(Object data, String line) {
-    answer(data, out -> out.println(line));
+  public void result(Object data, String line) {
+    result(data, out -> out.println(line));
   }
 
   /** Prints a progress message, but only for text output in a terminal. */

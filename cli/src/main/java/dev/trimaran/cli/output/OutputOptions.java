@@ -13,7 +13,7 @@ public final class OutputOptions {
   OutputFormat format = OutputFormat.table;
 
   /** Returns whether the output is text rather than JSON or YAML. */
-  public boolean isForPeople() {
+  public boolean isText() {
     return format == OutputFormat.table;
   }
 

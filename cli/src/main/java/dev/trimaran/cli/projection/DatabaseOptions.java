@@ -44,7 +44,7 @@ final class DatabaseOptions {
 
   List<ProjectionState> states() {
     requireFile();
-    return told(() -> Projector.list(source()));
+    return translateErrors(() -> Projector.list(source()));
   }
 
   /**
@@ -76,7 +76,7 @@ final class DatabaseOptions {
   }
 
   /** Fails if any stream is in quarantine, because the read model is then incomplete. */
-  void requireWhole(String name) {
+  void requireComplete(String name) {
     List<Quarantined> waiting = state(name).quarantined();
     if (!waiting.isEmpty()) {
       throw new CliError(
@@ -106,7 +106,7 @@ final class DatabaseOptions {
   }
 
   /** Runs {@code work} and converts the toolkit's exceptions to a {@link CliError}. */
-  static <T> T told(Callable<T> work) {
+  static <T> T translateErrors(Callable<T> work) {
     try {
       return work.call();
     } catch (ProjectionException e) {

@@ -32,7 +32,7 @@ final class ExplainCommand implements Runnable {
   @Override
   public void run() {
     ProjectionState state = projection.state();
-    output.on(console).answer(data(state), out -> print(out, state));
+    output.on(console).result(data(state), out -> print(out, state));
   }
 
   static Map<String, Object> data(ProjectionState state) {

@@ -32,7 +32,7 @@ final class ProjectionListCommand implements Runnable {
     List<ProjectionState> states = database.states();
     output
         .on(console)
-        .answer(
+        .result(
             Map.of("projections", states.stream().map(ExplainCommand::data).toList()),
             out -> print(out, states));
   }

@@ -39,7 +39,7 @@ final class RebuildCommand implements Runnable {
     projector.database.state(projection.name()); // Fails if the projection does not exist.
     Output answers = output.on(console);
     var bar = new ProgressBar(answers);
-    DatabaseOptions.told(() -> {
+    DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.log()) {
         projector.projector(log).rebuild(projection, workers.count, bar::show);
         return true;
@@ -48,7 +48,7 @@ final class RebuildCommand implements Runnable {
       }
     });
     var state = projector.database.state(projection.name());
-    answers.answer(
+    answers.result(
         ExplainCommand.data(state),
         String.format(
             Locale.ROOT, "%s was rebuilt up to position %d", state.name(), state.position()));

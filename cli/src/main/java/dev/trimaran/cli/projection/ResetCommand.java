@@ -41,9 +41,9 @@ final class ResetCommand implements Runnable {
         console,
         "The tables %s of %s will be deleted. Running the projection again will repeat its side effects."
             .formatted(state.tables(), name));
-    if (!DatabaseOptions.told(() -> Projector.reset(database.source(), name))) {
+    if (!DatabaseOptions.translateErrors(() -> Projector.reset(database.source(), name))) {
       throw database.absent(name);
     }
-    output.on(console).answer(Map.of("projection", name, "removed", true), "OK");
+    output.on(console).result(Map.of("projection", name, "removed", true), "OK");
   }
 }

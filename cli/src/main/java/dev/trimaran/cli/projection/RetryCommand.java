@@ -54,7 +54,7 @@ final class RetryCommand implements Runnable {
               + projection.name()
               + " --db URL");
     }
-    DatabaseOptions.told(() -> {
+    DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.log()) {
         if (skip) {
           projector.projector(log).skip(projection, stream);
@@ -64,6 +64,6 @@ final class RetryCommand implements Runnable {
         return true;
       }
     });
-    output.on(console).answer(Map.of("stream", stream, "quarantined", false), "OK");
+    output.on(console).result(Map.of("stream", stream, "quarantined", false), "OK");
   }
 }

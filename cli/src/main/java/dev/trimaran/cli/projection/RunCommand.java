@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class RunCommand implements Runnable {
 
-  private static final Duration LOOK = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Console console;
 
@@ -50,7 +50,7 @@ final class RunCommand implements Runnable {
   @Override
   public void run() {
     Projection projection = projector.projection();
-    DatabaseOptions.told(() -> {
+    DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.log();
           RunningProjection running = projector.projector(log).async(projection, workers.count)) {
         var stop = new Thread(running::close); // Releases the lease on Ctrl-C.
@@ -60,7 +60,7 @@ final class RunCommand implements Runnable {
       }
       return true;
     });
-    projector.database.requireWhole(projection.name());
+    projector.database.requireComplete(projection.name());
   }
 
   /**
@@ -74,9 +74,9 @@ final class RunCommand implements Runnable {
     Output answers = output.on(console);
     long last = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
     var bar = new ProgressBar(answers);
-    String told = "";
+    String lastReported = "";
     long began = System.nanoTime();
-    while (!running.await(last, LOOK)) {
+    while (!running.await(last, POLL_INTERVAL)) {
       bar.show(running.position(), last + 1, Duration.ofNanos(System.nanoTime() - began));
       Optional<Throwable> failure = running.failure();
       if (once && failure.filter(Projector::isPermanent).isPresent()) {
@@ -84,25 +84,26 @@ final class RunCommand implements Runnable {
         throw new ProjectionException(
             name + " cannot continue: " + failure.get().getMessage(), failure.get());
       }
-      told = tell(failure, told, answers);
+      lastReported = reportFailure(failure, lastReported, answers);
     }
     bar.end();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());
-    answers.answer(data, name + " has processed all events before position " + running.position());
+    answers.result(data, name + " has processed all events before position " + running.position());
     while (!once) {
-      var unused = running.await(Long.MAX_VALUE - 1, LOOK);
-      told = tell(running.failure(), told, answers);
+      var unused = running.await(Long.MAX_VALUE - 1, POLL_INTERVAL);
+      lastReported = reportFailure(running.failure(), lastReported, answers);
     }
   }
 
   /**
    * Prints the current failure if it differs from the last one printed, and returns its message.
    */
-  private static String tell(Optional<Throwable> failure, String told, Output answers) {
+  private static String reportFailure(
+      Optional<Throwable> failure, String lastReported, Output answers) {
     String now = failure.map(Throwable::getMessage).orElse("");
-    if (!now.equals(told)) {
+    if (!now.equals(lastReported)) {
       boolean leftOut = failure.filter(QuarantineException.class::isInstance).isPresent();
       answers.note(
           "trimaran: " + DatabaseOptions.withoutPassword(now) + (leftOut ? "" : "; trying again"));

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 record Fields(Map<String, Object> data) {
 
   /** Sends {@code RING} with the given arguments. */
-  static Fields ask(CacheOptions connection, List<String> words) {
+  static Fields fetch(CacheOptions connection, List<String> words) {
     try {
-      return of(connection.ask(open -> RedisReply.of(open, "RING", words)));
+      return of(connection.execute(open -> RedisReply.of(open, "RING", words)));
     } catch (CliError e) {
       if (e.message().startsWith("ERR unknown command")) {
         throw new CliError(

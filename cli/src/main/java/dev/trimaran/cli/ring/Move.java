@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class Move {
 
   private static final long POLL_MILLIS = 200;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final CacheOptions connection;
   private final Output answers;
@@ -42,11 +42,13 @@ final class Move {
    * Waits until a newly started process has joined the ring.
    *
    * @param alive a check that throws if the process has exited
-   * @param runBefore the previous incarnation number of the node in the ring, or 0
+   * @param previousIncarnation the previous incarnation number of the node in the ring, or 0
    */
-  void awaitJoin(Runnable alive, long runBefore) throws InterruptedException {
+  void awaitJoin(Runnable alive, long previousIncarnation) throws InterruptedException {
     await(
-        alive, ring -> ring.node(name).filter(node -> node.number("run") > runBefore).isPresent());
+        alive,
+        ring ->
+            ring.node(name).filter(node -> node.number("run") > previousIncarnation).isPresent());
   }
 
   /** Waits until the node holds all virtual nodes that are planned for it. */
@@ -90,7 +92,7 @@ final class Move {
         ring.nodes().stream()
             .anyMatch(node -> node.number("planned") > 0 && !RingState.isAlive(node));
     return (anyAway || ring.health().moving() == 0)
-        && Fields.ask(connection, List.of("PLAN")).parts("nodes").stream()
+        && Fields.fetch(connection, List.of("PLAN")).parts("nodes").stream()
             .allMatch(node -> node.number("would_hold") == planned(ring, node.text("name")));
   }
 
@@ -106,7 +108,7 @@ final class Move {
         List<Long> before = progress();
         String why;
         try {
-          last = RingState.ask(connection);
+          last = RingState.fetch(connection);
           if (isDone.test(last)) {
             return;
           }
@@ -119,7 +121,7 @@ final class Move {
         }
         if (!progress().equals(before)) {
           movedNanos = System.nanoTime();
-        } else if (System.nanoTime() - movedNanos > PATIENCE.toNanos()) {
+        } else if (System.nanoTime() - movedNanos > TIMEOUT.toNanos()) {
           throw stalled(why);
         }
         Thread.sleep(POLL_MILLIS);
@@ -146,7 +148,7 @@ final class Move {
         "the move for "
             + name
             + " has made no progress for "
-            + PATIENCE.toSeconds()
+            + TIMEOUT.toSeconds()
             + " s ("
             + why
             + ")",

@@ -73,7 +73,7 @@ abstract sealed class RingChange implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
       boolean isNamed = !words.isEmpty() && !words.getFirst().startsWith("-");
-      RingState before = RingState.ask(connection);
+      RingState before = RingState.fetch(connection);
       String name = isNamed ? words.getFirst() : freeName(before);
       List<String> flags = words.subList(isNamed ? 1 : 0, words.size());
       Optional<LocalRing> starter = local().filter(ring -> !isNamed || ring.mayStart(name));
@@ -90,7 +90,7 @@ abstract sealed class RingChange implements Callable<Integer> {
               && known.filter(node -> node.text("state").equals("active")).isPresent();
       if (starter.isEmpty()
           || known.filter(node -> node.text("state").equals("leaving")).isPresent()) {
-        Fields.ask(connection, List.of("ADD", name));
+        Fields.fetch(connection, List.of("ADD", name));
       }
       Move move = new Move(connection, answers(), before, name);
       if (starter.isPresent()) {
@@ -98,7 +98,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         move.awaitJoin(
             starter.get().start(name, flags), known.map(node -> node.number("run")).orElse(0L));
       } else if (local().isPresent()) {
-        local().get().leaves(name, false);
+        local().get().setLeaving(name, false);
       }
       answer(name, noWait ? move.last() : move.awaitShare(), isMember);
       return ExitCode.OK.number();
@@ -148,7 +148,7 @@ abstract sealed class RingChange implements Callable<Integer> {
       data.put("node", node.data());
       data.put("already_member", wasMember);
       answers()
-          .answer(
+          .result(
               data,
               (wasMember ? name + " is already in the ring" : "added " + name)
                   + " at "
@@ -185,16 +185,16 @@ abstract sealed class RingChange implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      RingState before = RingState.ask(connection);
+      RingState before = RingState.fetch(connection);
       boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
-      Fields.ask(connection, lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
+      Fields.fetch(connection, lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
       Optional<LocalRing> local = local();
       if (local.isPresent()) {
-        local.get().leaves(name, true);
+        local.get().setLeaving(name, true);
       }
       if (!noWait) {
         new Move(connection, answers(), before, name)
-            .awaitEmpty(() -> !lost && local.filter(ring -> ring.runs(name)).isPresent());
+            .awaitEmpty(() -> !lost && local.filter(ring -> ring.isRunning(name)).isPresent());
       }
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("removed", name);
@@ -210,7 +210,7 @@ abstract sealed class RingChange implements Callable<Integer> {
                       : "; the other nodes have its data");
       String duty = lost ? "start it again" : "keep its process running";
       answers()
-          .answer(
+          .result(
               data,
               isVoter
                   ? done

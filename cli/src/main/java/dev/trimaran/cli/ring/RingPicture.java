@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  */
 final class RingPicture {
 
-  private static final int MOST_LISTED = 16;
-  private static final int SIGNS_IN_A_LINE = 64;
+  private static final int MAX_LISTED = 16;
+  private static final int SYMBOLS_PER_LINE = 64;
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
   private final RingState ring;
@@ -33,7 +33,7 @@ final class RingPicture {
   void print(PrintStream out, boolean listed) {
     nodes().print(out);
     out.println();
-    if (listed || ring.ranges().size() <= MOST_LISTED || ring.nodes().size() > LETTERS.length()) {
+    if (listed || ring.ranges().size() <= MAX_LISTED || ring.nodes().size() > LETTERS.length()) {
       ranges().print(out);
     } else {
       map(out);
@@ -90,7 +90,7 @@ final class RingPicture {
       table.row(
           range.firstSlot() + "-" + range.lastSlot(),
           orDash(range.primary()),
-          orDash(String.join(",", range.copies())));
+          orDash(String.join(",", range.replicas())));
     }
     return table;
   }
@@ -99,33 +99,34 @@ final class RingPicture {
    * Prints one symbol per virtual node, with a row for the primaries and a row for each replica.
    */
   private void map(PrintStream out) {
-    Map<String, String> signs = signs();
+    Map<String, String> symbols = symbols();
     List<Fields> vnodes = ring.vnodes();
     int width = RingState.SLOTS / vnodes.size();
     String legend =
-        signs.entrySet().stream()
-            .map(sign -> sign.getValue() + " = " + sign.getKey())
+        symbols.entrySet().stream()
+            .map(symbol -> symbol.getValue() + " = " + symbol.getKey())
             .collect(Collectors.joining(", "));
     Table table = new Table("SLOTS", "", "VIRTUAL NODES (" + legend + ")");
-    for (int first = 0; first < vnodes.size(); first += SIGNS_IN_A_LINE) {
-      List<Fields> line = vnodes.subList(first, Math.min(vnodes.size(), first + SIGNS_IN_A_LINE));
+    for (int first = 0; first < vnodes.size(); first += SYMBOLS_PER_LINE) {
+      List<Fields> line = vnodes.subList(first, Math.min(vnodes.size(), first + SYMBOLS_PER_LINE));
       String slots = first * width + "-" + ((first + line.size()) * width - 1);
-      table.row(slots, "primary", line(line, signs, vnode -> vnode.text("primary")));
-      int copies = line.stream().mapToInt(vnode -> RingState.copies(vnode).size()).max().orElse(0);
-      for (int i = 0; i < copies; i++) {
+      table.row(slots, "primary", line(line, symbols, vnode -> vnode.text("primary")));
+      int replicas =
+          line.stream().mapToInt(vnode -> RingState.replicas(vnode).size()).max().orElse(0);
+      for (int i = 0; i < replicas; i++) {
         int before = i;
-        Function<Fields, String> copy =
-            vnode -> RingState.copies(vnode).stream().skip(before).findFirst().orElse("");
-        table.row("", "replica", line(line, signs, copy));
+        Function<Fields, String> replica =
+            vnode -> RingState.replicas(vnode).stream().skip(before).findFirst().orElse("");
+        table.row("", "replica", line(line, symbols, replica));
       }
     }
     table.print(out);
   }
 
   private static String line(
-      List<Fields> vnodes, Map<String, String> signs, Function<Fields, String> holder) {
+      List<Fields> vnodes, Map<String, String> symbols, Function<Fields, String> holder) {
     return vnodes.stream()
-        .map(vnode -> signs.getOrDefault(holder.apply(vnode), "."))
+        .map(vnode -> symbols.getOrDefault(holder.apply(vnode), "."))
         .collect(Collectors.joining());
   }
 
@@ -133,16 +134,16 @@ final class RingPicture {
    * Assigns a symbol to each node: the last character of its name if these are unique, and
    * otherwise a letter.
    */
-  private Map<String, String> signs() {
+  private Map<String, String> symbols() {
     List<String> names = ring.nodes().stream().map(node -> node.text("name")).toList();
     List<String> ends = names.stream().map(name -> name.substring(name.length() - 1)).toList();
     boolean differ =
         ends.stream().filter(end -> end.matches("\\p{Alnum}")).distinct().count() == names.size();
-    Map<String, String> signs = new LinkedHashMap<>();
+    Map<String, String> symbols = new LinkedHashMap<>();
     for (int i = 0; i < names.size(); i++) {
-      signs.put(names.get(i), differ ? ends.get(i) : LETTERS.substring(i, i + 1));
+      symbols.put(names.get(i), differ ? ends.get(i) : LETTERS.substring(i, i + 1));
     }
-    return signs;
+    return symbols;
   }
 
   static String orDash(String text) {

@@ -48,8 +48,8 @@ abstract sealed class RingQuery implements Runnable {
 
     @Override
     public void run() {
-      RingState ring = RingState.ask(connection);
-      answers().answer(ring.data(), out -> new RingPicture(ring).print(out, ranges));
+      RingState ring = RingState.fetch(connection);
+      answers().result(ring.data(), out -> new RingPicture(ring).print(out, ranges));
     }
   }
 
@@ -70,16 +70,16 @@ abstract sealed class RingQuery implements Runnable {
 
     @Override
     public void run() {
-      Fields place = Fields.ask(connection, List.of("LOOKUP", key));
+      Fields place = Fields.fetch(connection, List.of("LOOKUP", key));
       Table table =
           new Table("SLOT", "VNODE", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
                   place.number("slot"),
                   place.number("vnode"),
                   RingPicture.orDash(place.text("primary")),
-                  RingPicture.orDash(String.join(",", RingState.copies(place))),
+                  RingPicture.orDash(String.join(",", RingState.replicas(place))),
                   place.number("epoch"));
-      answers().answer(place.data(), table::print);
+      answers().result(place.data(), table::print);
     }
   }
 
@@ -115,8 +115,8 @@ abstract sealed class RingQuery implements Runnable {
       List<String> words = new ArrayList<>(List.of("PLAN"));
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
-      Fields plan = Fields.ask(connection, words);
-      answers().answer(plan.data(), out -> print(out, plan));
+      Fields plan = Fields.fetch(connection, words);
+      answers().result(plan.data(), out -> print(out, plan));
     }
 
     private static void print(PrintStream out, Fields plan) {

@@ -14,10 +14,10 @@ record RingState(Fields reply) {
   static final int SLOTS = 16_384;
 
   /** An inclusive range of consecutive slots that have the same primary and replicas. */
-  record Range(int firstSlot, int lastSlot, String primary, List<String> copies) {}
+  record Range(int firstSlot, int lastSlot, String primary, List<String> replicas) {}
 
-  static RingState ask(CacheOptions connection) {
-    return new RingState(Fields.ask(connection, List.of("SHOW")));
+  static RingState fetch(CacheOptions connection) {
+    return new RingState(Fields.fetch(connection, List.of("SHOW")));
   }
 
   List<Fields> nodes() {
@@ -37,7 +37,7 @@ record RingState(Fields reply) {
   }
 
   /** Returns the in-sync replicas of a virtual node, excluding its primary. */
-  static List<String> copies(Fields vnode) {
+  static List<String> replicas(Fields vnode) {
     return vnode.texts("in_sync").stream()
         .filter(name -> !name.equals(vnode.text("primary")))
         .sorted()
@@ -60,13 +60,13 @@ record RingState(Fields reply) {
     for (int vnode = 0; vnode < vnodes.size(); vnode++) {
       int width = SLOTS / vnodes.size();
       String primary = vnodes.get(vnode).text("primary");
-      List<String> copies = copies(vnodes.get(vnode));
-      boolean goesOn =
+      List<String> replicas = replicas(vnodes.get(vnode));
+      boolean extendsPrevious =
           vnode > 0
               && ranges.getLast().primary().equals(primary)
-              && ranges.getLast().copies().equals(copies);
-      int first = goesOn ? ranges.removeLast().firstSlot() : vnode * width;
-      ranges.add(new Range(first, (vnode + 1) * width - 1, primary, copies));
+              && ranges.getLast().replicas().equals(replicas);
+      int first = extendsPrevious ? ranges.removeLast().firstSlot() : vnode * width;
+      ranges.add(new Range(first, (vnode + 1) * width - 1, primary, replicas));
     }
     return ranges;
   }
@@ -79,7 +79,7 @@ record RingState(Fields reply) {
       each.put("first_slot", range.firstSlot());
       each.put("last_slot", range.lastSlot());
       each.put("primary", range.primary());
-      each.put("copies", range.copies());
+      each.put("copies", range.replicas());
       ranges.add(each);
     }
     Map<String, Object> data = new LinkedHashMap<>(reply.data());

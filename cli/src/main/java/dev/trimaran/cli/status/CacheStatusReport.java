@@ -34,14 +34,14 @@ record CacheStatusReport(List<Outcome> outcomes) {
         endpoints.stream()
             .map(endpoint ->
                 CompletableFuture.supplyAsync(
-                    () -> ask(endpoint, timeout), Thread::startVirtualThread))
+                    () -> fetch(endpoint, timeout), Thread::startVirtualThread))
             .toList();
     return new CacheStatusReport(asked.stream().map(CompletableFuture::join).toList());
   }
 
-  private static Outcome ask(String endpoint, Duration timeout) {
+  private static Outcome fetch(String endpoint, Duration timeout) {
     try {
-      return new Answer(CacheStatus.ask(endpoint, timeout));
+      return new Answer(CacheStatus.fetch(endpoint, timeout));
     } catch (CliError e) {
       return new NoAnswer(endpoint, e);
     }
@@ -134,15 +134,15 @@ record CacheStatusReport(List<Outcome> outcomes) {
             cache.maxBytes() == 0 ? "none" : ByteSize.text(cache.maxBytes()),
             cache.clients(),
             cache.opsPerSecond(),
-            cache.hitShare(),
+            cache.hitRatio(),
             cache.expiryLagMs() + " ms",
             cache.isLogged() ? "yes" : "no");
         cache.inRing().ifPresent(node -> Collections.addAll(cells, node.primaryOf(), node.holds()));
       }
-      case NoAnswer silence ->
+      case NoAnswer failure ->
           Collections.addAll(
               cells,
-              silence.endpoint(),
+              failure.endpoint(),
               "-",
               "-",
               "-",
@@ -150,7 +150,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
               "-",
               "-",
               "-",
-              silence.reason().exit() == ExitCode.DENIED ? "denied" : "unreachable");
+              failure.reason().exit() == ExitCode.DENIED ? "denied" : "unreachable");
     }
     return cells;
   }

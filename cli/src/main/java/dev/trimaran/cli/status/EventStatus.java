@@ -39,7 +39,7 @@ record EventStatus(
    * @param credentials {@code user:password}, or empty
    * @throws CliError if the request fails
    */
-  static EventStatus ask(
+  static EventStatus fetch(
       String endpoint, Transport transport, String credentials, Duration timeout) {
     try (EventHttpClient pages = new EventHttpClient(endpoint, transport, credentials, timeout)) {
       HttpResponse<String> answer = pages.get("/metrics");

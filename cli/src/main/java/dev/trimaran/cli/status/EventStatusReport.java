@@ -15,34 +15,34 @@ import java.util.Map;
  * The status of each event store node of a local cluster.
  *
  * @param answers the status of the nodes that responded
- * @param silent the error for each endpoint that did not respond
+ * @param failures the error for each endpoint that did not respond
  */
-record EventStatusReport(List<EventStatus> answers, Map<String, CliError> silent) {
+record EventStatusReport(List<EventStatus> answers, Map<String, CliError> failures) {
 
   /** Queries the endpoints sequentially. */
   static EventStatusReport of(
       List<String> endpoints, Transport transport, String credentials, Duration timeout) {
     List<EventStatus> answers = new ArrayList<>();
-    Map<String, CliError> silent = new LinkedHashMap<>();
+    Map<String, CliError> failures = new LinkedHashMap<>();
     for (String endpoint : endpoints) {
       try {
-        answers.add(EventStatus.ask(endpoint, transport, credentials, timeout));
+        answers.add(EventStatus.fetch(endpoint, transport, credentials, timeout));
       } catch (CliError e) {
-        silent.put(endpoint, e);
+        failures.put(endpoint, e);
       }
     }
-    return new EventStatusReport(answers, silent);
+    return new EventStatusReport(answers, failures);
   }
 
   boolean isEmpty() {
-    return answers.isEmpty() && silent.isEmpty();
+    return answers.isEmpty() && failures.isEmpty();
   }
 
   /** Returns the fields for JSON and YAML output. */
   List<Map<String, Object>> data() {
     List<Map<String, Object>> data = new ArrayList<>();
     answers.forEach(answer -> data.add(answer.data()));
-    silent.forEach((endpoint, reason) ->
+    failures.forEach((endpoint, reason) ->
         data.add(Map.of("endpoint", endpoint, "unreachable", reason.message())));
     return data;
   }
@@ -61,7 +61,7 @@ record EventStatusReport(List<EventStatus> answers, Map<String, CliError> silent
           answer.committed(),
           answer.applied());
     }
-    silent.forEach((endpoint, why) ->
+    failures.forEach((endpoint, why) ->
         table.row(
             endpoint,
             "-",

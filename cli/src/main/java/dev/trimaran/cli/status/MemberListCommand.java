@@ -33,7 +33,7 @@ public final class MemberListCommand implements Runnable {
   @Override
   public void run() {
     List<EtcdMessage> members =
-        connection.ask(EtcdCall.MEMBERS, new EtcdMessage()).messages("members");
+        connection.execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members");
     Table table = new Table("ID", "NAME", "PEER ADDRESSES", "CLIENT ADDRESSES", "LEARNER");
     List<Map<String, Object>> data = new ArrayList<>();
     for (EtcdMessage member : members) {
@@ -52,6 +52,6 @@ public final class MemberListCommand implements Runnable {
       entry.put("is_learner", member.is("isLearner"));
       data.add(entry);
     }
-    output.on(console).answer(Map.of("members", data), table::print);
+    output.on(console).result(Map.of("members", data), table::print);
   }
 }

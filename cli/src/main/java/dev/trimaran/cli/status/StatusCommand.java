@@ -83,7 +83,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (!others.members().isEmpty()) {
       data.put("other_members", others.data());
     }
-    answers.answer(
+    answers.result(
         data,
         out -> {
           table(reports).print(out);
@@ -92,10 +92,10 @@ public final class StatusCommand implements Callable<Integer> {
             events.print(out);
           }
         });
-    if (!others.members().isEmpty() && output.isForPeople()) {
+    if (!others.members().isEmpty() && output.isText()) {
       answers.note(others.line());
     }
-    events.silent().values().forEach(answers::error);
+    events.failures().values().forEach(answers::error);
     cache.errors().forEach(answers::error);
     boolean answered = reports.values().stream().anyMatch(r -> r instanceof EndpointStatus.Answer);
     reports.forEach((endpoint, report) -> {
@@ -132,7 +132,7 @@ public final class StatusCommand implements Callable<Integer> {
                   "trimaran member list"));
       return OtherMembers.NONE;
     }
-    if (connection.isElsewhere() || others.addresses().isEmpty()) {
+    if (connection.hasExplicitEndpoints() || others.addresses().isEmpty()) {
       return others;
     }
     reports.putAll(

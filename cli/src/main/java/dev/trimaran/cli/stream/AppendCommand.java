@@ -108,7 +108,7 @@ final class AppendCommand implements Runnable {
           "standard input has no events, so nothing was appended to " + stream,
           "check the file or the program that provides the input");
     }
-    AppendResp response = connection.change(client -> client.append(messages));
+    AppendResp response = connection.executeWrite(client -> client.append(messages));
     if (response.hasWrongExpectedVersion()) {
       throw conflict(response.getWrongExpectedVersion());
     }
@@ -117,7 +117,7 @@ final class AppendCommand implements Runnable {
     answer.put("stream", stream);
     answer.put("revision", success.hasNoStream() ? -1 : success.getCurrentRevision());
     answer.put("position", success.getPosition().getCommitPosition());
-    output.on(console).answer(answer, success.getCurrentRevision() + "@" + stream);
+    output.on(console).result(answer, success.getCurrentRevision() + "@" + stream);
   }
 
   private CliError conflict(AppendResp.WrongExpectedVersion wrong) {

@@ -46,7 +46,7 @@ final class BackupCommand implements Callable<Integer> {
       description = "Directory to write the backup to.")
   Path to = Path.of("");
 
-  private long told = System.nanoTime();
+  private long lastReportNanos = System.nanoTime();
 
   BackupCommand(Console console) {
     this.console = console;
@@ -68,7 +68,7 @@ final class BackupCommand implements Callable<Integer> {
       data.put("lastIndex", after.lastIndex());
       data.put("bytes", after.bytes());
       data.put("addedBytes", after.bytes() - before.bytes());
-      answers.answer(
+      answers.result(
           data,
           String.format(
               Locale.ROOT,
@@ -85,11 +85,11 @@ final class BackupCommand implements Callable<Integer> {
 
   /** Copies the log. After a connection failure, retries as long as each attempt makes progress. */
   private long transfer(BackupWriter writer, Output answers) throws IOException {
-    var transfer = new BackupTransfer(writer, (last, goal) -> tell(answers, last, goal));
+    var transfer = new BackupTransfer(writer, (last, goal) -> reportProgress(answers, last, goal));
     while (true) {
       long before = writer.lastIndex();
       try {
-        return connection.ask(client -> {
+        return connection.execute(client -> {
           try {
             return transfer.run(client::log);
           } catch (IOException e) {
@@ -107,9 +107,9 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private void tell(Output answers, long last, long goal) {
-    if (System.nanoTime() - told >= PROGRESS_NANOS) {
-      told = System.nanoTime();
+  private void reportProgress(Output answers, long last, long goal) {
+    if (System.nanoTime() - lastReportNanos >= PROGRESS_NANOS) {
+      lastReportNanos = System.nanoTime();
       answers.progress(
           String.format(Locale.ROOT, "%d of %d entries (%d %%)", last, goal, 100 * last / goal));
     }

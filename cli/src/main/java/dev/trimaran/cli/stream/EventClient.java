@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** A connection to one node of an event store. */
 final class EventClient implements AutoCloseable {
 
-  private static final int LARGEST_MESSAGE = 64 << 20;
+  private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
   /** Idle time after which a keepalive ping is sent to the node. */
   private static final int KEEP_ALIVE_SECONDS = 20;
@@ -74,7 +74,7 @@ final class EventClient implements AutoCloseable {
     var sends = new SendTracker();
     ManagedChannel channel =
         NettyChannelBuilder.forTarget(address, transport.credentials())
-            .maxInboundMessageSize(LARGEST_MESSAGE)
+            .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .directExecutor()
             .intercept(sends)
@@ -116,12 +116,12 @@ final class EventClient implements AutoCloseable {
   /**
    * Reads a stream. The timeout applies only if the number of events is limited.
    *
-   * @param most the maximum number of events, or null for all events
+   * @param max the maximum number of events, or null for all events
    */
-  Iterator<ReadResp> read(String stream, long from, boolean backwards, @Nullable Long most) {
-    return most == null
+  Iterator<ReadResp> read(String stream, long from, boolean backwards, @Nullable Long max) {
+    return max == null
         ? follow(Requests.read(stream, from, backwards, Long.MAX_VALUE))
-        : read(Requests.read(stream, from, backwards, Math.max(0, most)));
+        : read(Requests.read(stream, from, backwards, Math.max(0, max)));
   }
 
   /** Reads without a timeout. */

@@ -38,7 +38,7 @@ public final class EventOptions {
 
   private static final String ENDPOINTS = "TRIMARAN_EVENTS_ENDPOINTS";
   private static final String AUTHORITY = "TRIMARAN_EVENTS_TLS_CA";
-  private static final String HERE = "127.0.0.1:2113";
+  private static final String DEFAULT_ENDPOINT = "127.0.0.1:2113";
 
   /** A trailer that is present in every response from a node, but not in a connection failure. */
   private static final Metadata.Key<String> CONTENT_TYPE =
@@ -103,7 +103,7 @@ public final class EventOptions {
     }
     Path cluster = local().orElse(null);
     if (cluster == null) {
-      return Endpoints.parse(Service.EVENTS, variable(ENDPOINTS).orElse(HERE));
+      return Endpoints.parse(Service.EVENTS, variable(ENDPOINTS).orElse(DEFAULT_ENDPOINT));
     }
     List<String> found = LocalCluster.eventsEndpoints(cluster);
     if (found.isEmpty()) {
@@ -148,7 +148,7 @@ public final class EventOptions {
   /**
    * Runs {@code work} on the first available endpoint. A failure is thrown as a {@link CliError}.
    */
-  <T> T ask(Function<EventClient, T> work) {
+  <T> T execute(Function<EventClient, T> work) {
     List<String> addresses = endpoints().addresses();
     StatusRuntimeException reason = null;
     for (int i = 0; ; i++) {
@@ -167,9 +167,11 @@ public final class EventOptions {
     }
   }
 
-  /** Like {@link #ask}, but for a write, which is not retried once a node may have received it. */
-  <T> T change(Function<EventClient, T> work) {
-    return ask(client -> {
+  /**
+   * Like {@link #execute}, but for a write, which is not retried once a node may have received it.
+   */
+  <T> T executeWrite(Function<EventClient, T> work) {
+    return execute(client -> {
       try {
         return work.apply(client);
       } catch (StatusRuntimeException e) {
@@ -202,7 +204,7 @@ public final class EventOptions {
    *
    * @param gone the result to record for an unreachable endpoint
    */
-  <T> Map<String, T> askEach(BiFunction<String, EventClient, T> work, T gone) {
+  <T> Map<String, T> executeOnEach(BiFunction<String, EventClient, T> work, T gone) {
     List<String> addresses = endpoints().addresses();
     Map<String, T> answers = new LinkedHashMap<>();
     boolean answered = false;
@@ -223,10 +225,10 @@ public final class EventOptions {
   }
 
   /**
-   * Like {@link #ask}, but for requests that only the leader serves. Follows a follower's redirect
-   * to the leader.
+   * Like {@link #execute}, but for requests that only the leader serves. Follows a follower's
+   * redirect to the leader.
    */
-  <T> T askLeader(Function<EventClient, T> work) {
+  <T> T executeOnLeader(Function<EventClient, T> work) {
     List<String> addresses = new ArrayList<>(endpoints().addresses());
     StatusRuntimeException reason = null;
     for (int i = 0; ; i++) {
@@ -286,7 +288,7 @@ public final class EventOptions {
           ExitCode.USAGE,
           "BAD_ENDPOINT",
           "'" + address + "' is not host:port",
-          "--endpoints " + HERE);
+          "--endpoints " + DEFAULT_ENDPOINT);
     }
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats events as structured data and as text. */
 final class Events {
 
-  private static final long TICKS_OF_A_MILLISECOND = 10_000;
+  private static final long TICKS_PER_MILLISECOND = 10_000;
 
   private Events() {}
 
@@ -76,7 +76,7 @@ final class Events {
 
   private static String created(ReadResp.ReadEvent.RecordedEvent event) {
     long ticks = Long.parseLong(event.getMetadataOrDefault("created", "0"));
-    return Instant.ofEpochMilli(ticks / TICKS_OF_A_MILLISECOND).toString();
+    return Instant.ofEpochMilli(ticks / TICKS_PER_MILLISECOND).toString();
   }
 
   /** Prints {@code revision@stream type data}. For binary data, only the size is printed. */

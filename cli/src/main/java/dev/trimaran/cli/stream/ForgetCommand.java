@@ -40,7 +40,7 @@ final class ForgetCommand implements Runnable {
   @Override
   public void run() {
     confirmation.require(console, "All data of '" + subject + "' will be erased permanently.");
-    boolean forgotten = connection.change(client -> client.forget(subject));
+    boolean forgotten = connection.executeWrite(client -> client.forget(subject));
     if (!forgotten) {
       throw new CliError(
           ExitCode.NOT_FOUND,
@@ -50,6 +50,6 @@ final class ForgetCommand implements Runnable {
               + "' has no encryption key: it never had data or has already been erased",
           "");
     }
-    output.on(console).answer(Map.of("subject", subject, "forgotten", true), "OK");
+    output.on(console).result(Map.of("subject", subject, "forgotten", true), "OK");
   }
 }

@@ -74,8 +74,8 @@ abstract sealed class GroupCommand implements Runnable {
         options.setStreamIdentifier(Requests.stream(stream));
       }
       DeleteReq request = DeleteReq.newBuilder().setOptions(options).build();
-      var unused = connection.askLeader(client -> client.groups().delete(request));
-      answers().answer(Map.of("stream", stream, "group", group, "deleted", true), "OK");
+      var unused = connection.executeOnLeader(client -> client.groups().delete(request));
+      answers().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
     }
   }
 
@@ -95,7 +95,7 @@ abstract sealed class GroupCommand implements Runnable {
         converter = Converters.Count.class,
         paramLabel = "N",
         description = "Maximum number of messages to print (default: all).")
-    @Nullable Long most;
+    @Nullable Long max;
 
     Parked(Console console) {
       super(console);
@@ -117,14 +117,14 @@ abstract sealed class GroupCommand implements Runnable {
 
     @Override
     public void run() {
-      connection.askLeader(client -> {
+      connection.executeOnLeader(client -> {
         requireGroup(client);
-        Iterator<ReadResp> responses = client.read(parked(), -1, false, most);
+        Iterator<ReadResp> responses = client.read(parked(), -1, false, max);
         while (responses.hasNext()) {
           ReadResp response = responses.next();
           if (response.hasEvent()) {
             var event = Events.of(response);
-            answers().answer(Events.data(event), out -> Events.print(out, event));
+            answers().result(Events.data(event), out -> Events.print(out, event));
           }
         }
         return true;
@@ -145,7 +145,7 @@ abstract sealed class GroupCommand implements Runnable {
         converter = Converters.Count.class,
         paramLabel = "N",
         description = "Maximum number of messages to redeliver, oldest first (default: all).")
-    @Nullable Long most;
+    @Nullable Long max;
 
     Replay(Console console) {
       super(console);
@@ -153,11 +153,11 @@ abstract sealed class GroupCommand implements Runnable {
 
     @Override
     public void run() {
-      if (most != null && (most < 1 || most > Integer.MAX_VALUE)) {
+      if (max != null && (max < 1 || max > Integer.MAX_VALUE)) {
         throw new CliError(
             ExitCode.USAGE,
             "USAGE",
-            "--max is " + most + ", but must be from 1 to " + Integer.MAX_VALUE,
+            "--max is " + max + ", but must be from 1 to " + Integer.MAX_VALUE,
             "omit --max to replay all parked messages");
       }
       var options = ReplayParkedReq.Options.newBuilder().setGroupName(group);
@@ -167,17 +167,17 @@ abstract sealed class GroupCommand implements Runnable {
         options.setStreamIdentifier(Requests.stream(stream));
       }
       var unused =
-          connection.askLeader(client -> {
-            if (most == null) {
+          connection.executeOnLeader(client -> {
+            if (max == null) {
               options.setNoLimit(EMPTY);
             } else {
-              options.setStopAt(first(client) + most);
+              options.setStopAt(first(client) + max);
             }
             return client
                 .groups()
                 .replayParked(ReplayParkedReq.newBuilder().setOptions(options).build());
           });
-      answers().answer(Map.of("stream", stream, "group", group, "replayed", true), "OK");
+      answers().result(Map.of("stream", stream, "group", group, "replayed", true), "OK");
     }
 
     /**

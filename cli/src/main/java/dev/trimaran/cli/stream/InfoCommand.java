@@ -32,10 +32,10 @@ final class InfoCommand implements Runnable {
 
   @Override
   public void run() {
-    Map<String, Object> info = connection.ask(this::info);
+    Map<String, Object> info = connection.execute(this::info);
     output
         .on(console)
-        .answer(info, out -> info.forEach((name, value) -> out.println(name + "  " + value)));
+        .result(info, out -> info.forEach((name, value) -> out.println(name + "  " + value)));
   }
 
   private Map<String, Object> info(EventClient client) {

@@ -126,7 +126,7 @@ final class KeyFile {
     Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     Path directory = path.getParent();
     if (directory != null) {
-      PrivateFiles.force(directory);
+      PrivateFiles.syncDirectory(directory);
     }
   }
 }

@@ -83,7 +83,7 @@ final class KeysCommand implements Callable<Integer> {
 
   private void write(Path path) throws IOException {
     List<SubjectKey> exported =
-        connection.ask(client -> {
+        connection.execute(client -> {
           List<SubjectKey> all = new ArrayList<>();
           client.exportKeys().forEachRemaining(all::add);
           return all;
@@ -97,17 +97,17 @@ final class KeysCommand implements Callable<Integer> {
     long subjects = keys.stream().map(SubjectKey::getSubject).distinct().count();
     output
         .on(console)
-        .answer(
+        .result(
             Map.of("file", path.toString(), "subjects", subjects),
             path + " has the keys of " + subjects + " subjects; delete any earlier exports");
   }
 
   private void read(Path path) throws IOException {
     List<SubjectKey> keys = new KeyFile(path).read();
-    ImportResp answer = connection.ask(client -> client.importKeys(keys));
+    ImportResp answer = connection.execute(client -> client.importKeys(keys));
     output
         .on(console)
-        .answer(
+        .result(
             Map.of("taken", answer.getTaken(), "leftOut", answer.getLeftOut()),
             String.format(
                 Locale.ROOT,

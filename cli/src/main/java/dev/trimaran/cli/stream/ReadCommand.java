@@ -59,7 +59,7 @@ final class ReadCommand implements Runnable {
       converter = Converters.Count.class,
       paramLabel = "N",
       description = "Maximum number of events to print (default: all).")
-  @Nullable Long most;
+  @Nullable Long max;
 
   /** Whether a backward read has printed the first event of the stream. */
   private boolean isAtStart;
@@ -71,8 +71,8 @@ final class ReadCommand implements Runnable {
   @Override
   public void run() {
     Output answers = output.on(console);
-    connection.ask(client -> {
-      Iterator<ReadResp> responses = client.read(stream, from, backwards, most);
+    connection.execute(client -> {
+      Iterator<ReadResp> responses = client.read(stream, from, backwards, max);
       while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
         print(answers, responses.next());
       }
@@ -86,7 +86,7 @@ final class ReadCommand implements Runnable {
     }
     if (response.hasEvent()) {
       var event = Events.of(response);
-      answers.answer(Events.data(event), out -> Events.print(out, event));
+      answers.result(Events.data(event), out -> Events.print(out, event));
       advance(Events.place(stream, response.getEvent()));
     }
   }
@@ -102,6 +102,6 @@ final class ReadCommand implements Runnable {
     } else {
       from = printed + 1;
     }
-    most = most == null ? null : most - 1;
+    max = max == null ? null : max - 1;
   }
 }

@@ -32,7 +32,7 @@ final class ScavengeCommand implements Runnable {
    * How many reports about a different scavenge are tolerated before this scavenge is considered
    * replaced.
    */
-  private static final int PATIENCE = 40;
+  private static final int MAX_OTHER_REPORTS = 40;
 
   private final Console console;
 
@@ -60,20 +60,20 @@ final class ScavengeCommand implements Runnable {
     if (stop != null) {
       String id = stop;
       String stopped =
-          connection.ask(client -> client.stopScavenge(id.isEmpty() ? now(client) : id));
-      answers.answer(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
+          connection.execute(client -> client.stopScavenge(id.isEmpty() ? now(client) : id));
+      answers.result(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
       return;
     }
-    ScavengeResp begun = connection.ask(EventClient::startScavenge);
+    ScavengeResp begun = connection.execute(EventClient::startScavenge);
     String id = begun.getScavengeId();
     boolean started = begun.getScavengeResult() == ScavengeResp.ScavengeResult.Started;
     String how = started ? "started" : "in progress";
     if (noWait) {
-      answers.answer(Map.of("id", id, "result", how), how + ": " + id);
+      answers.result(Map.of("id", id, "result", how), how + ": " + id);
       return;
     }
     Map<String, NodeScavenge> ended =
-        connection.askEach(
+        connection.executeOnEach(
             (endpoint, client) -> await(endpoint, client, id, answers),
             NodeScavenge.unreachable(id));
     report(answers, id, ended);
@@ -89,10 +89,10 @@ final class ScavengeCommand implements Runnable {
 
   private static NodeScavenge await(
       String endpoint, EventClient client, String id, Output answers) {
-    Iterator<StatsResp> told = client.stats();
+    Iterator<StatsResp> reports = client.stats();
     int others = 0;
     while (true) {
-      Map<String, String> stats = told.next().getStatsMap();
+      Map<String, String> stats = reports.next().getStatsMap();
       if (!NodeScavenge.isReported(stats)) {
         throw new CliError(
             ExitCode.FAILED,
@@ -107,7 +107,7 @@ final class ScavengeCommand implements Runnable {
       } else {
         others++;
       }
-      if (ours && !now.isRunning() || others > PATIENCE) {
+      if (ours && !now.isRunning() || others > MAX_OTHER_REPORTS) {
         return now;
       }
     }
@@ -119,7 +119,7 @@ final class ScavengeCommand implements Runnable {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("id", id);
     data.put("nodes", nodes);
-    answers.answer(data, out -> ended.forEach((endpoint, node) -> out.println(node.end(endpoint))));
+    answers.result(data, out -> ended.forEach((endpoint, node) -> out.println(node.end(endpoint))));
     for (NodeScavenge node : ended.values()) {
       if (!node.isSettled(id)) {
         throw new CliError(

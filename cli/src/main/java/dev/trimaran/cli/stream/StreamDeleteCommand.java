@@ -37,11 +37,11 @@ abstract sealed class StreamDeleteCommand implements Runnable {
   @Override
   public void run() {
     ExpectedVersion expected = ExpectedVersion.parse(expect);
-    connection.change(client -> {
+    connection.executeWrite(client -> {
       end(client, expected);
       return true;
     });
-    output.on(console).answer(Map.of("stream", stream, "ended", true), "OK");
+    output.on(console).result(Map.of("stream", stream, "ended", true), "OK");
   }
 
   /** {@code trimaran stream delete}. */

@@ -32,7 +32,7 @@ final class StreamListCommand implements Runnable {
       converter = Converters.Count.class,
       paramLabel = "N",
       description = "Maximum number of streams to list (default: all).")
-  long most = Long.MAX_VALUE;
+  long max = Long.MAX_VALUE;
 
   @Option(names = "--system", description = "Include system streams, whose names start with $.")
   boolean system;
@@ -43,14 +43,14 @@ final class StreamListCommand implements Runnable {
 
   @Override
   public void run() {
-    List<String> names = connection.ask(this::names);
-    output.on(console).answer(Map.of("streams", names), out -> names.forEach(out::println));
+    List<String> names = connection.execute(this::names);
+    output.on(console).result(Map.of("streams", names), out -> names.forEach(out::println));
   }
 
   private List<String> names(EventClient client) {
     List<String> names = new ArrayList<>();
     Iterator<ReadResp> responses = client.read("$streams", -1, false, null);
-    while (responses.hasNext() && names.size() < most) {
+    while (responses.hasNext() && names.size() < max) {
       ReadResp response = responses.next();
       if (response.hasEvent()) {
         String name = name(response.getEvent());

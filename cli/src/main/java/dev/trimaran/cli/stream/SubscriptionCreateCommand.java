@@ -88,8 +88,8 @@ final class SubscriptionCreateCommand implements Runnable {
       throw new CliError(ExitCode.USAGE, "USAGE", "--max-retries is negative", "--max-retries 10");
     }
     CreateReq request = request();
-    var unused = connection.askLeader(client -> client.groups().create(request));
-    output.on(console).answer(Map.of("stream", stream, "group", group, "created", true), "OK");
+    var unused = connection.executeOnLeader(client -> client.groups().create(request));
+    output.on(console).result(Map.of("stream", stream, "group", group, "created", true), "OK");
   }
 
   private CreateReq request() {

@@ -34,10 +34,10 @@ final class SubscriptionListCommand implements Runnable {
 
   @Override
   public void run() {
-    List<SubscriptionInfo> groups = connection.askLeader(SubscriptionListCommand::list);
+    List<SubscriptionInfo> groups = connection.executeOnLeader(SubscriptionListCommand::list);
     output
         .on(console)
-        .answer(
+        .result(
             Map.of("groups", groups.stream().map(SubscriptionListCommand::data).toList()),
             out -> print(out, groups));
   }

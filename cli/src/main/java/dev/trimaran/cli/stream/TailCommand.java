@@ -62,7 +62,7 @@ final class TailCommand implements Runnable {
     Output answers = output.on(console);
     // The fields advance with each event, so that after a node failure the next node resumes at the
     // same event.
-    connection.ask(client -> {
+    connection.execute(client -> {
       if (after == Long.MIN_VALUE) {
         ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));
         after = last == null ? -1 : Events.place(stream, last);
@@ -74,7 +74,7 @@ final class TailCommand implements Runnable {
           maxEvents--;
           after = Events.place(stream, response.getEvent());
           var event = Events.of(response);
-          answers.answer(Events.data(event), out -> Events.print(out, event));
+          answers.result(Events.data(event), out -> Events.print(out, event));
         }
       }
       return true;

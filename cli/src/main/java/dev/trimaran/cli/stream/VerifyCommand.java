@@ -52,7 +52,7 @@ final class VerifyCommand implements Callable<Integer> {
           // The reader verifies each entry.
         }
       }
-      if (!backup.isWhole()) {
+      if (!backup.isComplete()) {
         throw new CliError(
             ExitCode.FAILED,
             "BROKEN_OFF",
@@ -67,7 +67,7 @@ final class VerifyCommand implements Callable<Integer> {
       data.put("bytes", backup.bytes());
       output
           .on(console)
-          .answer(
+          .result(
               data,
               String.format(
                   Locale.ROOT,

@@ -34,7 +34,7 @@ final class CacheStatusTest {
     CacheStatus status = CacheStatus.of("h:1", InfoFields.of(TEXT));
     assertThat(status)
         .isEqualTo(new CacheStatus("h:1", 15, 5000, 9000, 3, 7, 3, 1, 4, true, Optional.empty()));
-    assertThat(status.hitShare()).isEqualTo("75 %");
+    assertThat(status.hitRatio()).isEqualTo("75 %");
     assertThat(status.data()).containsEntry("keys", 15L).containsEntry("append_only", true);
   }
 
@@ -43,6 +43,6 @@ final class CacheStatusTest {
     CacheStatus status = CacheStatus.of("h:1", InfoFields.of("redis_version:7.0.15\r\n"));
     assertThat(status)
         .isEqualTo(new CacheStatus("h:1", 0, 0, 0, 0, 0, 0, 0, 0, false, Optional.empty()));
-    assertThat(status.hitShare()).isEqualTo("-");
+    assertThat(status.hitRatio()).isEqualTo("-");
   }
 }

@@ -38,7 +38,7 @@ class NodeProcessTest {
     assertThat(process().state()).isEqualTo(NodeProcess.State.STOPPED);
     process().record(own);
     assertThat(process().running()).contains(own);
-    process().forget();
+    process().deletePidFile();
     assertThat(process().state()).isEqualTo(NodeProcess.State.STOPPED);
   }
 

@@ -71,7 +71,7 @@ class RingLayoutTest {
     assertThat(temporary.resolve("cluster.properties")).content().contains("format=2");
     Files.createDirectories(temporary.resolve("n4"));
     LocalRing ring = LocalRing.in(temporary).orElseThrow();
-    ring.leaves("n4", true);
+    ring.setLeaving("n4", true);
     assertThat(cluster.existing()).as("stopped while its data moved").isEqualTo(layout);
     assertThat(ring.freeName(Set.of())).isEqualTo("n6");
 

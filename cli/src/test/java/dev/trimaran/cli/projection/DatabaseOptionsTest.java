@@ -50,7 +50,7 @@ class DatabaseOptionsTest {
       assertThat(running.await(0, Duration.ofSeconds(30))).isTrue();
     }
 
-    assertThatThrownBy(() -> options.requireWhole("seen"))
+    assertThatThrownBy(() -> options.requireComplete("seen"))
         .isInstanceOf(CliError.class)
         .hasMessageContaining("seen is missing the events of 1 streams in quarantine")
         .hasMessageContaining("2 values");

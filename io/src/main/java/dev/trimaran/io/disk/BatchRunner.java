@@ -34,22 +34,23 @@ final class BatchRunner {
         case Write write -> finishRun(write, batch);
         case Sync sync -> finishRun(sync, batch);
         case Zeros zeros ->
-            alone(zeros, () -> zeros.file().writeZeros(zeros.position(), zeros.length()));
+            runSingle(zeros, () -> zeros.file().writeZeros(zeros.position(), zeros.length()));
         case WriteAgain again ->
-            alone(
+            runSingle(
                 again,
                 () -> again.file().writeAgain(again.from(), again.position(), again.length()));
-        case Truncate truncate -> alone(truncate, () -> truncate.file().truncate(truncate.size()));
+        case Truncate truncate ->
+            runSingle(truncate, () -> truncate.file().truncate(truncate.size()));
         case Close close -> close.completion().done(close.file().closeChannels());
         case NameOperation named -> named.completion().done(attempt(named.action()));
       }
     }
   }
 
-  private static void alone(OfFile operation, Operation.Action action) {
+  private static void runSingle(OfFile operation, Operation.Action action) {
     OpenFile file = operation.file();
-    IOException before = file.refusal();
-    operation.completion().done(before != null ? before : file.remember(attempt(action)));
+    IOException before = file.earlierFailure();
+    operation.completion().done(before != null ? before : file.recordFailure(attempt(action)));
   }
 
   private void finishRun(OfFile first, Deque<Operation> batch) {
@@ -61,8 +62,9 @@ final class BatchRunner {
       run.add(next);
       batch.remove();
     }
-    IOException before = file.refusal();
-    IOException failure = before != null ? before : file.remember(attempt(() -> writeRun(file)));
+    IOException before = file.earlierFailure();
+    IOException failure =
+        before != null ? before : file.recordFailure(attempt(() -> writeRun(file)));
     while (!run.isEmpty()) {
       run.remove().completion().done(failure);
     }
@@ -80,7 +82,7 @@ final class BatchRunner {
     }
     flush(file);
     if (sync) {
-      file.force();
+      file.fsync();
     }
   }
 

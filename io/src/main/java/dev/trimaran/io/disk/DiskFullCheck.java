@@ -21,12 +21,12 @@ final class DiskFullCheck {
    * @param directory the directory that contains the file
    * @param wanted the number of bytes that the operation tried to write
    */
-  static IOException named(IOException failure, String path, Path directory, int wanted) {
-    String words = String.valueOf(failure.getMessage());
+  static IOException classify(IOException failure, String path, Path directory, int wanted) {
+    String message = String.valueOf(failure.getMessage());
     boolean full =
-        words.contains("No space left on device")
-            || words.contains("not enough space on the disk") // Windows
-            || words.contains("quota exceeded")
+        message.contains("No space left on device")
+            || message.contains("not enough space on the disk") // Windows
+            || message.contains("quota exceeded")
             || usable(directory) < wanted;
     return full ? new DiskFullException(path, failure) : failure;
   }

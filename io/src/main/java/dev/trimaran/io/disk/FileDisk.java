@@ -62,7 +62,7 @@ public final class FileDisk implements Disk, Closeable {
     Path root = directory.toAbsolutePath().normalize();
     FileDisk disk;
     try {
-      makeDirectories(root);
+      createDirectories(root);
       disk = locked(root, owner);
     } catch (IOException e) {
       throw AccessErrors.explained(e, root);
@@ -148,13 +148,13 @@ public final class FileDisk implements Disk, Closeable {
     } catch (AccessDeniedException e) {
       throw e; // an inaccessible directory may also look full
     } catch (IOException e) {
-      throw DiskFullCheck.named(e, path, parent(file), 1);
+      throw DiskFullCheck.classify(e, path, parent(file), 1);
     }
   }
 
   private FileChannel channelOf(Path file) throws IOException {
     Path directory = parent(file);
-    makeDirectories(directory);
+    createDirectories(directory);
     // Fail at startup, not hours later when the node needs another file in this directory.
     directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
     names.prepare(directory);
@@ -173,10 +173,10 @@ public final class FileDisk implements Disk, Closeable {
   public void rename(String from, String to, Disk.IoQueue queue, Completion completion) {
     Path source = resolve(from);
     Path target = resolve(to);
-    named(
+    submitNameOperation(
         queue,
         () -> {
-          makeDirectories(parent(target));
+          createDirectories(parent(target));
           names.rename(source, target);
         },
         completion);
@@ -185,13 +185,13 @@ public final class FileDisk implements Disk, Closeable {
   @Override
   public void delete(String path, Disk.IoQueue queue, Completion completion) {
     Path file = resolve(path);
-    named(queue, () -> names.delete(file), completion);
+    submitNameOperation(queue, () -> names.delete(file), completion);
   }
 
   @Override
   public void syncDirectory(String directory, Disk.IoQueue queue, Completion completion) {
     Path path = directory.isEmpty() ? root : resolve(directory);
-    named(queue, () -> names.sync(path), completion);
+    submitNameOperation(queue, () -> names.sync(path), completion);
   }
 
   @Override
@@ -216,7 +216,8 @@ public final class FileDisk implements Disk, Closeable {
     }
   }
 
-  private void named(Disk.IoQueue queue, Operation.Action action, Completion completion) {
+  private void submitNameOperation(
+      Disk.IoQueue queue, Operation.Action action, Completion completion) {
     queue(queue).submit(new Operation.NameOperation(action, completion));
   }
 
@@ -241,13 +242,13 @@ public final class FileDisk implements Disk, Closeable {
   }
 
   /** Durably creates a directory and its parents, each readable only by its owner. */
-  private static void makeDirectories(Path directory) throws IOException {
+  private static void createDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }
     Path above = directory.getParent();
     if (above != null) {
-      makeDirectories(above);
+      createDirectories(above);
     }
     try {
       Files.createDirectory(directory, ownerOnly(directory, "rwx------"));

@@ -149,7 +149,7 @@ final class OpenFile implements DiskFile {
   // Only the thread of the queue calls the following methods.
 
   /** Returns the error with which to reject further operations, or null if none has failed. */
-  @Nullable IOException refusal() {
+  @Nullable IOException earlierFailure() {
     return switch (failure) {
       case null -> null;
       case DiskFullException full -> new DiskFullException(path, full);
@@ -158,7 +158,7 @@ final class OpenFile implements DiskFile {
     };
   }
 
-  @Nullable IOException remember(@Nullable IOException outcome) {
+  @Nullable IOException recordFailure(@Nullable IOException outcome) {
     if (outcome != null) {
       failure = outcome;
     }
@@ -169,7 +169,7 @@ final class OpenFile implements DiskFile {
     try {
       return writer.write(data, position);
     } catch (IOException e) {
-      throw DiskFullCheck.named(e, path, file, data.remaining());
+      throw DiskFullCheck.classify(e, path, file, data.remaining());
     }
   }
 
@@ -197,7 +197,7 @@ final class OpenFile implements DiskFile {
     }
   }
 
-  void force() throws IOException {
+  void fsync() throws IOException {
     writer.force(false);
   }
 

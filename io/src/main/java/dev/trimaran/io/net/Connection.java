@@ -21,20 +21,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final FrameReader reader = new FrameReader(Hello.MAX_BYTES);
 
   /** The peer to which this node connected, or null for an inbound connection. */
-  private final @Nullable Peer dialled;
+  private final @Nullable Peer dialed;
 
   /** The peer, or null until the handshake has succeeded. */
   private @Nullable Peer peer;
 
-  Connection(TcpNetwork network, @Nullable Peer dialled) {
+  Connection(TcpNetwork network, @Nullable Peer dialed) {
     this.network = network;
-    this.dialled = dialled;
+    this.dialed = dialed;
   }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    if (dialled != null) {
-      send(context, network.hello(dialled.id, ""));
+    if (dialed != null) {
+      send(context, network.hello(dialed.id, ""));
     }
     long limit = Durations.nanos(network.limits().connectTimeout());
     context
@@ -53,16 +53,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) throws IOException {
     ByteBuf bytes = (ByteBuf) message;
     if (peer != null) {
-      peer.heard();
+      peer.dataReceived();
     }
     try {
       for (ByteBuffer frame = reader.next(bytes); frame != null; frame = reader.next(bytes)) {
         Peer from = peer;
-        if (from != null && Hello.isRepeated(frame)) {
-          from.showsLife();
+        if (from != null && Hello.isKeepalive(frame)) {
+          from.sendsKeepalives();
         } else if (from != null) {
           network.received(from.id, frame);
-        } else if (!greeted(context, Hello.decode(frame))) {
+        } else if (!handleHandshake(context, Hello.decode(frame))) {
           return;
         }
       }
@@ -73,7 +73,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    Peer lost = peer != null ? peer : dialled;
+    Peer lost = peer != null ? peer : dialed;
     if (lost != null) {
       lost.disconnected(context.channel());
     }
@@ -82,7 +82,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof ProtocolException) {
-      network.refused(context.channel().remoteAddress() + ": " + cause.getMessage());
+      network.logRejection(context.channel().remoteAddress() + ": " + cause.getMessage());
     } else if (cause instanceof IOException) {
       network.log().debug("connection to {} lost: {}", other(), cause.getMessage());
     } else {
@@ -91,16 +91,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
     context.close();
   }
 
-  private boolean greeted(ChannelHandlerContext context, Hello hello) {
-    if (dialled != null && !hello.refusal().isEmpty()) {
-      network.refused("node " + dialled.id + " rejected the connection: " + hello.refusal());
+  private boolean handleHandshake(ChannelHandlerContext context, Hello hello) {
+    if (dialed != null && !hello.refusal().isEmpty()) {
+      network.logRejection("node " + dialed.id + " rejected the connection: " + hello.refusal());
       context.close();
       return false;
     }
     String refusal = refusal(hello);
     if (!refusal.isEmpty()) {
-      network.refused(context.channel().remoteAddress() + " was rejected: " + refusal);
-      if (dialled == null) {
+      network.logRejection(context.channel().remoteAddress() + " was rejected: " + refusal);
+      if (dialed == null) {
         send(context, network.hello(hello.from(), refusal))
             .addListener(ChannelFutureListener.CLOSE);
       } else {
@@ -108,8 +108,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
       return false;
     }
-    Peer agreed = dialled != null ? dialled : network.accepted(hello.from());
-    if (dialled == null) {
+    Peer agreed = dialed != null ? dialed : network.accepted(hello.from());
+    if (dialed == null) {
       send(context, network.hello(hello.from(), ""));
     }
     peer = agreed;
@@ -123,18 +123,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (!refusal.isEmpty()) {
       return refusal;
     }
-    if (dialled != null) {
-      boolean asDialled = hello.from().equals(dialled.id);
-      return asDialled
+    if (dialed != null) {
+      boolean asDialed = hello.from().equals(dialed.id);
+      return asDialed
           ? ""
-          : "node " + hello.from() + " responded at the address of node " + dialled.id;
+          : "node " + hello.from() + " responded at the address of node " + dialed.id;
     }
     if (hello.from().compareTo(network.self()) > 0) {
       return "node "
           + hello.from()
           + " must not connect: the node with the smaller ID opens the connection";
     }
-    return network.roomFor(hello.from()) ? "" : "too many peers";
+    return network.hasRoomFor(hello.from()) ? "" : "too many peers";
   }
 
   private ChannelFuture send(ChannelHandlerContext context, Hello hello) {
@@ -145,7 +145,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private String other() {
-    Peer known = peer != null ? peer : dialled;
+    Peer known = peer != null ? peer : dialed;
     return known == null ? "an unidentified peer" : known.id.toString();
   }
 }

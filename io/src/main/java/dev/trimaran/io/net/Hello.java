@@ -38,7 +38,7 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   }
 
   /** Returns whether a frame received after the handshake is a keepalive. */
-  static boolean isRepeated(ByteBuffer frame) {
+  static boolean isKeepalive(ByteBuffer frame) {
     return frame.remaining() == FIXED_BYTES && frame.getInt(frame.position()) == MAGIC;
   }
 

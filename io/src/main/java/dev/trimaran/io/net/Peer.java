@@ -24,14 +24,14 @@ final class Peer {
   private final TcpNetwork network;
   private @Nullable InetSocketAddress address;
   private @Nullable ScheduledFuture<?> retry;
-  private @Nullable ScheduledFuture<?> lifeCheck;
-  private boolean dialling;
-  private boolean forgotten;
+  private @Nullable ScheduledFuture<?> livenessCheck;
+  private boolean dialing;
+  private boolean removed;
   private int attempts;
   private long writtenBefore;
 
   /** Whether the peer sends keepalives. Older releases do not. */
-  private boolean showsLife;
+  private boolean sendsKeepalives;
 
   /** The number of consecutive liveness checks since the last byte from the peer. */
   private int silent;
@@ -59,11 +59,11 @@ final class Peer {
   void dial() {
     InetSocketAddress to = address;
     boolean mine = network.self().compareTo(id) < 0;
-    if (!mine || to == null || dialling || forgotten || retry != null) {
+    if (!mine || to == null || dialing || removed || retry != null) {
       return;
     }
     if (outbox.channel() == null && network.open()) {
-      dialling = true;
+      dialing = true;
       network
           .connect(this, to)
           .addListener(done -> {
@@ -76,37 +76,37 @@ final class Peer {
 
   /** Adopts a connection that has completed its handshake, replacing any previous connection. */
   void connected(Channel channel) {
-    if (forgotten) {
+    if (removed) {
       channel.close();
       return;
     }
     Channel before = outbox.channel();
-    dialling = false;
+    dialing = false;
     attempts = 0;
-    showsLife = false;
+    sendsKeepalives = false;
     silent = 0;
     stuck = 0;
     outbox.channel(channel);
     if (before != null && before != channel) {
       before.close();
     }
-    if (lifeCheck == null) {
+    if (livenessCheck == null) {
       long period = Math.max(1, Durations.nanos(network.limits().stallTimeout()) / CHECKS);
-      lifeCheck =
+      livenessCheck =
           network
               .loop()
-              .scheduleWithFixedDelay(this::checkLife, period, period, TimeUnit.NANOSECONDS);
+              .scheduleWithFixedDelay(this::checkLiveness, period, period, TimeUnit.NANOSECONDS);
     }
   }
 
   /** Records that data has arrived from the peer. */
-  void heard() {
+  void dataReceived() {
     silent = 0;
   }
 
   /** Records that the peer sends keepalives, so that silence counts as a failure. */
-  void showsLife() {
-    showsLife = true;
+  void sendsKeepalives() {
+    sendsKeepalives = true;
   }
 
   /**
@@ -119,14 +119,14 @@ final class Peer {
     if (current != null && current != channel) {
       return; // an older connection, already replaced
     }
-    dialling = false;
+    dialing = false;
     outbox.channel(null);
     outbox.run(); // drops the queued frames
-    if (lifeCheck != null) {
-      lifeCheck.cancel(false);
-      lifeCheck = null;
+    if (livenessCheck != null) {
+      livenessCheck.cancel(false);
+      livenessCheck = null;
     }
-    if (forgotten || !network.open()) {
+    if (removed || !network.open()) {
       return;
     }
     network.unreachable(id);
@@ -136,7 +136,7 @@ final class Peer {
   }
 
   void forget() {
-    forgotten = true;
+    removed = true;
     if (retry != null) {
       retry.cancel(false);
     }
@@ -164,7 +164,7 @@ final class Peer {
    * TCP's retransmission delay doubles up to two minutes, so a new connection recovers sooner than
    * the old one would.
    */
-  private void checkLife() {
+  private void checkLiveness() {
     Channel channel = outbox.channel();
     if (channel == null) {
       return;
@@ -172,14 +172,14 @@ final class Peer {
     boolean taken = outbox.waiting() == 0 || outbox.written() != writtenBefore;
     writtenBefore = outbox.written();
     stuck = taken ? 0 : stuck + 1;
-    silent = showsLife ? silent + 1 : 0;
+    silent = sendsKeepalives ? silent + 1 : 0;
     if (stuck >= CHECKS || silent > CHECKS) {
       String what = stuck >= CHECKS ? "is not accepting data" : "is not responding";
       network.log().warn("peer {} {}; closing the connection", id, what);
       channel.close();
     } else {
-      ByteBuffer sign = network.hello(id, "").encode();
-      outbox.add(sign.remaining(), sign);
+      ByteBuffer keepalive = network.hello(id, "").encode();
+      outbox.add(keepalive.remaining(), keepalive);
     }
   }
 }

@@ -200,14 +200,14 @@ public final class TcpNetwork implements Network, Closeable {
         .connect(address);
   }
 
-  private ChannelInitializer<Channel> initializer(@Nullable Peer dialled) {
+  private ChannelInitializer<Channel> initializer(@Nullable Peer dialed) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
         connections.add(channel);
         channel.closeFuture().addListener(done -> connections.remove(channel));
         // To add TLS, put an SslHandler first in this pipeline.
-        channel.pipeline().addLast(new Connection(TcpNetwork.this, dialled));
+        channel.pipeline().addLast(new Connection(TcpNetwork.this, dialed));
       }
     };
   }
@@ -236,7 +236,7 @@ public final class TcpNetwork implements Network, Closeable {
   }
 
   /** Logs a rejected connection. Repeats of the same reason are logged at debug level. */
-  void refused(String reason) {
+  void logRejection(String reason) {
     String essence = reason.substring(reason.indexOf(' ') + 1);
     if (essence.equals(lastRefusal)) {
       LOG.debug("node {}: {}", self, reason);
@@ -246,7 +246,7 @@ public final class TcpNetwork implements Network, Closeable {
     }
   }
 
-  boolean roomFor(NodeId peer) {
+  boolean hasRoomFor(NodeId peer) {
     return peers.containsKey(peer) || peers.size() < MAX_PEERS;
   }
 

@@ -141,7 +141,7 @@ class FileDiskTest {
     disk.close();
     assertThat(failures).hasSize(2).hasOnlyElementsOfType(DiskFullException.class);
     var fault = new IOException("Input/output error");
-    assertThat(DiskFullCheck.named(fault, "full", directory, 10)).isSameAs(fault);
+    assertThat(DiskFullCheck.classify(fault, "full", directory, 10)).isSameAs(fault);
   }
 
   @Test

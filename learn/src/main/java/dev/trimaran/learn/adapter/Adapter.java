@@ -57,7 +57,7 @@ final class Adapter implements Consensus {
     dispatch(input);
     noticeChange();
     if (node.takeTimerReset()) {
-      guards.endCanvass();
+      guards.cancelPreVote();
     }
     reads.flush(status);
     node.write();
@@ -111,7 +111,7 @@ final class Adapter implements Consensus {
       return;
     }
     status = now;
-    reads.refuseAll();
+    reads.rejectAll();
     node.catchUp.clear();
     node.emit(new Effect.RoleChanged(now.role(), now.term(), now.leader()));
     if (guarded && leads()) {
@@ -140,7 +140,7 @@ final class Adapter implements Consensus {
     if (install.isInstalling()) {
       node.resetElectionTimer(node.electionTicks());
     } else if (guarded && !leads() && !node.peers().isEmpty()) {
-      guards.canvass(status.term());
+      guards.requestPreVotes(status.term());
     } else {
       raft.onElectionTimeout();
     }
@@ -205,8 +205,8 @@ final class Adapter implements Consensus {
           from, new Message.AppendResponse(reply.term(), true, reply.index(), 0, 0, echo));
       return;
     }
-    long most = Math.min(request.prevIndex() - 1, node.log().lastIndex());
-    long hint = Math.max(0, Math.min(reply.index(), most));
+    long max = Math.min(request.prevIndex() - 1, node.log().lastIndex());
+    long hint = Math.max(0, Math.min(reply.index(), max));
     node.sendDurable(
         from,
         new Message.AppendResponse(
@@ -292,8 +292,8 @@ final class Adapter implements Consensus {
 
   private void take(NodeId origin, List<Proposal> proposals) {
     LabLog log = node.log();
-    long most = (long) node.limits.maxBatchEntries() * node.limits.maxInflightMessages();
-    if (leads() && log.lastIndex() - log.commitIndex() < most) {
+    long max = (long) node.limits.maxBatchEntries() * node.limits.maxInflightMessages();
+    if (leads() && log.lastIndex() - log.commitIndex() < max) {
       for (Proposal proposal : proposals) {
         log.append(
             new Entry(log.lastIndex() + 1, status.term(), EntryKind.COMMAND, proposal.data()));

@@ -46,7 +46,7 @@ final class ElectionGuards {
   }
 
   /** Requests pre-votes, and sets the timer for the next attempt. */
-  void canvass(long term) {
+  void requestPreVotes(long term) {
     node.resetElectionTimer(node.electionTicks() + node.random(node.electionTicks()));
     node.takeTimerReset();
     preVotes.clear();
@@ -58,7 +58,7 @@ final class ElectionGuards {
   }
 
   /** Abandons the pre-vote round, because the learner has reset its election timer. */
-  void endCanvass() {
+  void cancelPreVote() {
     preVotes.clear();
   }
 

@@ -32,7 +32,7 @@ final class Reads {
     } else if (status.leader() != null) {
       forwarded.add(id);
     } else {
-      refuse(List.of(id));
+      reject(List.of(id));
     }
   }
 
@@ -46,8 +46,8 @@ final class Reads {
   }
 
   void answered(Message.ReadIndexResponse answer) {
-    if (forwarded.isAsked(answer.context())) {
-      forwarded.takeAsked().forEach(id -> answerOwn(id, answer.index()));
+    if (forwarded.isForwarded(answer.context())) {
+      forwarded.takeForwarded().forEach(id -> answerOwn(id, answer.index()));
     }
   }
 
@@ -68,13 +68,13 @@ final class Reads {
 
   void tick() {
     if (forwarded.tick(node.electionTicks())) {
-      refuse(forwarded.takeAsked());
+      reject(forwarded.takeForwarded());
     }
   }
 
   /** Rejects all pending reads after a change of role, term or leader. */
-  void refuseAll() {
-    refuse(forwarded.takeAll());
+  void rejectAll() {
+    reject(forwarded.takeAll());
     answer(node.rounds.takeAll(), -1);
   }
 
@@ -88,13 +88,13 @@ final class Reads {
         node.peers().forEach(peer -> node.catchUp.heartbeat(peer, status.term()));
         confirm();
       }
-    } else if (leader != null && forwarded.canAsk()) {
-      forwarded.ask(++context);
+    } else if (leader != null && forwarded.canForward()) {
+      forwarded.forward(++context);
       node.sendNow(leader, new Message.ReadIndexRequest(status.term(), context));
     }
   }
 
-  private void refuse(List<Long> ids) {
+  private void reject(List<Long> ids) {
     ids.forEach(id -> answerOwn(id, -1));
   }
 

@@ -41,8 +41,8 @@ import java.util.stream.IntStream;
  */
 public final class Finale {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
-  private static final int WRITES_A_STAGE = 100;
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final int WRITES_PER_STAGE = 100;
   private static final long POLL_MILLIS = 100;
 
   private final List<ServerProcess> servers = new ArrayList<>();
@@ -150,7 +150,7 @@ public final class Finale {
       servers.get(node).signalKill();
     }
     for (int node : nodes) {
-      servers.get(node).awaitDeath();
+      servers.get(node).awaitExit();
     }
   }
 
@@ -208,7 +208,7 @@ public final class Finale {
   }
 
   private void write(Writers writers) throws InterruptedException {
-    int goal = writers.count() + WRITES_A_STAGE;
+    int goal = writers.count() + WRITES_PER_STAGE;
     int before = writers.byEtcdctl().orElse(0);
     await(
         "the writes were not acknowledged",
@@ -222,7 +222,7 @@ public final class Finale {
   }
 
   private void await(String failure, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       for (ServerProcess server : running) {
         if (!server.isAlive()) {
@@ -230,7 +230,7 @@ public final class Finale {
         }
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService(failure + " within " + PATIENCE.toSeconds() + " s");
+        throw new NoService(failure + " within " + TIMEOUT.toSeconds() + " s");
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -238,7 +238,7 @@ public final class Finale {
 
   private static void readBack(Member member, Set<String> keys) {
     Set<String> lost = new TreeSet<>(keys);
-    var config = KvClientConfig.of(List.of(member.endpoint())).withTimeout(PATIENCE);
+    var config = KvClientConfig.of(List.of(member.endpoint())).withTimeout(TIMEOUT);
     try (KvClient client = KvClient.connect(config)) {
       var all =
           RangeRequest.newBuilder()

@@ -21,7 +21,7 @@ public final class Attempt {
   private final AtomicLong progress = new AtomicLong();
   private volatile OptionalLong seed = OptionalLong.empty();
   private volatile String note = "";
-  private volatile boolean telling = true;
+  private volatile boolean recording = true;
 
   Attempt(Class<?> solution, OptionalLong onlySeed) {
     this.solution = solution;
@@ -87,13 +87,13 @@ public final class Attempt {
   }
 
   /** Returns whether the current run is being recorded in the story. */
-  boolean isTelling() {
-    return telling;
+  boolean isRecording() {
+    return recording;
   }
 
   /** Records the start of a run with this seed. */
-  void running(long next, boolean told) {
-    telling = told;
+  void running(long next, boolean recorded) {
+    recording = recorded;
     seed = OptionalLong.of(next);
     progress.incrementAndGet();
   }

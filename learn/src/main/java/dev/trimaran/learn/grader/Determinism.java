@@ -89,17 +89,17 @@ final class Determinism {
         boolean shuffles =
             name.equals("java/util/Collections.shuffle") && call.typeSymbol().parameterCount() == 1;
         if (shuffles || FORBIDDEN.stream().anyMatch(name::startsWith)) {
-          refuse(type, line, "calls " + name.replace('/', '.').replace(".<init>", ""));
+          reject(type, line, "calls " + name.replace('/', '.').replace(".<init>", ""));
         }
       } else if (element instanceof FieldInstruction field
           && field.opcode() == Opcode.PUTSTATIC
           && !initializer) {
-        refuse(type, line, "changes the static field " + field.name().stringValue());
+        reject(type, line, "changes the static field " + field.name().stringValue());
       }
     }
   }
 
-  private static void refuse(String type, int line, String deed) {
-    throw new Violation(CodeRules.DETERMINISM, "line " + line + " of " + type + " " + deed);
+  private static void reject(String type, int line, String action) {
+    throw new Violation(CodeRules.DETERMINISM, "line " + line + " of " + type + " " + action);
   }
 }

@@ -22,7 +22,7 @@ public final class Grader {
    * The CPU time limit for one seed or story, which normally takes milliseconds. CPU time does not
    * grow on a busy machine.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   /**
    * A thread that is found waiting in more than this many consecutive polls is considered blocked
@@ -30,7 +30,7 @@ public final class Grader {
    */
   private static final int MAX_WAITING = 20;
 
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   private Grader() {}
 
@@ -73,7 +73,7 @@ public final class Grader {
     int waiting = 0;
     while (true) {
       try {
-        return task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException _) {
         long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
         if (attempt.progress() != seen) {
@@ -81,12 +81,12 @@ public final class Grader {
           since = used;
         }
         waiting = thread.getState() == Thread.State.RUNNABLE ? 0 : waiting + 1;
-        if (used - since > PATIENCE.toNanos() || waiting > MAX_WAITING) {
+        if (used - since > TIMEOUT.toNanos() || waiting > MAX_WAITING) {
           String detail = "a call does not return" + attempt.place(thread.getStackTrace());
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }
       } catch (OutOfMemoryError _) {
-        thread.join(LOOK_MILLIS); // the learner's thread fails next, which frees the heap
+        thread.join(POLL_MILLIS); // the learner's thread fails next, which frees the heap
       }
     }
   }

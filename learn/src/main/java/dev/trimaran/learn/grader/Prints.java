@@ -21,7 +21,7 @@ final class Prints extends OutputStream {
 
   @Override
   public void write(int b) {
-    if (lines == MAX_LINES || !attempt.isTelling()) {
+    if (lines == MAX_LINES || !attempt.isRecording()) {
       return;
     }
     if (b == '\n') {
@@ -35,7 +35,7 @@ final class Prints extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) {
-    for (int i = 0; i < length && lines < MAX_LINES && attempt.isTelling(); i++) {
+    for (int i = 0; i < length && lines < MAX_LINES && attempt.isRecording(); i++) {
       write(bytes[offset + i]);
     }
   }

@@ -49,13 +49,13 @@ public final class Story {
   }
 
   /**
-   * Returns at most {@code most} lines: the last few lines, preceded by the most recent lines that
+   * Returns at most {@code max} lines: the last few lines, preceded by the most recent lines that
    * changed state.
    */
-  public List<String> shortened(int most) {
+  public List<String> shortened(int max) {
     Deque<String> kept = new ArrayDeque<>();
-    for (int i = lines.size() - 1; i >= 0 && kept.size() < most; i--) {
-      if (!minor.get(i) || kept.size() < ALWAYS_KEPT || kept.size() + i < most) {
+    for (int i = lines.size() - 1; i >= 0 && kept.size() < max; i--) {
+      if (!minor.get(i) || kept.size() < ALWAYS_KEPT || kept.size() + i < max) {
         kept.addFirst(lines.get(i));
       }
     }

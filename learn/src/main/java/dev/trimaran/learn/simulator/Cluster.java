@@ -87,7 +87,7 @@ public final class Cluster {
       voters.add(machines.getLast().id);
     }
     configuration = Configuration.of(voters);
-    links = new Links(size(), this::dice, this::tell);
+    links = new Links(size(), this::dice, this::narrate);
     invariants = new Invariants(machines);
     after(TICK_MILLIS, this::tick);
   }
@@ -157,7 +157,7 @@ public final class Cluster {
     if (machine.isUp()) {
       return;
     }
-    if (machine.life > 0) {
+    if (machine.incarnation > 0) {
       traceHealth(node, "alive");
     }
     var restored = new Restored(machine.stored, null, List.copyOf(machine.disk));
@@ -166,8 +166,8 @@ public final class Cluster {
     machine.consensus = story.isRecording() ? traced(consensus, restored) : consensus;
     machine.view = consensus.view();
     invariants.started(machine);
-    if (machine.life > 0 || machine.stored.term() > 0) {
-      tell("n" + node + " starts  => " + Narration.state(machine));
+    if (machine.incarnation > 0 || machine.stored.term() > 0) {
+      narrate("n" + node + " starts  => " + Narration.state(machine));
     }
     judge();
   }
@@ -181,7 +181,7 @@ public final class Cluster {
   public void crash(int node) {
     if (machine(node).isUp()) {
       machine(node).crash();
-      tell("n" + node + " loses power");
+      narrate("n" + node + " loses power");
       traceHealth(node, "dead");
     }
   }
@@ -196,13 +196,13 @@ public final class Cluster {
   /** Sets how long each sync takes on a node. Initially, syncs take no time. */
   public void slowDisk(int node, int millis) {
     machine(node).syncMillis = millis;
-    tell("the disk of n" + node + " takes " + millis + " ms per sync");
+    narrate("the disk of n" + node + " takes " + millis + " ms per sync");
   }
 
   /** Pauses a node. It counts no ticks, and messages to it are lost. */
   public void pause(int node, int millis) {
     machine(node).pausedUntil = now + millis;
-    tell("n" + node + " is paused for " + millis + " ms");
+    narrate("n" + node + " is paused for " + millis + " ms");
   }
 
   /** Makes a node's election timer expire now, unless the node is the leader. */
@@ -319,7 +319,7 @@ public final class Cluster {
     }
   }
 
-  private void tell(String line) {
+  private void narrate(String line) {
     story.add("%5d ms  %s", now, line);
   }
 
@@ -332,20 +332,21 @@ public final class Cluster {
       return;
     }
     View before = machine.view();
-    List<Effect> told = story.isRecording() ? new ArrayList<>() : null;
+    List<Effect> recorded = story.isRecording() ? new ArrayList<>() : null;
     try {
       for (Input next = input; next != null; ) {
-        next = step(machine, next, told);
+        next = step(machine, next, recorded);
       }
     } catch (RuntimeException e) {
-      tell("n" + machine.number + " " + Narration.turn(input, List.of()) + "  => fails");
+      narrate("n" + machine.number + " " + Narration.turn(input, List.of()) + "  => fails");
       throw e;
     }
     boolean bad = finding == null && setup.judging() != Setup.Judging.NONE && isBroken();
     boolean asked = setup.judging() == Setup.Judging.NONE && input instanceof Input.Received;
-    if (told != null && (bad || asked || Narration.matters(before, machine.view(), input, told))) {
-      String deed = Narration.turn(input, told);
-      tell("n" + machine.number + " " + deed + "  => " + Narration.state(machine));
+    if (recorded != null
+        && (bad || asked || Narration.matters(before, machine.view(), input, recorded))) {
+      String action = Narration.turn(input, recorded);
+      narrate("n" + machine.number + " " + action + "  => " + Narration.state(machine));
       if (!asked && !Narration.changes(before, machine.view())) {
         story.markMinor();
       }
@@ -369,7 +370,7 @@ public final class Cluster {
   }
 
   /** Executes one step, and returns the input that follows immediately, or null. */
-  private @Nullable Input step(Machine machine, Input input, @Nullable List<Effect> told) {
+  private @Nullable Input step(Machine machine, Input input, @Nullable List<Effect> recorded) {
     Consensus consensus = requireNonNull(machine.consensus);
     View before = machine.view();
     List<Effect> effects = consensus.step(input);
@@ -380,7 +381,7 @@ public final class Cluster {
         written = write.sequence();
       } else if (effect instanceof Effect.Send send) {
         send(machine.number, send);
-      } else if (effect instanceof Effect.Apply apply && told != null) {
+      } else if (effect instanceof Effect.Apply apply && recorded != null) {
         consensus.step(new Input.Applied(apply.entries().getLast().index())); // for the viewer
       }
     }
@@ -388,8 +389,8 @@ public final class Cluster {
     Machine.cut(machine.log, machine.view().lastIndex());
     Input next = written == 0 ? null : sync(machine, written);
     invariants.stepped(machine, before, input, effects);
-    if (told != null) {
-      told.addAll(effects);
+    if (recorded != null) {
+      recorded.addAll(effects);
     }
     return next;
   }
@@ -399,11 +400,11 @@ public final class Cluster {
       machine.sync(sequence);
       return new Input.Persisted(sequence);
     }
-    int life = machine.life;
+    int life = machine.incarnation;
     after(
         machine.syncMillis,
         () -> {
-          if (machine.life == life
+          if (machine.incarnation == life
               && !machine.writes.isEmpty()
               && machine.writes.getFirst().sequence() <= sequence) {
             machine.sync(sequence);

@@ -274,14 +274,14 @@ final class Invariants {
   }
 
   private void read(Machine node, Effect.ReadReady ready) {
-    long least = reads.getOrDefault(ready.id(), 0L);
-    if (ready.index() < least) {
+    long min = reads.getOrDefault(ready.id(), 0L);
+    if (ready.index() < min) {
       broken(
           RaftRules.FRESH_READS,
           "n%d served a read at index %d, but index %d was committed before the read began",
           node.number,
           ready.index(),
-          least);
+          min);
     }
   }
 
@@ -293,14 +293,14 @@ final class Invariants {
       if (index > committed.size()) {
         committed.add(entry);
         committedIn.add(now.term());
-        if (copies(entry) <= machines.size() / 2) {
+        if (replicas(entry) <= machines.size() / 2) {
           broken(
               RaftRules.COMMIT,
               "n%d committed entry %d@%d, which is on only %d of %d disks",
               node.number,
               index,
               entry.term(),
-              copies(entry),
+              replicas(entry),
               machines.size());
         }
       } else if (committed.get(index - 1).term() != entry.term()
@@ -320,7 +320,7 @@ final class Invariants {
     if (now.role() == Role.LEADER
         && last.index() > known
         && last.term() != now.term()
-        && copies(last) < machines.size()) {
+        && replicas(last) < machines.size()) {
       broken(
           RaftRules.OWN_TERM,
           "n%d, the leader of term %d, committed entry %d@%d by counting its replicas",
@@ -331,11 +331,11 @@ final class Invariants {
     }
   }
 
-  private int copies(Entry entry) {
-    int copies = 0;
+  private int replicas(Entry entry) {
+    int replicas = 0;
     for (Machine machine : machines) {
-      copies += Machine.termAt(machine.disk, entry.index()) == entry.term() ? 1 : 0;
+      replicas += Machine.termAt(machine.disk, entry.index()) == entry.term() ? 1 : 0;
     }
-    return copies;
+    return replicas;
   }
 }

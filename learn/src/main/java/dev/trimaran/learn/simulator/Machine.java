@@ -29,7 +29,7 @@ final class Machine {
   @Nullable View view;
 
   /** The number of restarts, used to ignore disk completions from before a crash. */
-  int life;
+  int incarnation;
 
   int syncMillis;
   int pausedUntil;
@@ -69,7 +69,7 @@ final class Machine {
 
   void crash() {
     consensus = null;
-    life++;
+    incarnation++;
     writes.clear();
     log.clear();
     log.addAll(disk);

@@ -66,7 +66,7 @@ final class GossipCluster {
               + " arrived.",
           "SWIM paper, section 3.1.");
 
-  private static final int MAX_MESSAGES_A_MEMBER = 200;
+  private static final int MAX_MESSAGES_PER_MEMBER = 200;
 
   record Sent(int from, int to, Probe probe) {}
 
@@ -133,7 +133,7 @@ final class GossipCluster {
     @Override
     public void send(String to, Probe probe) {
       Checks.argument(peers.contains(to), "cannot send to a member that is not in peers()");
-      if (++messages > MAX_MESSAGES_A_MEMBER * names.size() * (period + 1)) {
+      if (++messages > MAX_MESSAGES_PER_MEMBER * names.size() * (period + 1)) {
         throw new Violation(LOAD, messages + " messages in " + (period + 1) + " periods");
       }
       network.add(new Sent(self, names.indexOf(to), probe));
@@ -160,13 +160,13 @@ final class GossipCluster {
     return sent;
   }
 
-  void tell(String line) {
+  void narrate(String line) {
     story.add("period %3d  %s", period, line);
   }
 
   void crash(int member) {
     silentUntil[member] = Integer.MAX_VALUE;
-    tell(names.get(member) + " crashes");
+    narrate(names.get(member) + " crashes");
   }
 
   boolean isCrashed(int member) {
@@ -175,7 +175,7 @@ final class GossipCluster {
 
   void pause(int member, int periods) {
     silentUntil[member] = Math.max(silentUntil[member], period + 1 + periods);
-    tell(names.get(member) + " is paused for " + periods + " periods");
+    narrate(names.get(member) + " is paused for " + periods + " periods");
   }
 
   /** Partitions the first {@code first} members from the others. Passing 0 heals the network. */
@@ -186,7 +186,7 @@ final class GossipCluster {
       }
     }
     mayDeclareLivingDead |= first > 0;
-    tell(
+    narrate(
         first == 0
             ? "the network heals"
             : names.subList(0, first) + " are partitioned from the others");
@@ -194,11 +194,11 @@ final class GossipCluster {
 
   void runPeriod() {
     period++;
-    everybody(Gossip::onPeriod);
+    forEachRunning(Gossip::onPeriod);
     network.addAll(late);
     late.clear();
     deliver();
-    everybody(Gossip::onAckTimeout);
+    forEachRunning(Gossip::onAckTimeout);
     deliver();
   }
 
@@ -224,11 +224,11 @@ final class GossipCluster {
     return Optional.empty();
   }
 
-  private void everybody(Consumer<Gossip> call) {
+  private void forEachRunning(Consumer<Gossip> call) {
     for (int i = 0; i < size(); i++) {
       if (period >= silentUntil[i]) {
         call.accept(members.get(i));
-        look(i, -1);
+        checkBeliefs(i, -1);
       }
     }
   }
@@ -243,12 +243,12 @@ final class GossipCluster {
         late.add(sent);
       } else {
         members.get(sent.to()).onMessage(names.get(sent.from()), sent.probe());
-        look(sent.to(), sent.from());
+        checkBeliefs(sent.to(), sent.from());
       }
     }
   }
 
-  private void look(int member, int source) {
+  private void checkBeliefs(int member, int source) {
     for (int other = 0; other < size(); other++) {
       Rumour before = beliefs[member][other];
       Rumour now = members.get(member).about(names.get(other));
@@ -257,7 +257,7 @@ final class GossipCluster {
       }
       String name = names.get(member);
       if (story.isRecording()) {
-        tell(
+        narrate(
             name
                 + " believes "
                 + now

@@ -58,7 +58,7 @@ final class GossipWeek {
               + " dead.");
 
   private static final int FAULT_PERIODS = 20;
-  private static final int PATIENCE_PERIODS = 300;
+  private static final int TIMEOUT_PERIODS = 300;
 
   private enum Fault {
     CRASH,
@@ -96,8 +96,8 @@ final class GossipWeek {
   }
 
   /** Delivers a message to m1, and returns descriptions of the messages that m1 sends. */
-  private static List<String> tell(GossipCluster cluster, String from, Probe probe) {
-    cluster.tell("m1 gets " + probe + " from " + from);
+  private static List<String> deliver(GossipCluster cluster, String from, Probe probe) {
+    cluster.narrate("m1 gets " + probe + " from " + from);
     cluster.member(0).onMessage(from, probe);
     return cluster.takeSent().stream()
         .map(sent ->
@@ -117,11 +117,11 @@ final class GossipWeek {
     PROBES.expect(
         "what m1 sends",
         List.of("ACK(m2, m1, 7) to m2"),
-        tell(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 7, List.of())));
+        deliver(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 7, List.of())));
     PROBES.expect(
         "what m1 sends",
         List.of("ACK(m2, m1, 8) to m3"),
-        tell(cluster, "m3", new Probe(Kind.PING, "m2", "m1", 8, List.of())));
+        deliver(cluster, "m3", new Probe(Kind.PING, "m2", "m1", 8, List.of())));
   }
 
   private static void relay(Attempt attempt) {
@@ -129,15 +129,15 @@ final class GossipWeek {
     PROBES.expect(
         "what m1 sends",
         List.of("PING(m2, m3, 7) to m3"),
-        tell(cluster, "m2", new Probe(Kind.PING_REQUEST, "m2", "m3", 7, List.of())));
+        deliver(cluster, "m2", new Probe(Kind.PING_REQUEST, "m2", "m3", 7, List.of())));
     PROBES.expect(
         "what m1 sends",
         List.of("ACK(m2, m3, 7) to m2"),
-        tell(cluster, "m3", new Probe(Kind.ACK, "m2", "m3", 7, List.of())));
+        deliver(cluster, "m3", new Probe(Kind.ACK, "m2", "m3", 7, List.of())));
   }
 
-  private static void whisper(GossipCluster cluster, Rumour rumour) {
-    tell(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
+  private static void deliverRumour(GossipCluster cluster, Rumour rumour) {
+    deliver(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
   }
 
   private static void merge(Attempt attempt) {
@@ -150,8 +150,8 @@ final class GossipWeek {
     for (int first = 0; first < rising.size(); first++) {
       for (int second = 0; second < rising.size(); second++) {
         GossipCluster cluster = cluster(attempt, 3);
-        whisper(cluster, rising.get(first));
-        whisper(cluster, rising.get(second));
+        deliverRumour(cluster, rising.get(first));
+        deliverRumour(cluster, rising.get(second));
         Rumour newer = rising.get(Math.max(first, second));
         NEWER_WINS.expect("what m1 believes", newer, cluster.member(0).about("m3"));
       }
@@ -162,7 +162,7 @@ final class GossipWeek {
     GossipCluster cluster = cluster(attempt, 3);
     for (Health health : List.of(Health.SUSPECT, Health.DEAD)) {
       var rumour = new Rumour("m1", cluster.member(0).about("m1").incarnation(), health);
-      cluster.tell("m1 gets a ping with " + rumour);
+      cluster.narrate("m1 gets a ping with " + rumour);
       cluster.member(0).onMessage("m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
       Rumour own = cluster.member(0).about("m1");
       REFUTE.require(
@@ -173,7 +173,7 @@ final class GossipWeek {
           cluster.takeSent().stream().anyMatch(sent -> sent.probe().rumours().contains(own)),
           "the ack of m1 does not carry %s",
           own);
-      whisper(cluster, rumour);
+      deliverRumour(cluster, rumour);
       REFUTE.expect(
           "m1's belief after it hears the old rumour again", own, cluster.member(0).about("m1"));
     }
@@ -181,11 +181,11 @@ final class GossipWeek {
 
   private static int awaitTruth(GossipCluster cluster) {
     int start = cluster.period;
-    cluster.runUntil(PATIENCE_PERIODS, () -> cluster.error().isEmpty());
+    cluster.runUntil(TIMEOUT_PERIODS, () -> cluster.error().isEmpty());
     TRUTH.require(
         cluster.error().isEmpty(),
         "after %d periods without faults, %s",
-        PATIENCE_PERIODS,
+        TIMEOUT_PERIODS,
         cluster.error().orElse(""));
     return cluster.period - start;
   }
@@ -205,7 +205,7 @@ final class GossipWeek {
 
   private static void badLink(Attempt attempt) {
     GossipCluster cluster = cluster(attempt, 5);
-    cluster.tell("the link between m1 and m2 is cut");
+    cluster.narrate("the link between m1 and m2 is cut");
     cluster.cut[0][1] = true;
     cluster.cut[1][0] = true;
     cluster.runUntil(60, () -> cluster.error().isPresent());

@@ -72,7 +72,7 @@ final class QuorumWeek {
     HAND_OFF,
     CUT,
     LOSE_CONFIRMATIONS,
-    MEND
+    HEAL
   }
 
   private record Action(Kind kind, int side, String key, String node, int timestamp) {}
@@ -140,18 +140,18 @@ final class QuorumWeek {
       return of(key).stream().filter(node -> !away.contains(node)).toList();
     }
 
-    private void tell(String deed, Object result, String key) {
+    private void narrate(String action, Object result, String key) {
       if (story.isRecording()) {
         story.add(
             "%s: %s returns %s  => %s",
-            name, deed, result, of(key).stream().map(n -> n + " has " + held(n, key)).toList());
+            name, action, result, of(key).stream().map(n -> n + " has " + held(n, key)).toList());
       }
     }
 
     boolean put(String key, String text, long timestamp) {
       var value = new Versioned(text, timestamp, name);
       boolean done = coordinator.put(key, value);
-      tell("put " + key + " " + value, done, key);
+      narrate("put " + key + " " + value, done, key);
       long confirmed = reachable(key).stream().filter(n -> !unconfirming.contains(n)).count();
       WRITE_QUORUM.expect("the result of put", confirmed >= 2, done);
       for (String node : reachable(key)) {
@@ -171,7 +171,7 @@ final class QuorumWeek {
               .filter(_ -> answers.size() > 1);
       writes = 0;
       Optional<Versioned> result = coordinator.get(key);
-      tell("get " + key, result, key);
+      narrate("get " + key, result, key);
       READ_QUORUM.expect("the result of get", newest, result);
       if (repairs && newest.isPresent()) {
         for (String node : reachable(key)) {
@@ -314,7 +314,7 @@ final class QuorumWeek {
           side.unconfirming.add(action.node());
           story.add("acknowledgments from %s to %s are lost", action.node(), side.name);
         }
-        case MEND -> side.reach();
+        case HEAL -> side.reach();
       }
     }
     for (Side side : sides) {

@@ -30,7 +30,7 @@ final class RaftRuns {
   private static final int FAULT_MILLIS = 1200;
 
   /** The timeout for a fault-free cluster to make progress, which is fifty election timeouts. */
-  private static final int PATIENCE_MILLIS = 10_000;
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   enum Kind {
     SEPARATE,
@@ -70,7 +70,7 @@ final class RaftRuns {
 
   /** Waits until all running nodes follow one leader, and returns it. */
   static int awaitLeader(Cluster cluster) {
-    if (!cluster.runUntil(PATIENCE_MILLIS, () -> isLed(cluster))) {
+    if (!cluster.runUntil(TIMEOUT_MILLIS, () -> isLed(cluster))) {
       throw new Violation(
           RaftRules.LEADER_ELECTED,
           "after 10 s without faults, the nodes still do not agree on a leader" + cluster.states());
@@ -102,7 +102,7 @@ final class RaftRuns {
    * the leader changes.
    */
   static void commitEverywhere(Cluster cluster) {
-    int end = cluster.now() + PATIENCE_MILLIS;
+    int end = cluster.now() + TIMEOUT_MILLIS;
     while (cluster.now() < end) {
       int leader = awaitLeader(cluster);
       cluster.propose(leader);

@@ -155,7 +155,7 @@ final class RebuildWeek {
     }
 
     /** Queries every show, and returns whether all answers are free of the injected error. */
-    boolean look() {
+    boolean queryAll() {
       boolean whole = true;
       for (String show : Season.SHOWS) {
         Optional<ReadSide.Answer> found = side.query(show, -1);
@@ -181,7 +181,7 @@ final class RebuildWeek {
     }
 
     void ownWrites() {
-      look();
+      queryAll();
       OWN_WRITES.expect(
           "whether position " + seen + " gets an answer",
           true,
@@ -198,7 +198,7 @@ final class RebuildWeek {
       boolean done = false;
       for (int round = 0; round < 2 * season.size() / PAGE + 6; round++) {
         work();
-        done = look();
+        done = queryAll();
         if (done && seen == season.size() - 1 && sold().size() <= 1) {
           return;
         }
@@ -221,7 +221,7 @@ final class RebuildWeek {
             Step.example(
                 "empty",
                 "answers queries before the first event",
-                attempt -> run(attempt, 0).look()),
+                attempt -> run(attempt, 0).queryAll()),
             Step.example(
                 "catch-up", "catches up with the events", attempt -> run(attempt, 10).settle()),
             Step.example("own-writes", "lets a client wait for its write", RebuildWeek::ownWrites),
@@ -248,10 +248,10 @@ final class RebuildWeek {
     run.settle();
     run.rebuild();
     for (int round = 0; round < 4; round++) {
-      run.look();
+      run.queryAll();
       run.append(1);
       run.work();
-      run.look();
+      run.queryAll();
       EVENTUALLY.expect("the position", run.season.size() - 1L, run.seen);
     }
     run.settle();
@@ -267,7 +267,7 @@ final class RebuildWeek {
           run.work();
         }
         run.crash(1 + moment / 2, moment % 2 == 0);
-        run.look();
+        run.queryAll();
         run.settle();
       }
     }

@@ -290,8 +290,8 @@ final class RingWeeks {
 
   /** Checks the transfers of a key, and returns their number. */
   private static int copies(Ring ring, String key, List<String> holders, Set<String> members) {
-    List<String> lacking = new ArrayList<>(ring.replicas(key, COUNT));
-    lacking.removeAll(holders);
+    List<String> missing = new ArrayList<>(ring.replicas(key, COUNT));
+    missing.removeAll(holders);
     List<Transfer> transfers = ring.transfers(key, COUNT, holders);
     for (Transfer transfer : transfers) {
       COPIES.require(
@@ -301,9 +301,9 @@ final class RingWeeks {
           key,
           holders);
       COPIES.require(
-          lacking.remove(transfer.to()), "%s does not need to receive %s", transfer.to(), key);
+          missing.remove(transfer.to()), "%s does not need to receive %s", transfer.to(), key);
     }
-    COPIES.require(lacking.isEmpty(), "the new replicas %s never receive %s", lacking, key);
+    COPIES.require(missing.isEmpty(), "the new replicas %s never receive %s", missing, key);
     return transfers.size();
   }
 

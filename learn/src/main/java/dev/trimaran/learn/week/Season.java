@@ -29,10 +29,10 @@ final class Season {
     return events.get((int) position);
   }
 
-  List<Recorded> page(long from, int most) {
+  List<Recorded> page(long from, int max) {
     Checks.argument(from >= 0, "a position must not be negative");
     int first = (int) Math.min(from, size());
-    return List.copyOf(events.subList(first, Math.min(size(), first + most)));
+    return List.copyOf(events.subList(first, Math.min(size(), first + max)));
   }
 
   Season add(String show, ShowEvent event) {

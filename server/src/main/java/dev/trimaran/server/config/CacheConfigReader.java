@@ -15,7 +15,7 @@ import java.util.Set;
 /** Reads the {@code cache} section of the settings. */
 final class CacheConfigReader {
 
-  private static final int MOST_SECONDS = 1_000_000_000;
+  private static final int MAX_SECONDS = 1_000_000_000;
   private static final String AUTO = "auto";
   private static final Set<String> POLICIES =
       Set.of(
@@ -55,7 +55,7 @@ final class CacheConfigReader {
                 parser.oneOf(Setting.CACHE_TRANSPORT, Set.of("auto", "epoll", "io_uring", "nio")),
                 tls,
                 (int) parser.number(Setting.CACHE_MAX_CLIENTS, 1, 1_000_000),
-                (int) parser.number(Setting.CACHE_TIMEOUT_SECONDS, 0, MOST_SECONDS)),
+                (int) parser.number(Setting.CACHE_TIMEOUT_SECONDS, 0, MAX_SECONDS)),
             memory(),
             durability(),
             password,
@@ -72,7 +72,7 @@ final class CacheConfigReader {
       policy = limit > 0 ? "allkeys-s3fifo" : "noeviction";
     }
     return new CacheConfig.Memory(
-        limit, policy, (int) parser.number(Setting.CACHE_DATABASES, 1, StoreConfig.MOST_DATABASES));
+        limit, policy, (int) parser.number(Setting.CACHE_DATABASES, 1, StoreConfig.MAX_DATABASES));
   }
 
   private String keyspaceEvents() {

@@ -78,12 +78,12 @@ record CommandLine(@Nullable String file, Map<Setting, Value> values, List<Strin
             values.put(sets.setting(), new Value(value, new SettingSource.Flag(name)));
         case FlagKind.NamesFile _ -> file = value;
         case FlagKind.Ignored _ -> ignored.add("--" + name);
-        case FlagKind.Refused refused -> refuse("--" + name, refused, value);
+        case FlagKind.Unsupported refused -> reject("--" + name, refused, value);
       }
     }
   }
 
-  static void refuse(String name, FlagKind.Refused refused, String value) {
+  static void reject(String name, FlagKind.Unsupported refused, String value) {
     boolean off = refused.isSwitch() && refused.harmless().equals("false") && FALSE.contains(value);
     if (!off && !value.equals(refused.harmless())) {
       throw new ConfigException(

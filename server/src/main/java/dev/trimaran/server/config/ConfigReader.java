@@ -30,10 +30,10 @@ public final class ConfigReader {
   private static final long MAX_ELECTION_MS = 50_000;
 
   /** A century. */
-  private static final long MOST_HOURS = 876_600;
+  private static final long MAX_HOURS = 876_600;
 
   private static final Duration DEFAULT_PROGRESS = Duration.ofMinutes(10);
-  private static final Duration SHORTEST_PROGRESS = Duration.ofMillis(100);
+  private static final Duration MIN_PROGRESS = Duration.ofMillis(100);
   private static final Set<String> LEVELS = Set.of("debug", "info", "warn", "error");
 
   /** etcd's log levels above "error", which are treated as "error". */
@@ -68,7 +68,7 @@ public final class ConfigReader {
     HostPort peerListen = parser.single(Setting.PEER_LISTEN);
     List<MemberSpec> members = members(name, peerListen);
     RingConfigReader rings = new RingConfigReader(from, parser);
-    boolean votes = !rings.isNoVoter(name, members);
+    boolean votes = !rings.isNonVoter(name, members);
     if (votes && from.isGiven(Setting.CLUSTER_INITIAL)) {
       checkMembers(name, members, parser.addresses(Setting.PEER_ADVERTISE));
     }
@@ -228,7 +228,7 @@ public final class ConfigReader {
     if (interval.isZero()) {
       return DEFAULT_PROGRESS;
     }
-    return interval.compareTo(SHORTEST_PROGRESS) < 0 ? SHORTEST_PROGRESS : interval;
+    return interval.compareTo(MIN_PROGRESS) < 0 ? MIN_PROGRESS : interval;
   }
 
   private ServerConfig.Raft raft() {
@@ -287,7 +287,7 @@ public final class ConfigReader {
     }
     Duration period =
         COUNT.matcher(from.text(setting)).matches()
-            ? Duration.ofHours(parser.number(setting, 0, MOST_HOURS))
+            ? Duration.ofHours(parser.number(setting, 0, MAX_HOURS))
             : parser.duration(setting);
     return period.isZero() ? new HistoryRetention.All() : new HistoryRetention.Period(period);
   }

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param command the command name to use in messages
  * @param variablePrefix the prefix of its environment variables
  * @param flags the meaning of each flag, keyed by its name without the leading dashes
- * @param defaults the defaults that differ from {@link Setting#fallback}
+ * @param defaults the defaults that differ from {@link Setting#defaultValue}
  */
 public record Dialect(
     String command,
@@ -25,8 +25,8 @@ public record Dialect(
   /** {@code trimaran etcd}: etcd's own names and defaults. */
   public static final Dialect ETCD = etcd();
 
-  String fallback(Setting setting) {
-    return defaults.getOrDefault(setting, setting.fallback());
+  String defaultValue(Setting setting) {
+    return defaults.getOrDefault(setting, setting.defaultValue());
   }
 
   private static Dialect trimaran() {

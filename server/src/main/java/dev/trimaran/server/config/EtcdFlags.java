@@ -48,14 +48,14 @@ final class EtcdFlags {
    * Flags for unsupported features that a user would rely on. They are rejected unless their value
    * disables the feature.
    */
-  private static final String SWITCHES_NOT_SERVED =
+  private static final String UNSUPPORTED_SWITCHES =
       """
       auto-tls client-cert-auth discovery-insecure-skip-tls-verify
       experimental-peer-skip-client-san-verification force-new-cluster peer-auto-tls
       peer-client-cert-auth peer-skip-client-san-verification
       """;
 
-  private static final String VALUES_NOT_SERVED =
+  private static final String UNSUPPORTED_VALUES =
       """
       cert-file cipher-suites client-cert-allowed-hostname client-cert-file client-crl-file
       client-key-file config-file discovery discovery-cacert discovery-cert discovery-endpoints
@@ -70,11 +70,11 @@ final class EtcdFlags {
   static void addTo(Map<String, FlagKind> flags) {
     add(flags, SWITCHES_WITHOUT_EFFECT, new FlagKind.Ignored(true));
     add(flags, VALUES_WITHOUT_EFFECT, new FlagKind.Ignored(false));
-    add(flags, SWITCHES_NOT_SERVED, new FlagKind.Refused(true, "false"));
-    add(flags, VALUES_NOT_SERVED, new FlagKind.Refused(false, ""));
-    flags.put("auth-token", new FlagKind.Refused(false, "simple"));
-    flags.put("discovery-insecure-transport", new FlagKind.Refused(true, "true"));
-    flags.put("proxy", new FlagKind.Refused(false, "off"));
+    add(flags, UNSUPPORTED_SWITCHES, new FlagKind.Unsupported(true, "false"));
+    add(flags, UNSUPPORTED_VALUES, new FlagKind.Unsupported(false, ""));
+    flags.put("auth-token", new FlagKind.Unsupported(false, "simple"));
+    flags.put("discovery-insecure-transport", new FlagKind.Unsupported(true, "true"));
+    flags.put("proxy", new FlagKind.Unsupported(false, "off"));
   }
 
   private static void add(Map<String, FlagKind> flags, String names, FlagKind meaning) {

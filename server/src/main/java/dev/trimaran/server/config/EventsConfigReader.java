@@ -99,28 +99,28 @@ final class EventsConfigReader {
    * segment.
    */
   private EventLimits limits() {
-    EventLimits most = EventLimits.DEFAULTS;
-    int append = bytes(Setting.EVENTS_MAX_APPEND_BYTES, most.appendBytes());
+    EventLimits max = EventLimits.DEFAULTS;
+    int append = bytes(Setting.EVENTS_MAX_APPEND_BYTES, max.appendBytes());
     int event = bytes(Setting.EVENTS_MAX_EVENT_BYTES, append);
     return new EventLimits(
         event,
         append,
-        most.appendEvents(),
-        most.streamNameBytes(),
-        most.tags(),
-        most.deduplicationEvents());
+        max.appendEvents(),
+        max.streamNameBytes(),
+        max.tags(),
+        max.deduplicationEvents());
   }
 
-  private int bytes(Setting setting, int most) {
+  private int bytes(Setting setting, int max) {
     long bytes = parser.bytes(setting);
-    if (bytes < 1 || bytes > most) {
+    if (bytes < 1 || bytes > max) {
       throw new ConfigException(
           String.format(
               Locale.ROOT,
               "%s is '%s'; it must be between 1 and %d bytes",
               from.named(setting),
               from.text(setting),
-              most));
+              max));
     }
     return (int) bytes;
   }

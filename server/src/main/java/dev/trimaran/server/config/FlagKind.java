@@ -17,14 +17,14 @@ sealed interface FlagKind {
    *
    * @param harmless the only value that is accepted
    */
-  record Refused(boolean isSwitch, String harmless) implements FlagKind {}
+  record Unsupported(boolean isSwitch, String harmless) implements FlagKind {}
 
   default boolean standsAlone() {
     return switch (this) {
       case Sets sets -> sets.setting().isSwitch();
       case NamesFile _ -> false;
       case Ignored ignored -> ignored.isSwitch();
-      case Refused refused -> refused.isSwitch();
+      case Unsupported refused -> refused.isSwitch();
     };
   }
 }

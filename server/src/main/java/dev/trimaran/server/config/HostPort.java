@@ -76,7 +76,7 @@ public record HostPort(String host, int port) {
   }
 
   /** Returns whether this is the wildcard address, which matches every network interface. */
-  boolean isEveryAddress() {
+  boolean isWildcard() {
     return host.matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
   }
 

@@ -109,7 +109,7 @@ final class ImageOptions {
    * Rejects unsupported options that would be unsafe to ignore. The error omits the value, which
    * may be a secret.
    */
-  void refuse(String remedy, String... names) {
+  void reject(String remedy, String... names) {
     Value value = take(names).orElse(null);
     if (value != null) {
       throw new ConfigException(value.origin() + " is not supported; " + remedy);

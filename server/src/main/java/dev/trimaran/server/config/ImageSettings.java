@@ -19,13 +19,13 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
    * Matches the variables that Kubernetes sets for each service. They are ignored, so that a
    * service named {@code redis} does not turn every pod into a cache.
    */
-  private static final Pattern OF_SERVICE =
+  private static final Pattern SERVICE_VARIABLE =
       Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP).*)=.*|.*_PORT=(tcp|udp)://.*");
 
-  private static final String NO_LOGIN = "ALLOW_NONE_AUTHENTICATION";
+  private static final String NO_AUTHENTICATION = "ALLOW_NONE_AUTHENTICATION";
 
   private enum Product {
-    ETCD("ETCD_", NO_LOGIN, "--[a-z-]+-urls"),
+    ETCD("ETCD_", NO_AUTHENTICATION, "--[a-z-]+-urls"),
     REDIS(RedisImage.PREFIX, RedisImage.NO_PASSWORD, RedisImage.TYPICAL_FLAGS),
     KURRENTDB(
         KurrentImage.PREFIX, KurrentImage.OLD_PREFIX, "(?i)--(insecure($|=)|certificate.?file)"),
@@ -59,7 +59,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     Map<String, String> environment = new HashMap<>(all);
     environment
         .entrySet()
-        .removeIf(one -> one.getValue().isEmpty() || OF_SERVICE.matcher(one.toString()).matches());
+        .removeIf(
+            one -> one.getValue().isEmpty() || SERVICE_VARIABLE.matcher(one.toString()).matches());
     return switch (product(words, environment)) {
       case ETCD -> etcd(flags(words), environment);
       case REDIS -> other(RedisImage.read(!words.isEmpty(), flags(words), environment), all);
@@ -132,17 +133,18 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
    */
   private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
     var options = new ImageOptions();
-    for (String name : List.of("ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE", NO_LOGIN)) {
+    for (String name :
+        List.of("ETCD_ROOT_PASSWORD", "ETCD_ROOT_PASSWORD_FILE", NO_AUTHENTICATION)) {
       String text = environment.get(name);
       if (text != null) {
         options.put(name, new Value(text, new SettingSource.Environment(name)));
       }
     }
-    options.refuse(
+    options.reject(
         "the key-value store has no authentication",
         "ETCD_ROOT_PASSWORD",
         "ETCD_ROOT_PASSWORD_FILE");
-    boolean bitnami = options.isOn(false, NO_LOGIN);
+    boolean bitnami = options.isOn(false, NO_AUTHENTICATION);
     options.set(Setting.DATA_DIR, bitnami ? "/bitnami/etcd/data" : "/data");
     if (bitnami) {
       options.set(Setting.CLIENT_LISTEN, "0.0.0.0:2379");

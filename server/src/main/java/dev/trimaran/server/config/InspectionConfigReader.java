@@ -9,8 +9,8 @@ import java.util.Set;
 /** Reads the settings for the dashboard, tracing and fault injection. */
 final class InspectionConfigReader {
 
-  private static final long LEAST_TRACE_BYTES = 128 << 10;
-  private static final long MOST_TRACE_BYTES = 1 << 30;
+  private static final long MIN_TRACE_BYTES = 128 << 10;
+  private static final long MAX_TRACE_BYTES = 1 << 30;
 
   private final ResolvedSettings from;
   private final SettingParser parser;
@@ -22,7 +22,7 @@ final class InspectionConfigReader {
 
   ServerConfig.Inspection read() {
     long traceBytes = parser.bytes(Setting.TRACE_BYTES);
-    if (traceBytes != 0 && (traceBytes < LEAST_TRACE_BYTES || traceBytes > MOST_TRACE_BYTES)) {
+    if (traceBytes != 0 && (traceBytes < MIN_TRACE_BYTES || traceBytes > MAX_TRACE_BYTES)) {
       throw new ConfigException(
           "%s is '%s'; it must be between 128kb and 1gb, or 0 to disable tracing"
               .formatted(from.named(Setting.TRACE_BYTES), from.text(Setting.TRACE_BYTES)));

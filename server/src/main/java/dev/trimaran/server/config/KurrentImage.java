@@ -25,14 +25,14 @@ final class KurrentImage {
     options.variables(environment, OLD_PREFIX);
     options.variables(environment, PREFIX);
     options.flags(words);
-    options.refuse("use environment variables instead", "CONFIG");
-    options.refuse("list the other nodes in KURRENTDB_GOSSIP_SEED", "CLUSTER_DNS");
-    options.refuse(
+    options.reject("use environment variables instead", "CONFIG");
+    options.reject("list the other nodes in KURRENTDB_GOSSIP_SEED", "CLUSTER_DNS");
+    options.reject(
         "provide the certificate and key as PEM files without a password",
         "CERTIFICATE_PASSWORD",
         "CERTIFICATE_PRIVATE_KEY_PASSWORD");
     if (options.isOn(false, "READ_ONLY_REPLICA")) {
-      options.refuse("every node is a voting member", "READ_ONLY_REPLICA");
+      options.reject("every node is a voting member", "READ_ONLY_REPLICA");
     }
     options.set(Setting.ROLES, "events");
     boolean old = environment.keySet().stream().anyMatch(name -> name.startsWith(OLD_PREFIX));
@@ -89,7 +89,7 @@ final class KurrentImage {
   }
 
   private static String reachable(String bound, String otherwise) {
-    return new HostPort(bound, 0).isEveryAddress() ? otherwise : bound;
+    return new HostPort(bound, 0).isWildcard() ? otherwise : bound;
   }
 
   /**

@@ -47,13 +47,13 @@ final class RedisImage {
       options.put(NO_PASSWORD, new Value(open, new SettingSource.Environment(NO_PASSWORD)));
     }
     options.flags(flags);
-    options.refuse(
+    options.reject(
         "it would be visible to every user of this machine, so set REDIS_PASSWORD instead",
         "requirepass");
     for (String more : List.of("EXTRA_FLAGS", "ARGS")) {
       options.take(more).ifPresent(value -> options.flags(split(value.text())));
     }
-    image.refusals();
+    image.rejectUnsupported();
     image.access();
     image.data();
     for (SettingSource unknown : options.unused()) {
@@ -72,17 +72,17 @@ final class RedisImage {
         .toList();
   }
 
-  private void refusals() {
+  private void rejectUnsupported() {
     String cluster = "to run a cache cluster, set TRIMARAN_CACHE_VNODES";
-    options.refuse(cluster, "MASTER_HOST", "NODES", "SENTINEL_HOST");
+    options.reject(cluster, "MASTER_HOST", "NODES", "SENTINEL_HOST");
     Value mode = options.take("REPLICATION_MODE").orElse(null);
     if (mode != null && !mode.text().equals("master")) {
-      options.refuse(cluster, "REPLICATION_MODE");
+      options.reject(cluster, "REPLICATION_MODE");
     }
-    options.refuse(
+    options.reject(
         "define users in the file users.acl in the data directory", "ACLFILE", "DISABLE_COMMANDS");
-    options.refuse("provide a key without a password", "TLS_KEY_FILE_PASS");
-    options.refuse("set REDIS_TLS_CA_FILE to a single file", "TLS_CA_DIR");
+    options.reject("provide a key without a password", "TLS_KEY_FILE_PASS");
+    options.reject("set REDIS_TLS_CA_FILE to a single file", "TLS_CA_DIR");
   }
 
   private void access() {
@@ -142,8 +142,8 @@ final class RedisImage {
     options.take("loglevel").ifPresent(level -> options.set(Setting.LOG_LEVEL, level(level)));
   }
 
-  private static String level(Value ofRedis) {
-    return switch (ofRedis.text()) {
+  private static String level(Value redisLevel) {
+    return switch (redisLevel.text()) {
       case "debug", "verbose" -> "debug";
       case "warning", "nothing" -> "warn";
       default -> "info";

@@ -48,7 +48,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
     CommandLine line = CommandLine.parse(dialect, words);
     Map<Setting, Value> values = new EnumMap<>(Setting.class);
     for (Setting setting : Setting.values()) {
-      values.put(setting, new Value(dialect.fallback(setting), new SettingSource.Default()));
+      values.put(setting, new Value(dialect.defaultValue(setting), new SettingSource.Default()));
     }
     String file = line.file();
     if (file == null && dialect.flags().containsKey("config")) {
@@ -101,7 +101,7 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
             values.put(sets.setting(), new Value(text, new SettingSource.Environment(variable)));
         case FlagKind.NamesFile _ -> {}
         case FlagKind.Ignored _ -> ignored.add(variable);
-        case FlagKind.Refused refused -> CommandLine.refuse(variable, refused, text);
+        case FlagKind.Unsupported refused -> CommandLine.reject(variable, refused, text);
       }
     });
     return values;

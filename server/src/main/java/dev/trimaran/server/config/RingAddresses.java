@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 final class RingAddresses {
 
   /** The offset from the cluster port to the default bus port, as in Redis Cluster. */
-  private static final int BUS_DISTANCE = 10_000;
+  private static final int BUS_PORT_OFFSET = 10_000;
 
   private static final int LAST_PORT = 65_535;
 
@@ -33,9 +33,9 @@ final class RingAddresses {
     }
     plainListen = fixed(Setting.CACHE_LISTEN, plain.getFirst());
     clusterListen = fixed(Setting.CACHE_CLUSTER_LISTEN);
-    busListen = given(Setting.CACHE_BUS_LISTEN).orElseGet(this::usualBus);
-    plain.forEach(address -> requireApart(Setting.CACHE_LISTEN, address));
-    requireApart(Setting.CACHE_BUS_LISTEN, busListen);
+    busListen = given(Setting.CACHE_BUS_LISTEN).orElseGet(this::defaultBus);
+    plain.forEach(address -> requireDistinctPort(Setting.CACHE_LISTEN, address));
+    requireDistinctPort(Setting.CACHE_BUS_LISTEN, busListen);
   }
 
   HostPort clusterListen() {
@@ -56,7 +56,7 @@ final class RingAddresses {
 
   HostPort bus() {
     if (given(Setting.CACHE_BUS_ADVERTISE).isEmpty() && busListen.isLoopback()) {
-      requireNobodyElsewhere();
+      requireAllNodesLocal();
     }
     return announced(Setting.CACHE_BUS_ADVERTISE, busListen);
   }
@@ -67,20 +67,20 @@ final class RingAddresses {
         .toList();
   }
 
-  private HostPort usualBus() {
-    if (clusterListen.port() + BUS_DISTANCE > LAST_PORT) {
+  private HostPort defaultBus() {
+    if (clusterListen.port() + BUS_PORT_OFFSET > LAST_PORT) {
       throw new ConfigException(
           "%s is %s, so the default bus port (10000 higher) would exceed 65535; set --cache-bus-listen"
               .formatted(from.named(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
     }
-    return new HostPort(clusterListen.host(), clusterListen.port() + BUS_DISTANCE);
+    return new HostPort(clusterListen.host(), clusterListen.port() + BUS_PORT_OFFSET);
   }
 
   /**
    * Requires distinct port numbers, because the node classifies a connection by its local port
    * number alone.
    */
-  private void requireApart(Setting setting, HostPort address) {
+  private void requireDistinctPort(Setting setting, HostPort address) {
     if (address.port() == clusterListen.port()) {
       throw new ConfigException(
           "%s and %s both use port %s; give them different ports"
@@ -93,10 +93,10 @@ final class RingAddresses {
    * Rejects a loopback bus address if other nodes are remote. The node could join, but the other
    * nodes could not reply to it.
    */
-  private void requireNobodyElsewhere() {
+  private void requireAllNodesLocal() {
     Optional<HostPort> other =
         Stream.concat(seeds().stream(), voters.stream().flatMap(voter -> voter.peers().stream()))
-            .filter(address -> !address.isLoopback() && !address.isEveryAddress())
+            .filter(address -> !address.isLoopback() && !address.isWildcard())
             .findFirst();
     if (other.isPresent()) {
       throw new ConfigException(
@@ -112,7 +112,7 @@ final class RingAddresses {
    */
   private HostPort announced(Setting setting, HostPort listen) {
     Optional<HostPort> given = given(setting);
-    if (given.isPresent() || !listen.isEveryAddress()) {
+    if (given.isPresent() || !listen.isWildcard()) {
       return reachable(setting, given.orElse(listen));
     }
     Stream<HostPort> announced =
@@ -126,7 +126,7 @@ final class RingAddresses {
             .filter(voter -> voter.name().equals(name) && from.isGiven(Setting.CLUSTER_INITIAL))
             .flatMap(voter -> voter.peers().stream());
     return Stream.concat(announced, asMember)
-        .filter(address -> !address.isEveryAddress())
+        .filter(address -> !address.isWildcard())
         .findFirst()
         .map(address -> new HostPort(address.host(), listen.port()))
         .orElseThrow(() ->
@@ -153,7 +153,7 @@ final class RingAddresses {
   }
 
   private HostPort reachable(Setting setting, HostPort address) {
-    if (address.isEveryAddress()) {
+    if (address.isWildcard()) {
       throw new ConfigException(
           "%s is %s, a wildcard address that cannot be connected to; specify a host"
               .formatted(from.named(setting), address));

@@ -16,14 +16,14 @@ import java.util.Set;
 /** Reads the settings of a cache cluster node. */
 final class RingConfigReader {
 
-  private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(200);
-  private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
-  private static final long LEAST_BYTES = 64 << 10;
+  private static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
+  private static final long MIN_BYTES = 64 << 10;
 
   /** The backlog may use 1/16 of the heap by default, and at most 1/4 if it is set explicitly. */
-  private static final int USUAL_HEAP_SHARE = 16;
+  private static final int DEFAULT_HEAP_SHARE = 16;
 
-  private static final int MOST_HEAP_SHARE = 4;
+  private static final int MAX_HEAP_SHARE = 4;
 
   private final ResolvedSettings from;
   private final SettingParser parser;
@@ -36,7 +36,7 @@ final class RingConfigReader {
   /**
    * Returns whether the node joins through seeds and is not a member of {@code --initial-cluster}.
    */
-  boolean isNoVoter(String name, List<MemberSpec> members) {
+  boolean isNonVoter(String name, List<MemberSpec> members) {
     return !parser.addresses(Setting.CACHE_SEEDS).isEmpty()
         && (from.text(Setting.CLUSTER_INITIAL).isEmpty()
             || members.stream().noneMatch(member -> member.name().equals(name)));
@@ -49,7 +49,7 @@ final class RingConfigReader {
    */
   Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters) {
     if (from.text(Setting.CACHE_VNODES).isEmpty()) {
-      requireAlone();
+      requireStandalone();
       return Optional.empty();
     }
     if (voters.isEmpty() && !from.isGiven(Setting.NAME)) {
@@ -87,7 +87,7 @@ final class RingConfigReader {
    * Rejects cluster settings on a standalone cache, because a user who sets them expects
    * replication.
    */
-  private void requireAlone() {
+  private void requireStandalone() {
     for (Setting setting : EnumSet.range(Setting.CACHE_COPIES, Setting.CACHE_DISCARD_DATA)) {
       if (from.isGiven(setting)) {
         throw new ConfigException(
@@ -103,43 +103,43 @@ final class RingConfigReader {
   }
 
   private RingRules rules(int copies) {
-    int least = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MOST_COPIES);
-    if (least > copies) {
+    int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MOST_COPIES);
+    if (min > copies) {
       throw new ConfigException(
           ("%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
                   + " lower it, or raise the replication factor")
               .formatted(
                   from.named(Setting.CACHE_MIN_COPIES),
-                  least,
+                  min,
                   copies,
                   from.named(Setting.CACHE_COPIES)));
     }
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
-    if (timeout.compareTo(SHORTEST_TIMEOUT) < 0 || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
+    if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw wrong(Setting.CACHE_FAILURE_TIMEOUT, "between 200ms and 1m");
     }
     return new RingRules(
-        least, timeout.toMillis(), bytes(Setting.CACHE_MOVE_RATE), backlogBytes(), Set.of());
+        min, timeout.toMillis(), bytes(Setting.CACHE_MOVE_RATE), backlogBytes(), Set.of());
   }
 
   private long backlogBytes() {
     long heap = Runtime.getRuntime().maxMemory();
     if (from.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
-      return Math.min(RingRules.USUAL.backlogBytes(), heap / USUAL_HEAP_SHARE);
+      return Math.min(RingRules.USUAL.backlogBytes(), heap / DEFAULT_HEAP_SHARE);
     }
     long bytes = bytes(Setting.CACHE_BACKLOG);
-    if (bytes > heap / MOST_HEAP_SHARE) {
+    if (bytes > heap / MAX_HEAP_SHARE) {
       throw wrong(
           Setting.CACHE_BACKLOG,
           "at most a quarter of the heap (%smb); to enlarge the heap, set TRIMARAN_JAVA_OPTS=-Xmx..."
-              .formatted((heap / MOST_HEAP_SHARE) >> 20));
+              .formatted((heap / MAX_HEAP_SHARE) >> 20));
     }
     return bytes;
   }
 
   private long bytes(Setting setting) {
     long bytes = parser.bytes(setting);
-    if (bytes < LEAST_BYTES) {
+    if (bytes < MIN_BYTES) {
       throw wrong(setting, "at least 64kb");
     }
     return bytes;

@@ -433,14 +433,14 @@ public enum Setting {
 
   private final String key;
   private final String flag;
-  private final String fallback;
-  private final String what;
+  private final String defaultValue;
+  private final String description;
 
-  Setting(String key, String flag, String fallback, String what) {
+  Setting(String key, String flag, String defaultValue, String description) {
     this.key = key;
     this.flag = flag;
-    this.fallback = fallback;
-    this.what = what;
+    this.defaultValue = defaultValue;
+    this.description = description;
   }
 
   /** Returns the key in a configuration file, in the form {@code section.name}. */
@@ -457,15 +457,15 @@ public enum Setting {
    * Returns the default value. It is empty if there is no default, or if the default is derived
    * from other settings.
    */
-  public String fallback() {
-    return fallback;
+  public String defaultValue() {
+    return defaultValue;
   }
 
   /**
    * Returns the help text. It describes the default only if that is derived from other settings.
    */
-  public String what() {
-    return what;
+  public String description() {
+    return description;
   }
 
   /** Returns whether the flag may be given without a value. */

@@ -45,7 +45,7 @@ final class SettingParser {
    * Parses a number in a range. A setting whose flag ends in a time unit also accepts a duration,
    * such as {@code 2s}.
    */
-  long number(Setting setting, long least, long most) {
+  long number(Setting setting, long min, long max) {
     String text = from.text(setting);
     boolean isMillis = setting.flag().endsWith("-ms");
     boolean isTime = isMillis || setting.flag().endsWith("-seconds");
@@ -54,7 +54,7 @@ final class SettingParser {
           isTime
               ? DurationText.count(text, isMillis ? ChronoUnit.MILLIS : ChronoUnit.SECONDS)
               : Long.parseLong(text);
-      if (number >= least && number <= most) {
+      if (number >= min && number <= max) {
         return number;
       }
     } catch (IllegalArgumentException _) {
@@ -67,8 +67,8 @@ final class SettingParser {
             "%s is '%s'; expected a number from %d to %d%s",
             from.named(setting),
             text,
-            least,
-            most,
+            min,
+            max,
             isTime ? " (whole " + unit + "), or a duration in that range, such as 2s" : ""));
   }
 

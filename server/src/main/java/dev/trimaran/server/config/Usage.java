@@ -60,7 +60,7 @@ public final class Usage {
                     entry(
                         flag,
                         "Configuration file in TOML format, or in JSON if its name ends in .json."));
-            case FlagKind.Ignored _, FlagKind.Refused _ -> {}
+            case FlagKind.Ignored _, FlagKind.Unsupported _ -> {}
           }
         });
     general.append(
@@ -99,12 +99,12 @@ public final class Usage {
   }
 
   private static String describe(Dialect dialect, Setting setting) {
-    String description = setting.what();
+    String description = setting.description();
     if (setting.isSecret()) {
       return "%s Set it with %s or in the configuration file; it is rejected on the command line."
           .formatted(description, Setting.variable(dialect.variablePrefix(), setting.flag()));
     }
-    String value = dialect.fallback(setting);
+    String value = dialect.defaultValue(setting);
     return description.contains("Default: ")
         ? description
         : description + " Default: " + (value.isEmpty() ? "none" : value) + ".";

@@ -21,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 final class CacheRoutes {
 
-  private static final int PATIENCE_MS = 6_000;
+  private static final int TIMEOUT_MS = 6_000;
   private static final int SHOWN_ELEMENTS = 50;
   private static final String SHOWN = Integer.toString(SHOWN_ELEMENTS);
   private static final String LAST_SHOWN = Integer.toString(SHOWN_ELEMENTS - 1);
@@ -45,49 +45,50 @@ final class CacheRoutes {
   }
 
   /** Returns the reply to {@code RING SHOW}. */
-  Object ring(Request request) throws Refusal {
-    return ask("RING", "SHOW");
+  Object ring(Request request) throws RejectedRequestException {
+    return execute("RING", "SHOW");
   }
 
   /** Returns a key's type, TTL and length, and the beginning of its value. */
-  Object lookUp(Request request, boolean isInRing) throws Refusal {
+  Object lookUp(Request request, boolean isInRing) throws RejectedRequestException {
     String key = request.text("key");
-    Object type = ask("TYPE", key);
+    Object type = execute("TYPE", key);
     Object value =
         switch (type.toString()) {
-          case "string" -> ask("GETRANGE", key, "0", Integer.toString(Request.SHOWN_BYTES - 1));
-          case "list" -> ask("LRANGE", key, "0", LAST_SHOWN);
-          case "hash" -> ask("HRANDFIELD", key, SHOWN, "WITHVALUES");
-          case "set" -> ask("SRANDMEMBER", key, SHOWN);
-          case "zset" -> ask("ZRANGE", key, "0", LAST_SHOWN, "WITHSCORES");
-          case "stream" -> ask("XRANGE", key, "-", "+", "COUNT", SHOWN);
+          case "string" -> execute("GETRANGE", key, "0", Integer.toString(Request.SHOWN_BYTES - 1));
+          case "list" -> execute("LRANGE", key, "0", LAST_SHOWN);
+          case "hash" -> execute("HRANDFIELD", key, SHOWN, "WITHVALUES");
+          case "set" -> execute("SRANDMEMBER", key, SHOWN);
+          case "zset" -> execute("ZRANGE", key, "0", LAST_SHOWN, "WITHSCORES");
+          case "stream" -> execute("XRANGE", key, "-", "+", "COUNT", SHOWN);
           default -> "";
         };
-    Object place = isInRing ? ask("RING", "LOOKUP", key) : List.of();
+    Object place = isInRing ? execute("RING", "LOOKUP", key) : List.of();
     Map<String, Object> found =
         new HashMap<>(
-            Map.of("type", type, "ttlMs", ask("PTTL", key), "value", value, "place", place));
+            Map.of("type", type, "ttlMs", execute("PTTL", key), "value", value, "place", place));
     String measure = LENGTHS.get(type.toString());
     if (measure != null) {
-      found.put("length", ask(measure, key));
+      found.put("length", execute(measure, key));
       found.put("maxShown", type.equals("string") ? Request.SHOWN_BYTES : SHOWN_ELEMENTS);
     }
     return found;
   }
 
-  Object set(Request request) throws Refusal {
-    return Map.of("said", ask("SET", request.text("key"), request.text("value")));
+  Object set(Request request) throws RejectedRequestException {
+    return Map.of("said", execute("SET", request.text("key"), request.text("value")));
   }
 
   /** Runs a command and returns its reply as strings, numbers and lists. */
-  Object ask(String command, String... words) throws Refusal {
+  Object execute(String command, String... words) throws RejectedRequestException {
     if (config.listeners().tls().isPresent()) {
-      throw new Refusal(501, "the dashboard cannot read a cache that has TLS enabled");
+      throw new RejectedRequestException(
+          501, "the dashboard cannot read a cache that has TLS enabled");
     }
     var client =
         DefaultJedisClientConfig.builder()
             .resp2()
-            .timeoutMillis(PATIENCE_MS)
+            .timeoutMillis(TIMEOUT_MS)
             .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
             .password(config.password().orElse(null));
     var at = new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
@@ -95,7 +96,7 @@ final class CacheRoutes {
       connection.sendCommand(() -> command.getBytes(UTF_8), words);
       return plain(connection.getOne());
     } catch (JedisException e) {
-      throw new Refusal(503, String.valueOf(e.getMessage()));
+      throw new RejectedRequestException(503, String.valueOf(e.getMessage()));
     }
   }
 

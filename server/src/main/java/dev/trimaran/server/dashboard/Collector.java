@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
 final class Collector {
 
   private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final Duration PATIENCE = Duration.ofMillis(700);
+  private static final Duration TIMEOUT = Duration.ofMillis(700);
   private static final long KEPT_BYTES = 16 << 20;
 
   /**
@@ -48,7 +48,7 @@ final class Collector {
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
   /** Metrics are included in every Nth batch of the feed. */
-  private static final int FIGURES_EVERY = 3;
+  private static final int METRICS_EVERY = 3;
 
   private final ServerConfig.Dashboard config;
   private final FlightRecorder lines = new FlightRecorder(KEPT_BYTES);
@@ -78,10 +78,10 @@ final class Collector {
         // Take the checkpoint first, so that the browser gets every line that the checkpoint
         // covers.
         String checkpoint = checkpoint();
-        List<String> figures = sources.stream().map(source -> source.figures).toList();
+        List<String> metrics = sources.stream().map(source -> source.metrics).toList();
         offset = events(out, lines, offset);
-        if (turn % FIGURES_EVERY == 0) {
-          figures.forEach(line -> event(out, line));
+        if (turn % METRICS_EVERY == 0) {
+          metrics.forEach(line -> event(out, line));
         }
         event(out, checkpoint);
         out.flush();
@@ -154,12 +154,12 @@ final class Collector {
   private final class Source {
     private final String name;
     private final HostPort address;
-    private final ReentrantLock asking = new ReentrantLock();
-    private volatile String figures = "{}";
+    private final ReentrantLock polling = new ReentrantLock();
+    private volatile String metrics = "{}";
     private volatile Contact contact = new Contact("unknown", null, null);
-    private String run = "";
+    private String incarnation = "";
     private long offset;
-    private long heardMicros;
+    private long lastResponseMicros;
     private String condition = "";
 
     Source(String name, HostPort address) {
@@ -172,30 +172,32 @@ final class Collector {
      * and takes over if a browser is still connected.
      */
     void start(HttpClient http) {
-      if (!asking.hasQueuedThreads()) {
-        Thread.startVirtualThread(() -> askOn(http));
+      if (!polling.hasQueuedThreads()) {
+        Thread.startVirtualThread(() -> pollLoop(http));
       }
     }
 
-    private void askOn(HttpClient http) {
-      asking.lock();
+    private void pollLoop(HttpClient http) {
+      polling.lock();
       try {
-        heardMicros = Instruments.micros();
+        lastResponseMicros = Instruments.micros();
         while (pages.get() > 0) {
-          ask(http);
+          poll(http);
           Thread.sleep(PAUSE);
         }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       } finally {
-        asking.unlock();
+        polling.unlock();
       }
     }
 
-    private void ask(HttpClient http) throws InterruptedException {
-      URI uri = URI.create(address.url() + "/api/node?run=" + run + "&after=" + offset);
-      HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(PATIENCE);
-      config.password().ifPresent(own -> request.header("Authorization", WebServer.login(own)));
+    private void poll(HttpClient http) throws InterruptedException {
+      URI uri = URI.create(address.url() + "/api/node?run=" + incarnation + "&after=" + offset);
+      HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(TIMEOUT);
+      config
+          .password()
+          .ifPresent(own -> request.header("Authorization", WebServer.authorizationHeader(own)));
       long asked = millis();
       var pending = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
       String failure;
@@ -213,7 +215,7 @@ final class Collector {
       } catch (ExecutionException e) {
         failure = healthAfter(e);
       }
-      is(failure, "");
+      recordHealth(failure, "");
       contact = new Contact(failure, asked, contact.answered());
     }
 
@@ -239,21 +241,21 @@ final class Collector {
     private void take(List<String> answer) {
       answer.subList(0, answer.size() - 1).forEach(lines);
       JsonNode last = Request.JSON.readTree(answer.getLast());
-      run = last.path("run").asString();
+      incarnation = last.path("run").asString();
       offset = last.path("next").asLong();
-      figures = answer.getLast();
-      heardMicros = last.path("t").asLong();
-      is("alive", last.path("links").asString());
+      metrics = answer.getLast();
+      lastResponseMicros = last.path("t").asLong();
+      recordHealth("alive", last.path("links").asString());
     }
 
     /**
      * Records a change of health in the trace. A failure is timestamped just after the node's last
      * response, so that it precedes the other nodes' reactions to it.
      */
-    private void is(String health, String links) {
+    private void recordHealth(String health, String links) {
       if (!condition.equals(health + links)) {
         condition = health + links;
-        TraceLine line = TraceLine.of(++heardMicros, name, "health");
+        TraceLine line = TraceLine.of(++lastResponseMicros, name, "health");
         lines.accept(line.with("health", health).with("links", links).toString());
       }
     }

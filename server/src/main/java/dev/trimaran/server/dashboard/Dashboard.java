@@ -29,9 +29,9 @@ public final class Dashboard implements AutoCloseable {
       @Nullable KvServer store, @Nullable CacheServer cache, @Nullable EventServer events) {}
 
   private final ServerConfig config;
-  private final String run = Long.toHexString(Instruments.micros());
+  private final String incarnation = Long.toHexString(Instruments.micros());
   private final @Nullable FlightRecorder recorder;
-  private final ChosenFaults faults = new ChosenFaults();
+  private final InjectedFaults faults = new InjectedFaults();
   private @Nullable TraceFile file;
   private @Nullable WebServer server;
 
@@ -70,13 +70,13 @@ public final class Dashboard implements AutoCloseable {
 
   private Map<String, Route> routes(ServerConfig.Dashboard own, Systems systems) {
     Map<String, Route> routes = new HashMap<>();
-    boolean hasLogin = own.password().isPresent();
+    boolean hasPassword = own.password().isPresent();
     addKeys(routes, systems.store());
     var report =
         new NodeReport(
             systems,
-            addCache(routes, systems.cache(), hasLogin),
-            addEvents(routes, systems.events(), hasLogin));
+            addCache(routes, systems.cache(), hasPassword),
+            addEvents(routes, systems.events(), hasPassword));
     var collector = new Collector(own);
     routes.put("GET /api/node", request -> node(request, report));
     routes.put(
@@ -92,7 +92,7 @@ public final class Dashboard implements AutoCloseable {
           return null;
         });
     if (config.inspection().chaos()) {
-      routes.put("POST /api/links", faults::choose);
+      routes.put("POST /api/links", faults::inject);
       config
           .inspection()
           .chaosCluster()
@@ -110,25 +110,25 @@ public final class Dashboard implements AutoCloseable {
   }
 
   private @Nullable CacheRoutes addCache(
-      Map<String, Route> routes, @Nullable CacheServer cache, boolean hasLogin) {
+      Map<String, Route> routes, @Nullable CacheServer cache, boolean hasPassword) {
     if (cache == null) {
       return null;
     }
     var keys = new CacheRoutes(cache.addresses().getFirst(), config.cache().config());
     boolean isInRing = config.cache().ring().isPresent();
-    boolean isOpen = hasLogin || config.cache().config().password().isEmpty();
+    boolean isOpen = hasPassword || config.cache().config().password().isEmpty();
     add(routes, isOpen, Map.of("GET /api/ring", keys::ring, "POST /api/cache", keys::set));
     add(routes, isOpen, Map.of("GET /api/cache", request -> keys.lookUp(request, isInRing)));
     return isOpen ? keys : null;
   }
 
   private @Nullable StreamRoutes addEvents(
-      Map<String, Route> routes, @Nullable EventServer events, boolean hasLogin) {
+      Map<String, Route> routes, @Nullable EventServer events, boolean hasPassword) {
     if (events == null) {
       return null;
     }
     var streams = new StreamRoutes(events.parts());
-    boolean isOpen = hasLogin || !config.events().authentication();
+    boolean isOpen = hasPassword || !config.events().authentication();
     add(
         routes,
         isOpen,
@@ -148,7 +148,7 @@ public final class Dashboard implements AutoCloseable {
   private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
     Route closed =
         _ -> {
-          throw new Refusal(
+          throw new RejectedRequestException(
               403,
               "this data requires authentication; protect the dashboard with"
                   + " --dashboard-password-file to view it here");
@@ -166,16 +166,17 @@ public final class Dashboard implements AutoCloseable {
   }
 
   /** Sends the trace lines that the caller has not seen yet, followed by one line of metrics. */
-  private @Nullable Object node(Request request, NodeReport report) throws IOException, Refusal {
-    long after = request.text("run").equals(run) ? request.number("after", 0) : 0;
+  private @Nullable Object node(Request request, NodeReport report)
+      throws IOException, RejectedRequestException {
+    long after = request.text("run").equals(incarnation) ? request.number("after", 0) : 0;
     OutputStream out = request.stream("application/x-ndjson");
     long next = recorder == null ? 0 : recorder.writeTo(out, after);
     StringJoiner links = new StringJoiner(",");
-    faults.words().forEach((peer, word) -> links.add(peer + "=" + word));
-    Map<String, Object> figures = new HashMap<>(report.figures());
-    figures.putAll(Map.of("kind", "figures", "node", config.member().name(), "run", run));
-    figures.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));
-    out.write(Request.JSON.writeValueAsBytes(figures));
+    faults.activeFaults().forEach((peer, word) -> links.add(peer + "=" + word));
+    Map<String, Object> metrics = new HashMap<>(report.metrics());
+    metrics.putAll(Map.of("kind", "figures", "node", config.member().name(), "run", incarnation));
+    metrics.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));
+    out.write(Request.JSON.writeValueAsBytes(metrics));
     return null;
   }
 

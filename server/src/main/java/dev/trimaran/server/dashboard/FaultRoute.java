@@ -22,11 +22,12 @@ record FaultRoute(Path cluster) implements Route {
   private static final Pattern NODE = Pattern.compile("(n\\d{1,2})?");
 
   @Override
-  public Object answer(Request request) throws IOException, InterruptedException, Refusal {
+  public Object handle(Request request)
+      throws IOException, InterruptedException, RejectedRequestException {
     String fault = request.text("fault");
     String node = request.text("node");
     if (!FAULTS.contains(fault) || !NODE.matcher(node).matches()) {
-      throw new Refusal(
+      throw new RejectedRequestException(
           400, "expected a fault that 'trimaran fault' supports, and a node name such as n1");
     }
     List<String> words = new ArrayList<>();
@@ -39,7 +40,7 @@ record FaultRoute(Path cluster) implements Route {
       said = new String(out.readAllBytes(), UTF_8).strip();
     }
     if (command.waitFor() != 0) {
-      throw new Refusal(409, said);
+      throw new RejectedRequestException(409, said);
     }
     return Map.of("said", said);
   }

@@ -17,7 +17,7 @@ record KeyRoutes(HttpPostHandler gateway) {
   private static final int SHOWN_KEYS = 50;
 
   /** Returns the first keys that start with a prefix. */
-  Object list(Request request) throws Refusal, InterruptedException {
+  Object list(Request request) throws RejectedRequestException, InterruptedException {
     byte[] prefix = request.text("prefix").getBytes(UTF_8);
     byte[] first = prefix.length == 0 ? new byte[1] : prefix;
     byte[] end = first.clone(); // A single zero byte as the end stands for all keys.
@@ -36,7 +36,7 @@ record KeyRoutes(HttpPostHandler gateway) {
     return Map.of("keys", keys, "count", found.path("count").asLong(0));
   }
 
-  Object put(Request request) throws Refusal, InterruptedException {
+  Object put(Request request) throws RejectedRequestException, InterruptedException {
     byte[] key = request.text("key").getBytes(UTF_8);
     JsonNode done = call("put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
     return Map.of("said", "written at revision " + done.path("header").path("revision").asLong(0));
@@ -47,13 +47,13 @@ record KeyRoutes(HttpPostHandler gateway) {
   }
 
   private JsonNode call(String method, Map<String, Object> fields)
-      throws Refusal, InterruptedException {
+      throws RejectedRequestException, InterruptedException {
     var answer = new WholeAnswer(new CompletableFuture<>());
     gateway.post("/v3/kv/" + method, Request.JSON.writeValueAsBytes(fields), answer);
     HttpReply reply = Request.await(answer.reply());
     JsonNode body = Request.JSON.readTree(reply.body());
     if (reply.status() != 200) {
-      throw new Refusal(reply.status(), body.path("message").asString("refused"));
+      throw new RejectedRequestException(reply.status(), body.path("message").asString("refused"));
     }
     return body;
   }
@@ -63,12 +63,12 @@ record KeyRoutes(HttpPostHandler gateway) {
       implements HttpPostHandler.ResponseStream {
 
     @Override
-    public void whole(HttpReply whole) {
+    public void sendWhole(HttpReply whole) {
       reply.complete(whole);
     }
 
     @Override
-    public void piece(byte[] part) {
+    public void sendChunk(byte[] part) {
       throw new IllegalStateException("range and put do not stream their responses");
     }
 
@@ -84,7 +84,7 @@ record KeyRoutes(HttpPostHandler gateway) {
     public void onReady(Runnable ready) {}
 
     @Override
-    public void onOver(Runnable over) {
+    public void onDone(Runnable over) {
       reply.thenRun(over);
     }
   }

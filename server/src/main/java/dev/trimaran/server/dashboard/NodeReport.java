@@ -15,7 +15,7 @@ final class NodeReport {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The metrics that are slow to collect, and the time at which their collection started. */
-  private record Sample(Map<String, Object> figures, long nanos) {}
+  private record Sample(Map<String, Object> metrics, long nanos) {}
 
   private final Dashboard.Systems systems;
   private final @Nullable CacheRoutes keys;
@@ -41,19 +41,19 @@ final class NodeReport {
    * Returns the latest metrics, with their age as {@code ageMs}. Unknown metrics are omitted. This
    * method never blocks, because the dashboard shows a slow node as unresponsive.
    */
-  Map<String, Object> figures() {
+  Map<String, Object> metrics() {
     if (System.nanoTime() - gatheredNanos >= FRESH_NANOS && !isGathering.getAndSet(true)) {
       Thread.startVirtualThread(this::gather);
     }
     Sample sample = latest;
-    Map<String, Object> figures = new HashMap<>(sample.figures());
-    figures.put("ageMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sample.nanos()));
+    Map<String, Object> metrics = new HashMap<>(sample.metrics());
+    metrics.put("ageMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sample.nanos()));
     CacheServer cache = systems.cache();
     if (cache != null && cache.isRunning() && !cache.stats().equals(CacheStats.NONE)) {
-      figures.put("cache", cache.stats());
-      cache.ringNodesAlive().ifPresent(alive -> figures.put("ringNodesAlive", alive));
+      metrics.put("cache", cache.stats());
+      cache.ringNodesAlive().ifPresent(alive -> metrics.put("ringNodesAlive", alive));
     }
-    return figures;
+    return metrics;
   }
 
   private void gather() {
@@ -74,10 +74,10 @@ final class NodeReport {
   private void addCache(Map<String, Object> next) {
     try {
       if (keys != null) {
-        next.put("hot", keys.ask("HOTKEYS", "5"));
-        next.put("big", keys.ask("BIGKEYS", "5"));
+        next.put("hot", keys.execute("HOTKEYS", "5"));
+        next.put("big", keys.execute("BIGKEYS", "5"));
       }
-    } catch (Refusal e) {
+    } catch (RejectedRequestException e) {
       next.put("cacheTrouble", String.valueOf(e.getMessage()));
     }
   }

@@ -28,14 +28,14 @@ final class Request {
   /** The maximum number of bytes of a value that the dashboard displays. */
   static final int SHOWN_BYTES = 8 << 10;
 
-  private static final int MOST_BODY_BYTES = 1 << 20;
-  private static final long PATIENCE_SECONDS = 10;
+  private static final int MAX_BODY_BYTES = 1 << 20;
+  private static final long TIMEOUT_SECONDS = 10;
 
   private final HttpExchange exchange;
   private final Map<String, String> fields = new HashMap<>();
 
   /** Reads the request's fields from its query string or its JSON body. */
-  Request(HttpExchange exchange) throws IOException, Refusal {
+  Request(HttpExchange exchange) throws IOException, RejectedRequestException {
     this.exchange = exchange;
     try {
       if (exchange.getRequestMethod().equals("POST")) {
@@ -47,14 +47,14 @@ final class Request {
         }
       }
     } catch (JacksonException | IllegalArgumentException e) {
-      throw new Refusal(400, "the request cannot be read: " + e.getMessage());
+      throw new RejectedRequestException(400, "the request cannot be read: " + e.getMessage());
     }
   }
 
-  private void readBody() throws IOException, Refusal {
-    byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
-    if (body.length > MOST_BODY_BYTES) {
-      throw new Refusal(
+  private void readBody() throws IOException, RejectedRequestException {
+    byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+    if (body.length > MAX_BODY_BYTES) {
+      throw new RejectedRequestException(
           413, "the dashboard accepts at most 1 MiB; use the trimaran CLI for larger values");
     }
     for (Map.Entry<String, JsonNode> field : JSON.readTree(body).properties()) {
@@ -67,7 +67,7 @@ final class Request {
     return fields.getOrDefault(name, "");
   }
 
-  long number(String name, long otherwise) throws Refusal {
+  long number(String name, long otherwise) throws RejectedRequestException {
     try {
       long number = text(name).isEmpty() ? otherwise : Long.parseLong(text(name));
       if (number >= 0) {
@@ -76,7 +76,8 @@ final class Request {
     } catch (NumberFormatException _) {
       // Rejected below, like a negative number.
     }
-    throw new Refusal(400, name + " is '" + text(name) + "'; expected a non-negative integer");
+    throw new RejectedRequestException(
+        400, name + " is '" + text(name) + "'; expected a non-negative integer");
   }
 
   /** Starts a response of unknown length. */
@@ -109,13 +110,15 @@ final class Request {
   }
 
   /** Waits for the result of a store operation. */
-  static <T> T await(CompletableFuture<T> answer) throws Refusal, InterruptedException {
+  static <T> T await(CompletableFuture<T> answer)
+      throws RejectedRequestException, InterruptedException {
     try {
-      return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw new Refusal(503, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
+      throw new RejectedRequestException(
+          503, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
     } catch (TimeoutException _) {
-      throw new Refusal(
+      throw new RejectedRequestException(
           504, "no response within 10 s; if this was a write, it may or may not have been applied");
     }
   }

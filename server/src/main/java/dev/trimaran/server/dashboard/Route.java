@@ -11,5 +11,6 @@ interface Route {
    * Returns the object to send as JSON, or null if the handler has already responded through {@link
    * Request#stream}.
    */
-  @Nullable Object answer(Request request) throws IOException, InterruptedException, Refusal;
+  @Nullable Object handle(Request request)
+      throws IOException, InterruptedException, RejectedRequestException;
 }

@@ -12,9 +12,9 @@ import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.server.node.EventServer;
 import java.io.IOException;
@@ -41,10 +41,10 @@ record StreamRoutes(EventServer.Parts store) {
    */
   private static final int SEARCHED_EVENTS = 20_000;
 
-  private static final int MOST_CAUSES = 10;
+  private static final int MAX_CAUSES = 10;
 
   /** Returns the newest events of a stream or of {@code $all}, up to a revision or position. */
-  Object read(Request request) throws IOException, Refusal {
+  Object read(Request request) throws IOException, RejectedRequestException {
     String stream = request.text("stream");
     long from = request.number("from", Long.MAX_VALUE);
     List<RecordedEvent> events =
@@ -57,7 +57,7 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   /** Returns the most recently created streams, up to a revision of {@code $streams}. */
-  Object streams(Request request) throws IOException, Refusal {
+  Object streams(Request request) throws IOException, RejectedRequestException {
     long from = request.number("from", Long.MAX_VALUE);
     requireReady();
     return store
@@ -70,22 +70,22 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   /** Returns an event followed by the chain of events that caused it. */
-  Object withCauses(Request request) throws IOException, Refusal {
+  Object withCauses(Request request) throws IOException, RejectedRequestException {
     long position = request.number("position", 0);
     List<RecordedEvent> chain = new ArrayList<>();
     var page = reader().readAll(position, Direction.BACKWARDS, 1, PAGE_BYTES);
     page.events().stream().filter(event -> event.position() == position).forEach(chain::add);
     if (chain.isEmpty()) {
-      throw new Refusal(404, "there is no event at position " + position);
+      throw new RejectedRequestException(404, "there is no event at position " + position);
     }
     String wanted = causeOf(chain.getLast());
     while (!wanted.isEmpty()
         && !page.end()
         && position - page.next() < SEARCHED_EVENTS
-        && chain.size() <= MOST_CAUSES) {
+        && chain.size() <= MAX_CAUSES) {
       page = reader().readAll(page.next(), Direction.BACKWARDS, 1_000, PAGE_BYTES);
       for (RecordedEvent event : page.events()) {
-        if (idOf(event).equalsIgnoreCase(wanted) && chain.size() <= MOST_CAUSES) {
+        if (idOf(event).equalsIgnoreCase(wanted) && chain.size() <= MAX_CAUSES) {
           chain.add(event);
           wanted = causeOf(event);
         }
@@ -94,14 +94,14 @@ record StreamRoutes(EventServer.Parts store) {
     return chain.stream().map(StreamRoutes::describe).toList();
   }
 
-  private EventReader reader() throws Refusal {
+  private EventReader reader() throws RejectedRequestException {
     requireReady();
     return store.reader();
   }
 
-  private void requireReady() throws Refusal {
+  private void requireReady() throws RejectedRequestException {
     if (!store.reader().isReady()) {
-      throw new Refusal(503, "the event store of this node is starting");
+      throw new RejectedRequestException(503, "the event store of this node is starting");
     }
   }
 
@@ -129,16 +129,17 @@ record StreamRoutes(EventServer.Parts store) {
         "metadata", Request.shown(event.event().metadata()));
   }
 
-  Object append(Request request) throws Refusal, InterruptedException {
+  Object append(Request request) throws RejectedRequestException, InterruptedException {
     String stream = request.text("stream");
     String type = request.text("type");
     if (stream.isEmpty() || type.isEmpty() || StreamNames.isSystem(stream, type)) {
-      throw new Refusal(
+      throw new RejectedRequestException(
           400, "a stream name and an event type are required, and neither may start with $");
     }
     byte[] data = request.text("data").getBytes(UTF_8);
     if (!isJson(data)) {
-      throw new Refusal(400, "the data is not JSON; enter a JSON value such as {\"total\": 12}");
+      throw new RejectedRequestException(
+          400, "the data is not JSON; enter a JSON value such as {\"total\": 12}");
     }
     UUID id = UUID.randomUUID();
     var event =
@@ -154,7 +155,8 @@ record StreamRoutes(EventServer.Parts store) {
     if (Request.await(store.writer().write(command)) instanceof CommandResult.Written written) {
       return Map.of("said", "written at revision " + written.written().getFirst().last());
     }
-    throw new Refusal(409, "the stream was permanently deleted; choose another name");
+    throw new RejectedRequestException(
+        409, "the stream was permanently deleted; choose another name");
   }
 
   private static boolean isJson(byte[] data) {
@@ -166,13 +168,13 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   /** Redelivers the parked messages of a consumer group. */
-  Object replay(Request request) throws Refusal {
+  Object replay(Request request) throws RejectedRequestException {
     try {
       var key = new GroupKey(request.text("stream"), request.text("group"));
       store.groups().replayParked(key, Long.MAX_VALUE);
       return Map.of("said", "the parked messages are being redelivered");
-    } catch (GroupRefusal e) {
-      throw new Refusal(409, String.valueOf(e.getMessage()));
+    } catch (GroupException e) {
+      throw new RejectedRequestException(409, String.valueOf(e.getMessage()));
     }
   }
 
@@ -194,7 +196,7 @@ record StreamRoutes(EventServer.Parts store) {
                 "lag", Math.max(0, info.last() - info.statistics().settled()),
                 "parked", info.statistics().parked()));
       }
-    } catch (GroupRefusal | Refusal _) {
+    } catch (GroupException | RejectedRequestException _) {
       return Optional.empty();
     }
     return Optional.of(all);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class TraceFile implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TraceFile.class);
-  private static final long MOST_BYTES = 16 << 20;
+  private static final long MAX_BYTES = 16 << 20;
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final FlightRecorder recorder;
@@ -50,7 +50,7 @@ final class TraceFile implements AutoCloseable {
         try (OutputStream out = open()) {
           offset = recorder.writeTo(out, offset);
         }
-        if (Files.size(file) >= MOST_BYTES) {
+        if (Files.size(file) >= MAX_BYTES) {
           Files.move(file, Path.of(file + ".old"), StandardCopyOption.REPLACE_EXISTING);
         }
       }

@@ -91,7 +91,7 @@ final class WebServer implements AutoCloseable {
       headers.set("Cache-Control", "no-store");
       try {
         answer(exchange);
-      } catch (Refusal e) {
+      } catch (RejectedRequestException e) {
         json(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
       } catch (RuntimeException e) {
         LOG.error("a dashboard request failed", e);
@@ -102,7 +102,8 @@ final class WebServer implements AutoCloseable {
     }
   }
 
-  private void answer(HttpExchange exchange) throws IOException, InterruptedException, Refusal {
+  private void answer(HttpExchange exchange)
+      throws IOException, InterruptedException, RejectedRequestException {
     checkSite(exchange);
     String method = exchange.getRequestMethod();
     String path = exchange.getRequestURI().getRawPath();
@@ -113,17 +114,17 @@ final class WebServer implements AutoCloseable {
       file(exchange, "/".equals(path) ? "/index.html" : String.valueOf(path));
     } else {
       checkPassword(exchange);
-      Object answer = route.answer(new Request(exchange));
+      Object answer = route.handle(new Request(exchange));
       if (answer != null) {
         json(exchange, 200, answer);
       }
     }
   }
 
-  private void checkSite(HttpExchange exchange) throws Refusal {
+  private void checkSite(HttpExchange exchange) throws RejectedRequestException {
     String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
     if (password.isEmpty() && !LOOPBACK.matcher(host).matches()) {
-      throw new Refusal(
+      throw new RejectedRequestException(
           403, "a dashboard without a password accepts only requests addressed to localhost");
     }
     String origin = exchange.getRequestHeaders().getFirst("Origin");
@@ -131,33 +132,36 @@ final class WebServer implements AutoCloseable {
       return;
     }
     if (!origins.contains(origin)) {
-      throw new Refusal(403, "cross-origin requests from other sites are not allowed");
+      throw new RejectedRequestException(
+          403, "cross-origin requests from other sites are not allowed");
     }
     exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
     exchange.getResponseHeaders().set("Access-Control-Allow-Headers", "Authorization");
   }
 
-  private void checkPassword(HttpExchange exchange) throws Refusal {
+  private void checkPassword(HttpExchange exchange) throws RejectedRequestException {
     String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
     if (password.isPresent()
-        && !MessageDigest.isEqual(given.getBytes(UTF_8), login(password.get()).getBytes(UTF_8))) {
-      throw new Refusal(401, "this dashboard requires a password");
+        && !MessageDigest.isEqual(
+            given.getBytes(UTF_8), authorizationHeader(password.get()).getBytes(UTF_8))) {
+      throw new RejectedRequestException(401, "this dashboard requires a password");
     }
   }
 
   /**
    * Returns the {@code Authorization} header for a password, as {@code curl -u :PASSWORD} sends it.
    */
-  static String login(ServerConfig.Secret password) {
+  static String authorizationHeader(ServerConfig.Secret password) {
     return "Basic " + Base64.getEncoder().encodeToString((":" + password.value()).getBytes(UTF_8));
   }
 
-  private static void file(HttpExchange exchange, String path) throws IOException, Refusal {
+  private static void file(HttpExchange exchange, String path)
+      throws IOException, RejectedRequestException {
     Matcher name = FILE.matcher(path);
     try (InputStream in =
         name.matches() ? WebServer.class.getResourceAsStream("page" + path) : null) {
       if (in == null || !exchange.getRequestMethod().equals("GET")) {
-        throw new Refusal(404, "not found on this node");
+        throw new RejectedRequestException(404, "not found on this node");
       }
       String type = TYPES.get(name.group(1)) + "; charset=utf-8";
       Request.answer(exchange, 200, type, in.readAllBytes());

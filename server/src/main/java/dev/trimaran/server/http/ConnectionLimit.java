@@ -28,37 +28,37 @@ final class ConnectionLimit {
   /** Connections may use at most 1/N of the heap. */
   private static final int HEAP_SHARE = 2;
 
-  private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long WARN_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
   /** The single instance, because the limits apply to the whole process. */
-  static final ConnectionLimit OF_PROCESS = ofProcess();
+  static final ConnectionLimit INSTANCE = ofProcess();
 
-  private final long mostFiles;
-  private final long mostConnections;
+  private final long maxFiles;
+  private final long maxConnections;
   private final LongSupplier openFiles;
   private final LongSupplier nanoTime;
   private long connections;
   private long room;
-  private long looked;
+  private long nextCheck;
   private long warned;
-  private long refused;
+  private long rejected;
 
   /**
    * Creates a limit.
    *
-   * @param mostFiles the maximum number of open files for the process
-   * @param mostConnections the maximum number of connections that fit into the heap
+   * @param maxFiles the maximum number of open files for the process
+   * @param maxConnections the maximum number of connections that fit into the heap
    * @param openFiles supplies the current number of open files
    */
   ConnectionLimit(
-      long mostFiles, long mostConnections, LongSupplier openFiles, LongSupplier nanoTime) {
-    this.mostFiles = mostFiles;
-    this.mostConnections = mostConnections;
+      long maxFiles, long maxConnections, LongSupplier openFiles, LongSupplier nanoTime) {
+    this.maxFiles = maxFiles;
+    this.maxConnections = maxConnections;
     this.openFiles = openFiles;
     this.nanoTime = nanoTime;
-    this.looked = nanoTime.getAsLong() - LOOK_AGAIN_NANOS;
+    this.nextCheck = nanoTime.getAsLong() - RECHECK_NANOS;
     this.warned = nanoTime.getAsLong() - WARN_AGAIN_NANOS;
   }
 
@@ -84,8 +84,8 @@ final class ConnectionLimit {
   }
 
   synchronized boolean take() {
-    if (connections >= mostConnections || !hasFiles()) {
-      refuse();
+    if (connections >= maxConnections || !hasFiles()) {
+      reject();
       return false;
     }
     room--;
@@ -99,16 +99,16 @@ final class ConnectionLimit {
 
   private boolean hasFiles() {
     long now = nanoTime.getAsLong();
-    if (room <= 0 && now - looked >= 0) {
-      long left = mostFiles - RESERVED_FILES - openFiles.getAsLong();
+    if (room <= 0 && now - nextCheck >= 0) {
+      long left = maxFiles - RESERVED_FILES - openFiles.getAsLong();
       room = Math.ceilDiv(left, 8);
-      looked = left > 0 ? now : now + LOOK_AGAIN_NANOS;
+      nextCheck = left > 0 ? now : now + RECHECK_NANOS;
     }
     return room > 0;
   }
 
-  private void refuse() {
-    refused++;
+  private void reject() {
+    rejected++;
     long now = nanoTime.getAsLong();
     if (now - warned >= WARN_AGAIN_NANOS) {
       warned = now;
@@ -117,11 +117,11 @@ final class ConnectionLimit {
               + " reserved for the node), and the heap has room for {} connections; raise the limit"
               + " of open files (ulimit -n) or the heap size, or look for clients that leak"
               + " connections",
-          refused,
+          rejected,
           connections,
-          mostFiles,
+          maxFiles,
           RESERVED_FILES,
-          mostConnections);
+          maxConnections);
     }
   }
 }

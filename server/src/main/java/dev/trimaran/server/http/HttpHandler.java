@@ -99,12 +99,13 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                     if (!ctx.channel().isActive()) {
                       return CompletableFuture.completedFuture(null); // The client is gone.
                     } else if (headers.containsKey("origin")) {
-                      next.whole(HttpReply.text(403, "requests from web pages are not allowed\n"));
+                      next.sendWhole(
+                          HttpReply.text(403, "requests from web pages are not allowed\n"));
                     } else {
                       routes.posts().post(path, headers, body, next);
                     }
                   } catch (RuntimeException e) {
-                    next.whole(failed(e));
+                    next.sendWhole(failed(e));
                   }
                   return next.done();
                 })
@@ -149,7 +150,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   /** Routes a request, and converts a failure into an error response. */
   static CompletionStage<HttpReply> answer(
       HttpRoutes routes, String method, String uri, String authorization) {
-    return routes.answer(method, uri, authorization).exceptionally(HttpHandler::failed);
+    return routes.handle(method, uri, authorization).exceptionally(HttpHandler::failed);
   }
 
   private static HttpReply failed(Throwable cause) {

@@ -57,7 +57,7 @@ final class HttpPipeline {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
-        if (ConnectionLimit.OF_PROCESS.admit(channel)) {
+        if (ConnectionLimit.INSTANCE.admit(channel)) {
           add(channel.pipeline());
         }
       }

@@ -40,10 +40,10 @@ public interface HttpPostHandler {
   interface ResponseStream {
 
     /** Sends a complete response. */
-    void whole(HttpReply reply);
+    void sendWhole(HttpReply reply);
 
     /** Sends one chunk of a streamed JSON response, without buffering. */
-    void piece(byte[] part);
+    void sendChunk(byte[] part);
 
     /** Ends a streamed response. */
     void end();
@@ -58,6 +58,6 @@ public interface HttpPostHandler {
      * Registers a callback that runs once, when the response is fully written or the connection is
      * closed.
      */
-    void onOver(Runnable over);
+    void onDone(Runnable over);
   }
 }

@@ -56,12 +56,12 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   }
 
   @Override
-  public void whole(HttpReply reply) {
+  public void sendWhole(HttpReply reply) {
     finish(HttpHandler.write(ctx, reply, false, keepAlive));
   }
 
   @Override
-  public void piece(byte[] part) {
+  public void sendChunk(byte[] part) {
     beginOnce();
     ctx.executor()
         .execute(() -> ctx.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(part))));
@@ -110,7 +110,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   }
 
   @Override
-  public void onOver(Runnable over) {
+  public void onDone(Runnable over) {
     ChannelFuture end = ctx.channel().closeFuture();
     ChannelFutureListener ended = _ -> done.complete(null);
     end.addListener(ended);

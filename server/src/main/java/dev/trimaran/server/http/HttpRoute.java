@@ -11,5 +11,5 @@ public interface HttpRoute {
    *
    * @param query the query string without the question mark, or an empty string
    */
-  CompletionStage<HttpReply> answer(String query);
+  CompletionStage<HttpReply> handle(String query);
 }

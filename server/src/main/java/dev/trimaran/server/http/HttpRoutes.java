@@ -35,7 +35,7 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
     return new HttpRoutes(routes);
   }
 
-  CompletionStage<HttpReply> answer(String method, String uri, String authorization) {
+  CompletionStage<HttpReply> handle(String method, String uri, String authorization) {
     RequestTarget target = RequestTarget.parse(uri);
     String path = target.path();
     String query = target.query();
@@ -60,7 +60,7 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
         .admits(path, authorization)
         .thenCompose(admitted ->
             admitted
-                ? route.answer(query)
+                ? route.handle(query)
                 : CompletableFuture.completedFuture(
                     HttpReply.text(
                         HttpReply.UNAUTHORIZED,

@@ -46,7 +46,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
-    if (!ConnectionLimit.OF_PROCESS.admit(ctx.channel())) {
+    if (!ConnectionLimit.INSTANCE.admit(ctx.channel())) {
       decided = true;
       return;
     }

@@ -135,7 +135,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
                   String[] of = method.labels;
                   for (Status.Code code : Status.Code.values()) {
                     long count = method.handled[code.value()].sum();
-                    callback.call(count, inGo(code), of[0], of[1], of[2]);
+                    callback.call(count, goName(code), of[0], of[1], of[2]);
                   }
                 }))
         .register(registry);
@@ -166,7 +166,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
   }
 
   /** Returns Go's name for a status code, such as NotFound for {@code NOT_FOUND}. */
-  private static String inGo(Status.Code code) {
+  private static String goName(Status.Code code) {
     return switch (code) {
       case OK -> "OK";
       case CANCELLED -> "Canceled";

@@ -1,7 +1,7 @@
 package dev.trimaran.server.metrics;
 
 import dev.trimaran.events.node.EventNode;
-import dev.trimaran.events.node.group.GroupFigures;
+import dev.trimaran.events.node.group.GroupMetrics;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.events.node.model.ScavengeStatus;
@@ -63,7 +63,7 @@ public final class KurrentMetrics implements MultiCollector {
     status(samples, "Node", role(view));
     boolean scavenges = node.scavenging().status().state() == ScavengeStatus.State.RUNNING;
     status(samples, "Scavenge", scavenges ? "Chunk Execution" : "Idle");
-    groups.figures().forEach(group -> group(samples, group));
+    groups.metrics().forEach(group -> group(samples, group));
     projections().forEach(report -> projection(samples, report, events));
     calls.addTo(samples);
     KurrentProcess.addTo(samples, directory);
@@ -88,7 +88,7 @@ public final class KurrentMetrics implements MultiCollector {
     samples.gauge("statuses", help, Instant.now().getEpochSecond(), "name", name, "status", status);
   }
 
-  private static void group(Samples samples, GroupFigures group) {
+  private static void group(Samples samples, GroupMetrics group) {
     String[] of = {"event_stream_id", group.key().stream(), "group_name", group.key().name()};
     String name = "persistent_sub_";
     samples.gauge(name + "connections", "Consumers connected to the group.", group.consumers(), of);
@@ -119,11 +119,11 @@ public final class KurrentMetrics implements MultiCollector {
       samples.gauge(
           "projection_status", "Whether the projection has this status, 1 or 0.", has, of);
     });
-    int runs = report.state().equals("running") ? 1 : 0;
+    int running = report.state().equals("running") ? 1 : 0;
     samples.gauge(
         "projection_running",
         "Whether the projection is running, 1 or 0.",
-        runs,
+        running,
         "projection",
         name);
     if (report.position() >= 0) {

@@ -54,10 +54,10 @@ final class RedisMetrics implements MultiCollector {
     boolean up = !node.stopped().isDone();
     samples.gauge("up", "Whether the cache is running, 1 or 0.", up ? 1 : 0);
     if (up) {
-      ServerFigures figures = node.figures();
-      figures.fields().forEach((field, value) -> field(samples, field, value));
-      figures.commands().forEach(command -> command(samples, command));
-      figures.databases().forEach(database -> database(samples, database));
+      ServerFigures statistics = node.metrics();
+      statistics.fields().forEach((field, value) -> field(samples, field, value));
+      statistics.commands().forEach(command -> command(samples, command));
+      statistics.databases().forEach(database -> database(samples, database));
       memory(samples);
       int clustered = node.ring().isPresent() ? 1 : 0;
       samples.gauge(

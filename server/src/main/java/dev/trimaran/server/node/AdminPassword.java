@@ -44,11 +44,11 @@ final class AdminPassword {
   /** Schedules the check for when the store is ready. */
   void start() {
     if (config.adminPassword().isPresent() || config.ownPassword()) {
-      var unused = ready.get().thenRunAsync(this::look, task -> Thread.ofVirtual().start(task));
+      var unused = ready.get().thenRunAsync(this::check, task -> Thread.ofVirtual().start(task));
     }
   }
 
-  private void look() {
+  private void check() {
     if (stopped.get()) {
       return;
     }

@@ -24,7 +24,7 @@ final class CacheHeap {
   private CacheHeap() {}
 
   /** Applies the settings, unless any of them was set on the JVM's command line. */
-  static void follow() {
+  static void tune() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     if (vm == null) {
       return;

@@ -104,7 +104,7 @@ public final class CacheServer implements AutoCloseable {
       throws IOException {
     boolean alone = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
     if (alone) {
-      CacheHeap.follow();
+      CacheHeap.tune();
     }
     long heap = Runtime.getRuntime().maxMemory();
     long share = alone ? heap : heap / PARTS * 2;
@@ -153,12 +153,14 @@ public final class CacheServer implements AutoCloseable {
   }
 
   private HttpReply readiness() {
-    String obstacle = obstacle();
-    return obstacle.isEmpty() ? HttpReply.text(200, "ok\n") : HttpReply.text(503, obstacle + "\n");
+    String notReadyReason = notReadyReason();
+    return notReadyReason.isEmpty()
+        ? HttpReply.text(200, "ok\n")
+        : HttpReply.text(503, notReadyReason + "\n");
   }
 
   /** Returns the reason why the cache is not ready, or an empty string if it is ready. */
-  private String obstacle() {
+  private String notReadyReason() {
     if (node.stopped().isDone()) {
       return "the cache has stopped";
     }
@@ -170,7 +172,7 @@ public final class CacheServer implements AutoCloseable {
    * adds none.
    */
   public Map<String, Supplier<String>> checks() {
-    return node.ring().isPresent() ? Map.of("cache", this::obstacle) : Map.of();
+    return node.ring().isPresent() ? Map.of("cache", this::notReadyReason) : Map.of();
   }
 
   /**
@@ -179,20 +181,20 @@ public final class CacheServer implements AutoCloseable {
    */
   public CompletableFuture<Void> ready() {
     CompletableFuture<Void> ready = new CompletableFuture<>();
-    look(ready, 1);
+    pollReadiness(ready, 1);
     return ready;
   }
 
-  private void look(CompletableFuture<Void> ready, long polls) {
-    String obstacle = obstacle();
-    if (obstacle.isEmpty()) {
+  private void pollReadiness(CompletableFuture<Void> ready, long polls) {
+    String notReadyReason = notReadyReason();
+    if (notReadyReason.isEmpty()) {
       ready.complete(null);
     } else if (!node.stopped().isDone()) {
       if (polls % POLLS_TO_REPORT == 0) {
-        LOG.warn("not ready yet: {}", obstacle);
+        LOG.warn("not ready yet: {}", notReadyReason);
       }
       CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS)
-          .execute(() -> look(ready, polls + 1));
+          .execute(() -> pollReadiness(ready, polls + 1));
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class DataDirectory {
 
-  private static final String MARK = "restore.unfinished";
+  private static final String MARKER = "restore.unfinished";
 
   /**
    * The entries that do not count as data, because the disk layer or the file system creates them.
@@ -40,8 +40,8 @@ final class DataDirectory {
   }
 
   /** Rejects a directory that an interrupted restore has left incomplete. */
-  static void requireWhole(Path directory) throws IOException {
-    if (Files.exists(directory.resolve(MARK))) {
+  static void requireComplete(Path directory) throws IOException {
+    if (Files.exists(directory.resolve(MARKER))) {
       throw new IOException(
           "the data directory "
               + directory
@@ -52,7 +52,7 @@ final class DataDirectory {
 
   /** Rejects a directory that is neither empty nor left over from an interrupted restore. */
   static void requireRestorable(Path directory) throws IOException {
-    if (!Files.exists(directory.resolve(MARK)) && !isEmpty(directory)) {
+    if (!Files.exists(directory.resolve(MARKER)) && !isEmpty(directory)) {
       throw new IOException(
           "the data directory "
               + directory
@@ -68,10 +68,10 @@ final class DataDirectory {
   static void beginRestore(Path directory) throws IOException {
     try (FileDisk _ = FileDisk.open(directory, "restore")) {
       requireRestorable(directory);
-      Files.write(directory.resolve(MARK), new byte[0]);
-      PrivateFiles.force(directory);
+      Files.write(directory.resolve(MARKER), new byte[0]);
+      PrivateFiles.syncDirectory(directory);
       for (Path file : content(directory)) {
-        if (!file.endsWith(MARK)) {
+        if (!file.endsWith(MARKER)) {
           delete(file);
         }
       }
@@ -80,9 +80,9 @@ final class DataDirectory {
 
   /** Syncs the directory and removes the marker, which allows servers to start. */
   static void endRestore(Path directory) throws IOException {
-    PrivateFiles.force(directory);
-    Files.delete(directory.resolve(MARK));
-    PrivateFiles.force(directory);
+    PrivateFiles.syncDirectory(directory);
+    Files.delete(directory.resolve(MARKER));
+    PrivateFiles.syncDirectory(directory);
   }
 
   private static List<Path> content(Path directory) throws IOException {

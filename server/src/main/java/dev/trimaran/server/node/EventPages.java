@@ -131,7 +131,7 @@ final class EventPages {
     events.put("refused", metrics.refused());
     events.put("syncs", metrics.walBatches());
     events.put("syncTotalNanos", metrics.syncTotalNanos());
-    events.put("scavenge", node.scavenging().status().figures());
+    events.put("scavenge", node.scavenging().status().statistics());
     events.put("groups", groups());
     return events;
   }

@@ -62,9 +62,9 @@ final class EventProbes {
   /** Same as {@link #ready}, but also requires the other roles to be ready. */
   CompletionStage<HttpReply> allReady(String query) {
     for (Supplier<String> other : others) {
-      String obstacle = other.get();
-      if (!obstacle.isEmpty()) {
-        return CompletableFuture.completedFuture(HttpReply.text(NO, obstacle + "\n"));
+      String reason = other.get();
+      if (!reason.isEmpty()) {
+        return CompletableFuture.completedFuture(HttpReply.text(NO, reason + "\n"));
       }
     }
     return ready(query);

@@ -70,7 +70,7 @@ public final class EventServer implements AutoCloseable {
    * The idle time before a keepalive ping, as in KurrentDB. It is short because a vanished
    * subscriber occupies memory and a place in its consumer group.
    */
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  private static final Duration KEEPALIVE_TIME = Duration.ofSeconds(10);
 
   /** The allowance for the protocol overhead around the events of the largest append. */
   private static final int MESSAGE_MARGIN = 1 << 20;
@@ -81,7 +81,7 @@ public final class EventServer implements AutoCloseable {
   private final @Nullable Vault vault;
 
   /** The reader that decrypts personal data for clients, or null if no master key is configured. */
-  private final @Nullable DecryptingReader opening;
+  private final @Nullable DecryptingReader decrypting;
 
   private final EventProbes probes;
   private final MemberDiscovery members;
@@ -116,7 +116,7 @@ public final class EventServer implements AutoCloseable {
             EventNodeConfig.of(host.nodeConfig(), config.events().limits())
                 .withScavenge(ScavengeConfig.DEFAULT.withEndpoint(advertised.toString())));
     this.vault = vault(host, config.events());
-    this.opening =
+    this.decrypting =
         vault == null
             ? null
             : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
@@ -158,8 +158,8 @@ public final class EventServer implements AutoCloseable {
                   config.events().limits().appendBytes() + MESSAGE_MARGIN,
                   MAX_CALLS,
                   Optional.of(kurrent.calls()),
-                  SILENCE),
-              access.guard(services.definitions(others(host, services, access), this::figures)),
+                  KEEPALIVE_TIME),
+              access.guard(services.definitions(others(host, services, access), this::statistics)),
               routes(others, access));
     } catch (IOException e) {
       groups.close();
@@ -207,15 +207,15 @@ public final class EventServer implements AutoCloseable {
   }
 
   private EventReader events() {
-    return opening == null ? node.reader() : opening;
+    return decrypting == null ? node.reader() : decrypting;
   }
 
   private LinkReader links() {
-    return opening == null ? node.links() : opening;
+    return decrypting == null ? node.links() : decrypting;
   }
 
   private QueryReader queries() {
-    return opening == null ? node.queries() : opening;
+    return decrypting == null ? node.queries() : decrypting;
   }
 
   private static PackMark packMark() {
@@ -223,13 +223,13 @@ public final class EventServer implements AutoCloseable {
     return new PackMark(mark[0], mark[1]);
   }
 
-  private Map<String, String> figures() {
-    Map<String, String> figures = new HashMap<>();
+  private Map<String, String> statistics() {
+    Map<String, String> statistics = new HashMap<>();
     node.scavenging()
         .status()
-        .figures()
-        .forEach((name, value) -> figures.put("es-scavenge-" + name, value.toString()));
-    return figures;
+        .statistics()
+        .forEach((name, value) -> statistics.put("es-scavenge-" + name, value.toString()));
+    return statistics;
   }
 
   private EventWriter writer(RaftHost host) {
@@ -333,7 +333,7 @@ public final class EventServer implements AutoCloseable {
     return (path, authorization) ->
         path.equals("/stats") || path.equals("/metrics")
             ? CompletableFuture.supplyAsync(
-                () -> access.knows(authorization), task -> Thread.ofVirtual().start(task))
+                () -> access.isAuthenticated(authorization), task -> Thread.ofVirtual().start(task))
             : CompletableFuture.completedFuture(true);
   }
 

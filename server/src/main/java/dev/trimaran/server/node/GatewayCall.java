@@ -113,7 +113,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
       single = json;
     } else {
       streams = true;
-      answer.piece(("{\"result\":" + json + "}\n").getBytes(StandardCharsets.UTF_8));
+      answer.sendChunk(("{\"result\":" + json + "}\n").getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -134,12 +134,12 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     Status status = ofService.isOk() ? finalStatus : ofService;
     tracer.streamClosed(status);
     if (!status.isOk() && !streams) {
-      answer.whole(errorReply(status));
+      answer.sendWhole(errorReply(status));
     } else if (!status.isOk()) {
-      answer.piece(streamError(status).getBytes(StandardCharsets.UTF_8));
+      answer.sendChunk(streamError(status).getBytes(StandardCharsets.UTF_8));
       answer.end();
     } else if (single != null) {
-      answer.whole(HttpReply.json(200, single));
+      answer.sendWhole(HttpReply.json(200, single));
     } else {
       answer.end();
     }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class Health {
 
-  private static final String HOLDS = "";
+  private static final String OK = "";
 
   private final RaftNode node;
   private final KvReader reader;
@@ -79,8 +79,8 @@ final class Health {
    */
   private static CompletionStage<HttpReply> answer(
       Map<String, Supplier<CompletionStage<String>>> checks, String query) {
-    Map<String, List<String>> asked = parameters(query);
-    List<String> excluded = asked.getOrDefault("exclude", List.of());
+    Map<String, List<String>> parameters = parameters(query);
+    List<String> excluded = parameters.getOrDefault("exclude", List.of());
     Map<String, CompletionStage<String>> outcomes = new LinkedHashMap<>();
     checks.forEach((name, check) -> {
       if (!excluded.contains(name)) {
@@ -94,7 +94,7 @@ final class Health {
               outcome.getValue(),
               (all, failure) -> {
                 all.add(
-                    failure.equals(HOLDS)
+                    failure.equals(OK)
                         ? "[+]" + outcome.getKey() + " ok\n"
                         : "[-]" + outcome.getKey() + " failed: " + failure + "\n");
                 return all;
@@ -105,7 +105,7 @@ final class Health {
       if (all.stream().anyMatch(line -> line.startsWith("[-]"))) {
         return HttpReply.text(503, text);
       }
-      return HttpReply.text(200, (asked.containsKey("verbose") ? text : "") + "ok\n");
+      return HttpReply.text(200, (parameters.containsKey("verbose") ? text : "") + "ok\n");
     });
   }
 
@@ -114,8 +114,8 @@ final class Health {
    * serializable=true} checks only this node, without contacting the cluster.
    */
   private CompletionStage<HttpReply> health(String query) {
-    Map<String, List<String>> asked = parameters(query);
-    List<String> excluded = asked.getOrDefault("exclude", List.of());
+    Map<String, List<String>> parameters = parameters(query);
+    List<String> excluded = parameters.getOrDefault("exclude", List.of());
     for (AlarmMember alarm : reader.alarms()) {
       if (!excluded.contains(alarm.getAlarm().name())) {
         return CompletableFuture.completedFuture(unhealthy("ALARM " + alarm.getAlarm()));
@@ -124,13 +124,13 @@ final class Health {
     if (node.isDiskFull()) {
       return CompletableFuture.completedFuture(unhealthy("DISK FULL"));
     }
-    boolean alone = asked.getOrDefault("serializable", List.of("")).getFirst().equals("true");
+    boolean alone = parameters.getOrDefault("serializable", List.of("")).getFirst().equals("true");
     if (!alone && node.view().leader() == null) {
       return CompletableFuture.completedFuture(unhealthy("RAFT NO LEADER"));
     }
     return (alone ? serializableRead() : linearizableRead())
         .thenApply(failure ->
-            failure.equals(HOLDS)
+            failure.equals(OK)
                 ? HttpReply.json(200, "{\"health\":\"true\"}")
                 : unhealthy("RANGE ERROR:" + failure));
   }
@@ -146,7 +146,7 @@ final class Health {
   // ---- checks; each returns a failure reason, or an empty string on success
 
   private static CompletionStage<String> holds(boolean holds, String failure) {
-    return CompletableFuture.completedFuture(holds ? HOLDS : failure);
+    return CompletableFuture.completedFuture(holds ? OK : failure);
   }
 
   private CompletionStage<String> serializableRead() {
@@ -163,6 +163,6 @@ final class Health {
       return holds(false, "etcdserver: no leader");
     }
     return node.readIndex()
-        .handle((_, failure) -> failure == null ? HOLDS : "etcdserver: request timed out");
+        .handle((_, failure) -> failure == null ? OK : "etcdserver: request timed out");
   }
 }

@@ -100,7 +100,7 @@ final class JsonGateway implements HttpPostHandler {
     try {
       call(Objects.requireNonNull(methods.get(path)), headers, body, answer);
     } catch (StatusException e) {
-      answer.whole(GatewayCall.errorReply(e.getStatus()));
+      answer.sendWhole(GatewayCall.errorReply(e.getStatus()));
     }
   }
 
@@ -125,7 +125,7 @@ final class JsonGateway implements HttpPostHandler {
       listener.onMessage((Q) request);
     }
     listener.onHalfClose();
-    answer.onOver(() -> call.over(listener));
+    answer.onDone(() -> call.over(listener));
     if (!requests.rest().isOk() && descriptor.equals(WatchGrpc.getWatchMethod())) {
       call.abort(requests.rest()); // A watch stream would otherwise stay open.
     }

@@ -110,7 +110,7 @@ public final class KvServer implements AutoCloseable {
       this.ports =
           Ports.open(
               ClientLoops.start(),
-              door(config, calls),
+              portOptions(config, calls),
               services,
               new HttpRoutes(routes, HttpGuard.OPEN, gateway));
     } catch (IOException e) {
@@ -127,19 +127,20 @@ public final class KvServer implements AutoCloseable {
    */
   private static long quotaBytes(ServerConfig config) {
     long heap = Runtime.getRuntime().maxMemory();
-    long carried = heap / (config.roles().size() == 1 ? HEAP_SHARE_ALONE : HEAP_SHARE_WITH_OTHERS);
+    long heapShare =
+        heap / (config.roles().size() == 1 ? HEAP_SHARE_ALONE : HEAP_SHARE_WITH_OTHERS);
     long quota = config.store().quotaBytes();
-    if (quota > carried) {
+    if (quota > heapShare) {
       LOG.info(
           "the key-value store is limited to {} MiB by the heap size of {} MiB; to raise the limit,"
               + " enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...",
-          carried >> 20,
+          heapShare >> 20,
           heap >> 20);
     }
-    return Math.min(quota, carried);
+    return Math.min(quota, heapShare);
   }
 
-  private static Ports.PortOptions door(ServerConfig config, GrpcMetrics calls) {
+  private static Ports.PortOptions portOptions(ServerConfig config, GrpcMetrics calls) {
     return new Ports.PortOptions(
         "--listen-client",
         config.client().listen(),

@@ -69,7 +69,7 @@ final class Ports implements AutoCloseable {
    * @param maxMessageBytes the maximum size of a request
    * @param maxCalls the maximum number of concurrent calls on one connection
    * @param tracers observes every call
-   * @param silence the idle time after which a client gets a keepalive ping
+   * @param keepAliveTime the idle time after which a client gets a keepalive ping
    */
   record PortOptions(
       String flag,
@@ -80,7 +80,7 @@ final class Ports implements AutoCloseable {
       int maxMessageBytes,
       int maxCalls,
       Optional<ServerStreamTracer.Factory> tracers,
-      Duration silence) {
+      Duration keepAliveTime) {
 
     /** Creates options with etcd's keepalive interval of two hours. */
     PortOptions(
@@ -113,12 +113,12 @@ final class Ports implements AutoCloseable {
    */
   static Ports open(
       ClientLoops loops,
-      PortOptions door,
+      PortOptions options,
       List<ServerServiceDefinition> services,
       HttpRoutes routes)
       throws IOException {
     try {
-      return listen(loops, door, services, routes);
+      return listen(loops, options, services, routes);
     } catch (IOException e) {
       loops.close();
       throw e;
@@ -127,51 +127,52 @@ final class Ports implements AutoCloseable {
 
   private static Ports listen(
       ClientLoops loops,
-      PortOptions door,
+      PortOptions options,
       List<ServerServiceDefinition> services,
       HttpRoutes routes)
       throws IOException {
     HttpLimits limits =
         routes.posts() == HttpPostHandler.NONE
             ? HttpLimits.DEFAULT
-            : HttpLimits.DEFAULT.withBodies(2 * door.maxMessageBytes()); // base64 adds a third
+            : HttpLimits.DEFAULT.withBodies(2 * options.maxMessageBytes()); // base64 adds a third
     SharedPort shared = new SharedPort(routes, limits);
-    ServerCredentials credentials = credentials(door, shared);
+    ServerCredentials credentials = credentials(options, shared);
     OpenStreams streams = new OpenStreams();
     Server grpc;
     try {
       NettyServerBuilder builder =
-          NettyServerBuilder.forAddress(door.listen().getFirst().resolve(), credentials)
+          NettyServerBuilder.forAddress(options.listen().getFirst().resolve(), credentials)
               .bossEventLoopGroup(loops.group())
               .workerEventLoopGroup(loops.group())
               .channelType(loops.type())
               .handshakeTimeout(HANDSHAKE_DAYS, TimeUnit.DAYS)
-              .keepAliveTime(door.silence().toMillis(), TimeUnit.MILLISECONDS)
+              .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
               .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
-              .maxInboundMessageSize(door.maxMessageBytes())
-              .maxConcurrentCallsPerConnection(door.maxCalls())
+              .maxInboundMessageSize(options.maxMessageBytes())
+              .maxConcurrentCallsPerConnection(options.maxCalls())
               .addServices(
                   services.stream().map(s -> ServerInterceptors.intercept(s, streams)).toList());
       loops.keepAlive().forEach(builder::withChildOption);
-      door.tracers().ifPresent(builder::addStreamTracerFactory);
-      if (door.blocking()) {
+      options.tracers().ifPresent(builder::addStreamTracerFactory);
+      if (options.blocking()) {
         builder.executor(Executors.newVirtualThreadPerTaskExecutor());
       } else {
         builder.directExecutor();
       }
-      door.listen().stream().skip(1).forEach(a -> builder.addListenAddress(a.resolve()));
+      options.listen().stream().skip(1).forEach(a -> builder.addListenAddress(a.resolve()));
       grpc = builder.build();
-      door.listen().forEach(StartupProbes::release);
+      options.listen().forEach(StartupProbes::release);
       grpc.start();
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for clients on %s: %s; is another server running there? %s"
-              .formatted(door.listen(), reason(e), "Choose another address with " + door.flag()),
+              .formatted(
+                  options.listen(), reason(e), "Choose another address with " + options.flag()),
           e);
     }
     try {
-      HostPort address = door.metrics().orElse(null);
+      HostPort address = options.metrics().orElse(null);
       HttpPort metrics =
           address == null
               ? null
@@ -201,9 +202,9 @@ final class Ports implements AutoCloseable {
     }
   }
 
-  private static ServerCredentials credentials(PortOptions door, SharedPort shared)
+  private static ServerCredentials credentials(PortOptions options, SharedPort shared)
       throws IOException {
-    ServerConfig.Tls tls = door.tls().orElse(null);
+    ServerConfig.Tls tls = options.tls().orElse(null);
     return tls == null ? shared.plaintext() : shared.tls(tls.certificate(), tls.key());
   }
 

@@ -38,7 +38,7 @@ public final class RaftHost implements AutoCloseable {
    * The maximum rate of routine trace lines per group. It is enough to record every message under a
    * light load.
    */
-  private static final int LINES_A_SECOND = 200;
+  private static final int LINES_PER_SECOND = 200;
 
   /**
    * The log since the last snapshot is kept in memory. A snapshot is taken when it reaches 1/N of
@@ -61,7 +61,7 @@ public final class RaftHost implements AutoCloseable {
     this.rejoin =
         config.cluster().start() == ServerConfig.Start.REJOIN && !takesPart(topology, world);
     ServerConfig.Consensus named = raft.consensus().orElse(null);
-    ConsensusFactory own = named == null ? null : OwnConsensus.load(named);
+    ConsensusFactory own = named == null ? null : CustomConsensus.load(named);
     World real = world.world();
     this.peers = new PeerMetrics(with(instruments.faults()), topology.peers().keySet());
     World counted = new World(real.clock(), real.randomness(), real.disk(), peers, real.loops());
@@ -71,8 +71,8 @@ public final class RaftHost implements AutoCloseable {
             + " (event store), 3 (encryption keys) and 4 (cache cluster)",
         topology.name(topology.self()),
         topology.self());
-    groups.decorate((group, usual) -> {
-      ConsensusFactory chosen = group == 1 && own != null ? own : usual;
+    groups.decorate((group, builtIn) -> {
+      ConsensusFactory chosen = group == 1 && own != null ? own : builtIn;
       Consumer<String> lines = instruments.trace();
       return lines == null ? chosen : traced(chosen, GROUPS.get(group.intValue() - 1), lines);
     });
@@ -84,8 +84,8 @@ public final class RaftHost implements AutoCloseable {
   }
 
   private ConsensusFactory traced(ConsensusFactory factory, String group, Consumer<String> lines) {
-    long ticksInASecond = Duration.ofSeconds(1).dividedBy(nodeConfig().tick());
-    int routine = (int) Math.max(1, LINES_A_SECOND / Math.max(1, ticksInASecond));
+    long ticksPerSecond = Duration.ofSeconds(1).dividedBy(nodeConfig().tick());
+    int routine = (int) Math.max(1, LINES_PER_SECOND / Math.max(1, ticksPerSecond));
     var source = new Trace.Source(group, topology::name, Instruments::micros, routine);
     return (self, initial, limits, restored, randomness) ->
         new Trace(
@@ -117,7 +117,7 @@ public final class RaftHost implements AutoCloseable {
 
   /** Same as {@link #open(ServerConfig)}, but with tracing and fault injection. */
   public static RaftHost open(ServerConfig config, Instruments instruments) throws IOException {
-    DataDirectory.requireWhole(config.member().dataDir());
+    DataDirectory.requireComplete(config.member().dataDir());
     return openUnfinished(config, instruments);
   }
 
@@ -180,7 +180,7 @@ public final class RaftHost implements AutoCloseable {
     RaftNodeConfig any =
         RaftNodeConfig.of(topology.self(), topology.clusterId(), topology.voters());
     for (int group = 1; group <= GROUPS.size(); group++) {
-      if (RaftGroups.takesPart(world.world(), any.withGroup(group))) {
+      if (RaftGroups.participates(world.world(), any.withGroup(group))) {
         return true;
       }
     }

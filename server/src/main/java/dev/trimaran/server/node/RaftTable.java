@@ -70,7 +70,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
     synchronized (lock) {
       if (next.version() != table.version()) {
         table = next;
-        tell(to -> to.changed(next));
+        notifyListener(to -> to.changed(next));
       }
     }
   }
@@ -80,15 +80,15 @@ final class RaftTable implements TableGroup, AutoCloseable {
       boolean is = raft.view().role() == Role.LEADER;
       if (is != leads) {
         leads = is;
-        tell(to -> to.leads(is));
+        notifyListener(to -> to.leads(is));
       }
     }
   }
 
-  private void tell(Consumer<Listener> news) {
+  private void notifyListener(Consumer<Listener> notification) {
     try {
       if (listener != null) {
-        news.accept(listener);
+        notification.accept(listener);
       }
     } catch (RejectedExecutionException _) {
       listener = null; // The cache's event loop has stopped, which is not an error here.
@@ -99,8 +99,8 @@ final class RaftTable implements TableGroup, AutoCloseable {
   public void listen(Listener next) {
     synchronized (lock) {
       listener = next;
-      tell(to -> to.changed(table));
-      tell(to -> to.leads(leads));
+      notifyListener(to -> to.changed(table));
+      notifyListener(to -> to.leads(leads));
     }
   }
 

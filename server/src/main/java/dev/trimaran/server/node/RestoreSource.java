@@ -71,7 +71,7 @@ final class RestoreSource implements EntrySource, Closeable {
     if (backup.isEmpty()) {
       throw new IOException("there is no backup in " + source);
     }
-    if (!backup.isWhole()) {
+    if (!backup.isComplete()) {
       throw new IOException(
           "the backup in "
               + source

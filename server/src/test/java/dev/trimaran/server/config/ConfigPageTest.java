@@ -35,7 +35,7 @@ class ConfigPageTest {
   }
 
   private static String fallback(Setting setting) {
-    return setting.fallback().isEmpty() ? "" : "`" + setting.fallback() + "`";
+    return setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`";
   }
 
   @Test

@@ -239,10 +239,10 @@ class ConfigTest {
 
   @Test
   void theCacheTakesAsManyDatabasesAsItsStore() throws IOException {
-    int most = StoreConfig.MOST_DATABASES;
-    assertThat(read("--cache-databases=" + most).cache().config().memory().databases())
-        .isEqualTo(most);
-    assertThatThrownBy(() -> read("--cache-databases=" + (most + 1)))
+    int max = StoreConfig.MAX_DATABASES;
+    assertThat(read("--cache-databases=" + max).cache().config().memory().databases())
+        .isEqualTo(max);
+    assertThatThrownBy(() -> read("--cache-databases=" + (max + 1)))
         .hasMessage("--cache-databases is '1025'; expected a number from 1 to 1024");
   }
 

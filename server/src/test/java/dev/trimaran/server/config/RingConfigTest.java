@@ -70,7 +70,7 @@ class RingConfigTest {
                 1,
                 true,
                 NodeFacts.RELEASE));
-    assertThat(node.usual()).isEqualTo(Consistency.USUAL);
+    assertThat(node.usual()).isEqualTo(Consistency.DEFAULT);
     assertThat(node.rules().timeoutMs()).isEqualTo(1000);
     assertThat(node.rules().backlogBytes()).isBetween(1L, 64L << 20);
     assertThat(ring(NODE + THREE + "--cache-seeds 127.0.0.1:9").node().facts().voter()).isTrue();

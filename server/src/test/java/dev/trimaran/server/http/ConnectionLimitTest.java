@@ -13,8 +13,8 @@ class ConnectionLimitTest {
   private final AtomicLong open = new AtomicLong(100);
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE); // it may run over
 
-  private ConnectionLimit connections(long mostConnections) {
-    return new ConnectionLimit(FILES, mostConnections, open::get, now::get);
+  private ConnectionLimit connections(long maxConnections) {
+    return new ConnectionLimit(FILES, maxConnections, open::get, now::get);
   }
 
   /** Each connection that is taken opens a file. */

@@ -64,7 +64,7 @@ class LongRequestTest {
     assertThat(connection.config().isAutoRead()).isTrue();
     send(POST);
     assertThat(connection.config().isAutoRead()).isFalse();
-    open.getFirst().whole(HttpReply.json(200, "{}"));
+    open.getFirst().sendWhole(HttpReply.json(200, "{}"));
     assertThat(open).hasSize(2);
     assertThat(connection.config().isAutoRead()).isTrue();
   }
@@ -72,7 +72,7 @@ class LongRequestTest {
   @Test
   void aStreamKeepsReadingAndServesNothingBehindIt() {
     send(POST + POST);
-    open.getFirst().piece(new byte[] {'1'});
+    open.getFirst().sendChunk(new byte[] {'1'});
     connection.runPendingTasks();
     send(POST);
     assertThat(connection.config().isAutoRead()).isTrue();
@@ -87,7 +87,7 @@ class LongRequestTest {
     send(POST);
     connection.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
     assertThat(connection.isOpen()).isTrue();
-    open.getFirst().whole(HttpReply.json(200, "{}"));
+    open.getFirst().sendWhole(HttpReply.json(200, "{}"));
     connection.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
     assertThat(connection.isOpen()).isFalse();
   }
@@ -97,7 +97,7 @@ class LongRequestTest {
     send(POST);
     var closed = connection.pipeline().close();
     assertThat(closed.isDone()).isFalse();
-    open.getFirst().whole(HttpReply.json(200, "{}"));
+    open.getFirst().sendWhole(HttpReply.json(200, "{}"));
     assertThat(written()).startsWith("HTTP/1.1 200");
     assertThat(closed.isSuccess()).isTrue();
   }
@@ -105,7 +105,7 @@ class LongRequestTest {
   @Test
   void keepAliveIsConfirmedToAClientOfHttp10() {
     send("POST /wait HTTP/1.0\r\nConnection: keep-alive\r\nContent-Length: 0\r\n\r\n");
-    open.getFirst().whole(HttpReply.json(200, "{}"));
+    open.getFirst().sendWhole(HttpReply.json(200, "{}"));
     assertThat(written()).contains("connection: keep-alive");
   }
 }

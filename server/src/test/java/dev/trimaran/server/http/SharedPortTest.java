@@ -25,18 +25,18 @@ import org.junit.jupiter.api.Test;
 class SharedPortTest {
 
   /** Longer than a busy machine keeps a client from its first word. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private Server server;
   private ManagedChannel channel;
 
   @BeforeEach
   void start() throws IOException {
-    start(PATIENCE);
+    start(TIMEOUT);
   }
 
   private void start(Duration firstBytes) throws IOException {
-    HttpLimits limits = new HttpLimits(firstBytes, PATIENCE, 200, 400, 64);
+    HttpLimits limits = new HttpLimits(firstBytes, TIMEOUT, 200, 400, 64);
     HttpRoutes routes =
         new HttpRoutes(
             Map.of(
@@ -66,7 +66,7 @@ class SharedPortTest {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket("127.0.0.1", server.getPort());
-    socket.setSoTimeout((int) PATIENCE.toMillis());
+    socket.setSoTimeout((int) TIMEOUT.toMillis());
     return socket;
   }
 

@@ -13,20 +13,20 @@ class CacheHeapTest {
 
   @Test
   void keepsASmallReserveUnlessOneWasChosen() {
-    String most = vm.getVMOption("MaxHeapFreeRatio").getValue();
-    String least = vm.getVMOption("MinHeapFreeRatio").getValue();
+    String max = vm.getVMOption("MaxHeapFreeRatio").getValue();
+    String min = vm.getVMOption("MinHeapFreeRatio").getValue();
     try {
-      CacheHeap.follow();
+      CacheHeap.tune();
 
       assertThat(vm.getVMOption("MaxHeapFreeRatio").getValue()).isEqualTo("10");
       assertThat(vm.getVMOption("G1PeriodicGCInterval").getValue()).isEqualTo("5000");
 
       vm.setVMOption("MaxHeapFreeRatio", "80");
-      CacheHeap.follow();
+      CacheHeap.tune();
       assertThat(vm.getVMOption("MaxHeapFreeRatio").getValue()).isEqualTo("80");
     } finally {
-      vm.setVMOption("MaxHeapFreeRatio", most);
-      vm.setVMOption("MinHeapFreeRatio", least);
+      vm.setVMOption("MaxHeapFreeRatio", max);
+      vm.setVMOption("MinHeapFreeRatio", min);
       vm.setVMOption("G1PeriodicGCInterval", "0");
     }
   }

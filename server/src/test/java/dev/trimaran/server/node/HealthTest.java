@@ -44,7 +44,7 @@ class HealthTest {
       }
       var routes = new Health(node, machine.reader(), Map.of()).routes();
       HttpRoute health = Objects.requireNonNull(routes.get("/health"));
-      var reply = health.answer("").toCompletableFuture().get(20, TimeUnit.SECONDS);
+      var reply = health.handle("").toCompletableFuture().get(20, TimeUnit.SECONDS);
       assertThat(reply.status()).isEqualTo(503);
       assertThat(new String(reply.body(), UTF_8))
           .isEqualTo("{\"health\":\"false\",\"reason\":\"DISK FULL\"}");

@@ -229,7 +229,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void aClosedFileRefuses() throws IOException {
+  void aClosedFileRejectsOperations() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
     file.write(0, bytes("before"), as("before"));
     file.close();
@@ -253,7 +253,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void tellsHowMuchFits() throws IOException {
+  void reportsUsableBytes() throws IOException {
     assertThat(disk().usableBytes()).isPositive();
   }
 }

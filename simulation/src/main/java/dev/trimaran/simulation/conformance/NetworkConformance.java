@@ -143,7 +143,7 @@ public abstract class NetworkConformance {
   }
 
   @Test
-  void aStrangerIsNotReached() {
+  void anUnknownNodeIsNotReached() {
     opened(A);
     assertThat(network(A).send(new NodeId(99), bytes("x"))).isFalse();
   }

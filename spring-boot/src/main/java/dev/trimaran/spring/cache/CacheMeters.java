@@ -34,9 +34,9 @@ record CacheMeters(Map<String, Supplier<CacheStats>> caches) implements MeterBin
       String name,
       Tags tags,
       Supplier<CacheStats> stats,
-      ToDoubleFunction<CacheStats> figure) {
+      ToDoubleFunction<CacheStats> metric) {
     FunctionCounter.builder(
-            "trimaran.cache." + name, stats, each -> figure.applyAsDouble(each.get()))
+            "trimaran.cache." + name, stats, each -> metric.applyAsDouble(each.get()))
         .tags(tags)
         .register(registry);
   }

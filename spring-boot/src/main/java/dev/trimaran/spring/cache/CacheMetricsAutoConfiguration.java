@@ -50,9 +50,9 @@ class CacheMetricsAutoConfiguration {
       super(cache, cache.getName(), tags);
     }
 
-    private long of(ToLongFunction<TrimaranCache> figure) {
+    private long of(ToLongFunction<TrimaranCache> metric) {
       TrimaranCache cache = getCache();
-      return cache == null ? 0 : figure.applyAsLong(cache);
+      return cache == null ? 0 : metric.applyAsLong(cache);
     }
 
     @Override

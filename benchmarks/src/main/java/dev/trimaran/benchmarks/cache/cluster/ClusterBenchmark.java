@@ -43,12 +43,12 @@ public final class ClusterBenchmark {
   }
 
   /** Runs all rounds with the given replication factor, which includes the primary. */
-  public List<ThroughputCell> run(CacheProgram ours, CacheProgram rival, int copies)
+  public List<ThroughputCell> run(CacheProgram ours, CacheProgram baseline, int replicationFactor)
       throws IOException, InterruptedException {
-    progress.accept("replication factor " + copies + ": starting and warming up");
+    progress.accept("replication factor " + replicationFactor + ": starting and warming up");
     List<ThroughputCell> cells = new ArrayList<>();
-    try (RunningCluster first = RunningCluster.start(ours, copies);
-        RunningCluster second = RunningCluster.start(rival, copies)) {
+    try (RunningCluster first = RunningCluster.start(ours, replicationFactor);
+        RunningCluster second = RunningCluster.start(baseline, replicationFactor)) {
       List<Side> sides = List.of(warm(first), warm(second));
       for (int round = 1; round <= plan.rounds(); round++) {
         for (ThroughputCell.Shape shape : plan.shapes()) {

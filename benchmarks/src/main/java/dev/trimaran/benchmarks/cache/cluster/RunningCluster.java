@@ -40,16 +40,16 @@ final class RunningCluster implements AutoCloseable {
   }
 
   private final CacheProgram program;
-  private final int copies;
+  private final int replicationFactor;
   private final Scratch scratch;
   private final List<Node> nodes = new ArrayList<>();
   private final List<ServerProcess> processes = new ArrayList<>();
 
-  private RunningCluster(CacheProgram program, int copies) throws IOException {
+  private RunningCluster(CacheProgram program, int replicationFactor) throws IOException {
     this.program = program;
-    this.copies = copies;
+    this.replicationFactor = replicationFactor;
     this.scratch = Scratch.create("trimaran-bench-" + program.name() + "-");
-    int count = program.isRedis() ? PRIMARIES * copies : PRIMARIES;
+    int count = program.isRedis() ? PRIMARIES * replicationFactor : PRIMARIES;
     Iterator<Integer> ports = FreePorts.pick(count * PORTS_OF_A_NODE).iterator();
     for (int i = 1; i <= count; i++) {
       nodes.add(new Node("n" + i, ports.next(), ports.next(), ports.next(), ports.next()));
@@ -57,9 +57,9 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Starts the nodes and waits until every slot is fully replicated. */
-  static RunningCluster start(CacheProgram program, int copies)
+  static RunningCluster start(CacheProgram program, int replicationFactor)
       throws IOException, InterruptedException {
-    var cluster = new RunningCluster(program, copies);
+    var cluster = new RunningCluster(program, replicationFactor);
     try {
       cluster.form();
       return cluster;
@@ -97,7 +97,7 @@ final class RunningCluster implements AutoCloseable {
         nodes.stream().map(each -> each.name() + "=127.0.0.1:" + each.peer()).collect(joining(","));
     return String.join(
         " ",
-        "--name " + node.name() + " --cache-vnodes 256 --cache-copies " + copies,
+        "--name " + node.name() + " --cache-vnodes 256 --cache-copies " + replicationFactor,
         "--cache-cluster-listen 127.0.0.1:" + node.port(),
         "--cache-bus-listen 127.0.0.1:" + node.bus(),
         "--listen-peer 127.0.0.1:" + node.peer(),
@@ -139,7 +139,7 @@ final class RunningCluster implements AutoCloseable {
   private void await(Node node, String command, String... lines)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_LIMIT.toNanos();
-    while (!says(node, command, List.of(lines))) {
+    while (!reports(node, command, List.of(lines))) {
       if (System.nanoTime() - deadline > 0
           || !processes.stream().allMatch(ServerProcess::isAlive)) {
         throw new IOException(node.name() + " did not reach the state " + List.of(lines));
@@ -148,7 +148,7 @@ final class RunningCluster implements AutoCloseable {
     }
   }
 
-  private static boolean says(Node node, String command, List<String> lines) {
+  private static boolean reports(Node node, String command, List<String> lines) {
     try {
       return call(node, command).lines().toList().containsAll(lines);
     } catch (IOException _) {
@@ -164,7 +164,7 @@ final class RunningCluster implements AutoCloseable {
    * Returns whether a client must send {@code WAIT} to have its writes acknowledged by replicas.
    */
   boolean needsWait() {
-    return program.isRedis() && copies > 1;
+    return program.isRedis() && replicationFactor > 1;
   }
 
   /** Groups the keys by the primary that serves them. */

@@ -57,8 +57,8 @@ public final class ExpiryReport {
       for (String server : servers) {
         row(out, pick(others, server));
       }
-      for (String rival : servers.subList(1, servers.size())) {
-        ratio(out, others, servers.getFirst(), rival);
+      for (String baseline : servers.subList(1, servers.size())) {
+        ratio(out, others, servers.getFirst(), baseline);
       }
       out.append(System.lineSeparator());
     }
@@ -90,26 +90,26 @@ public final class ExpiryReport {
     return arrived < share * probes ? ">" + shown : shown;
   }
 
-  private void ratio(StringBuilder out, long others, String server, String rival) {
-    double[] tails = ratios(others, server, rival, ExpiryCell::p99Ms);
+  private void ratio(StringBuilder out, long others, String server, String baseline) {
+    double[] tails = ratios(others, server, baseline, ExpiryCell::p99Ms);
     out.append(
         String.format(
             Locale.ROOT,
             "%,10d  ratio     %13.4f%13.4f%26s  to %s%n",
             others,
-            Spread.of(ratios(others, server, rival, ExpiryCell::p50Ms)).median(),
+            Spread.of(ratios(others, server, baseline, ExpiryCell::p50Ms)).median(),
             Spread.of(tails).median(),
             Spread.of(tails).range("%.4f"),
-            rival));
+            baseline));
   }
 
   /**
    * Returns, for each round, the metric of one server divided by the same metric of another server.
    */
   public double[] ratios(
-      long others, String server, String rival, ToDoubleFunction<ExpiryCell> of) {
+      long others, String server, String baseline, ToDoubleFunction<ExpiryCell> of) {
     List<ExpiryCell> ours = pick(others, server);
-    List<ExpiryCell> theirs = pick(others, rival);
+    List<ExpiryCell> theirs = pick(others, baseline);
     double[] ratios = new double[Math.min(ours.size(), theirs.size())];
     for (int i = 0; i < ratios.length; i++) {
       ratios[i] = of.applyAsDouble(ours.get(i)) / of.applyAsDouble(theirs.get(i));

@@ -20,7 +20,7 @@ public record MemoryPlan(
   /** The TTL in seconds, which is long enough that no entry expires during a run. */
   static final int SECONDS_TO_LIVE = 86_400;
 
-  private static final long MOST_ENTRIES = 999_999_999;
+  private static final long MAX_ENTRIES = 999_999_999;
 
   public MemoryPlan {
     entries = List.copyOf(entries);
@@ -30,7 +30,7 @@ public record MemoryPlan(
           "the plan needs at least one round, one entry count and one TTL variant");
     }
     for (long count : entries) {
-      if (count < 1 || count > MOST_ENTRIES) {
+      if (count < 1 || count > MAX_ENTRIES) {
         throw new IllegalArgumentException("--entries must be from 1 to 999999999, not " + count);
       }
     }

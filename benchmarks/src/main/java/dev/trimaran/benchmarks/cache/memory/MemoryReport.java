@@ -63,8 +63,8 @@ public final class MemoryReport {
       for (String server : servers) {
         row(out, shape, server);
       }
-      for (String rival : servers.subList(1, servers.size())) {
-        ratio(out, shape, servers.getFirst(), rival);
+      for (String baseline : servers.subList(1, servers.size())) {
+        ratio(out, shape, servers.getFirst(), baseline);
       }
       out.append(System.lineSeparator());
     }
@@ -90,8 +90,8 @@ public final class MemoryReport {
             of(shape, server, MemoryCell::foreignPercent).median()));
   }
 
-  private void ratio(StringBuilder out, MemoryPlan.Shape shape, String server, String rival) {
-    Spread each = Spread.of(ratios(shape, server, rival, MemoryCell::bytesPerEntry));
+  private void ratio(StringBuilder out, MemoryPlan.Shape shape, String server, String baseline) {
+    Spread each = Spread.of(ratios(shape, server, baseline, MemoryCell::bytesPerEntry));
     out.append(
         String.format(
             Locale.ROOT,
@@ -100,21 +100,21 @@ public final class MemoryReport {
             deadline(shape),
             each.median(),
             each.range("%.2f"),
-            Spread.of(ratios(shape, server, rival, MemoryCell::residentLoaded)).median(),
-            Spread.of(ratios(shape, server, rival, MemoryCell::residentAtRest)).median(),
-            Spread.of(ratios(shape, server, rival, MemoryCell::residentEmpty)).median(),
-            Spread.of(ratios(shape, server, rival, MemoryCell::loadPerSecond)).median(),
-            Spread.of(ratios(shape, server, rival, MemoryCell::cpuSecondsPerMillion)).median(),
-            rival));
+            Spread.of(ratios(shape, server, baseline, MemoryCell::residentLoaded)).median(),
+            Spread.of(ratios(shape, server, baseline, MemoryCell::residentAtRest)).median(),
+            Spread.of(ratios(shape, server, baseline, MemoryCell::residentEmpty)).median(),
+            Spread.of(ratios(shape, server, baseline, MemoryCell::loadPerSecond)).median(),
+            Spread.of(ratios(shape, server, baseline, MemoryCell::cpuSecondsPerMillion)).median(),
+            baseline));
   }
 
   /**
    * Returns, for each round, the metric of one server divided by the same metric of another server.
    */
   public double[] ratios(
-      MemoryPlan.Shape shape, String server, String rival, ToDoubleFunction<MemoryCell> of) {
+      MemoryPlan.Shape shape, String server, String baseline, ToDoubleFunction<MemoryCell> of) {
     double[] ours = values(shape, server, of);
-    double[] theirs = values(shape, rival, of);
+    double[] theirs = values(shape, baseline, of);
     double[] ratios = new double[Math.min(ours.length, theirs.length)];
     for (int i = 0; i < ratios.length; i++) {
       ratios[i] = ours[i] / theirs[i];

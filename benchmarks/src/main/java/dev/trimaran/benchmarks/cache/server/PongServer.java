@@ -33,14 +33,14 @@ public final class PongServer {
   private final ByteBuffer in = ByteBuffer.allocateDirect(READ_BYTES);
   private final ByteBuffer out = ByteBuffer.allocateDirect(READ_BYTES * ANSWER.length);
   private final Selector selector;
-  private final ServerSocketChannel door;
+  private final ServerSocketChannel listener;
 
   private PongServer(int port) throws IOException {
     this.selector = Selector.open();
-    this.door = ServerSocketChannel.open();
-    door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    door.configureBlocking(false);
-    door.register(selector, SelectionKey.OP_ACCEPT);
+    this.listener = ServerSocketChannel.open();
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    listener.configureBlocking(false);
+    listener.register(selector, SelectionKey.OP_ACCEPT);
   }
 
   /** Serves on the port given as the only argument until the process is stopped. */
@@ -71,7 +71,7 @@ public final class PongServer {
   }
 
   private void accept() throws IOException {
-    SocketChannel client = door.accept();
+    SocketChannel client = listener.accept();
     client.configureBlocking(false);
     client.setOption(StandardSocketOptions.TCP_NODELAY, true);
     client.register(selector, SelectionKey.OP_READ);

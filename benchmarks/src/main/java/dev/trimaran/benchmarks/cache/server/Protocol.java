@@ -7,21 +7,21 @@ public enum Protocol {
   /** memcached's text protocol. */
   MEMCACHED("version\r\n", "VERSION");
 
-  private final String hello;
-  private final String greeting;
+  private final String probeRequest;
+  private final String probeReply;
 
-  Protocol(String hello, String greeting) {
-    this.hello = hello;
-    this.greeting = greeting;
+  Protocol(String probeRequest, String probeReply) {
+    this.probeRequest = probeRequest;
+    this.probeReply = probeReply;
   }
 
   /** Returns a health check request whose reply is a single line. */
-  String hello() {
-    return hello;
+  String probeRequest() {
+    return probeRequest;
   }
 
   /** Returns the prefix of the reply to the health check. */
-  String greeting() {
-    return greeting;
+  String probeReply() {
+    return probeReply;
   }
 }

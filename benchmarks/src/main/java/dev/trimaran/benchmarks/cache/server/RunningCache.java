@@ -73,12 +73,12 @@ public final class RunningCache implements AutoCloseable {
       socket.setSoTimeout(CONNECT_MILLIS);
       socket
           .getOutputStream()
-          .write(program.protocol().hello().getBytes(StandardCharsets.US_ASCII));
+          .write(program.protocol().probeRequest().getBytes(StandardCharsets.US_ASCII));
       String line =
           new BufferedReader(
                   new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
               .readLine();
-      return line != null && line.startsWith(program.protocol().greeting());
+      return line != null && line.startsWith(program.protocol().probeReply());
     } catch (IOException e) {
       return false;
     }

@@ -23,7 +23,7 @@ public final class ThroughputBenchmark {
   private static final int START_PIPELINE = 16;
   private static final long FIRST_GUESS_PER_SECOND = 20_000;
   private static final int TRIES = 3;
-  private static final long FEWEST_REQUESTS = 2_000;
+  private static final long MIN_REQUESTS = 2_000;
 
   private final ThroughputPlan plan;
   private final RedisBenchmark load;
@@ -37,12 +37,12 @@ public final class ThroughputBenchmark {
   }
 
   /** Runs all rounds and returns the cells in order of measurement. */
-  public List<ThroughputCell> run(CacheProgram ours, CacheProgram rival)
+  public List<ThroughputCell> run(CacheProgram ours, CacheProgram baseline)
       throws IOException, InterruptedException {
     for (int round = 1; round <= plan.rounds(); round++) {
       progress.accept("round " + round + ": starting and warming up");
       try (RunningCache first = RunningCache.start(ours);
-          RunningCache second = RunningCache.start(rival)) {
+          RunningCache second = RunningCache.start(baseline)) {
         List<RunningCache> turn = round % 2 == 1 ? List.of(first, second) : List.of(second, first);
         for (RunningCache server : turn) {
           start(server);
@@ -88,7 +88,7 @@ public final class ThroughputBenchmark {
       throws IOException, InterruptedException {
     double rate = guess;
     for (int attempt = 1; ; attempt++) {
-      long requests = Math.max(FEWEST_REQUESTS, (long) (1.2 * seconds * rate));
+      long requests = Math.max(MIN_REQUESTS, (long) (1.2 * seconds * rate));
       ThroughputCell.Run run = once(server, shape, requests);
       rate = run.result().perSecond();
       if (requests >= seconds * rate || attempt == TRIES) {

@@ -26,7 +26,7 @@ public record ThroughputPlan(
     int connections,
     int keys) {
 
-  private static final int SMALLEST_VALUE = 12;
+  private static final int MIN_VALUE_BYTES = 12;
 
   public ThroughputPlan {
     rows = List.copyOf(rows);
@@ -54,7 +54,7 @@ public record ThroughputPlan(
       }
     }
     for (int size : sizes) {
-      if (size < SMALLEST_VALUE || size > 1 << 20) {
+      if (size < MIN_VALUE_BYTES || size > 1 << 20) {
         throw new IllegalArgumentException("--value must be from 12 to 1048576 bytes, not " + size);
       }
     }

@@ -44,7 +44,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Cache<K, V> implements AutoCloseable {
 
-  private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
   private static final byte[] SET = ascii("SET");
   private static final byte[] GET = ascii("GET");
   private static final byte[] DEL = ascii("DEL");
@@ -122,7 +122,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * @param number the database number, at least 1 and less than the configured number of {@link
    *     CacheSettings#withDatabases databases}
    */
-  public <L, W> Cache<L, W> database(int number, Codec<L> itsKeys, Codec<W> itsValues) {
+  public <L, W> Cache<L, W> database(int number, Codec<L> keyCodec, Codec<W> valueCodec) {
     int count = settings.config().memory().databases();
     Checks.argument(
         number > 0 && number < count,
@@ -131,22 +131,22 @@ public final class Cache<K, V> implements AutoCloseable {
             + ": the number must be at least 1, and the cache has "
             + count
             + " databases, numbered from 0");
-    CacheSettings<L, W> its =
+    CacheSettings<L, W> databaseSettings =
         new CacheSettings<>(
-            itsKeys,
-            itsValues,
+            keyCodec,
+            valueCodec,
             settings.config(),
             settings.disk(),
             settings.loading(),
             settings.eventQueue());
-    return new Cache<>(its, node, number, deliveries);
+    return new Cache<>(databaseSettings, node, number, deliveries);
   }
 
   // Single-key operations.
 
   /** Returns the value of a key, or an empty optional if the key does not exist. */
   public Optional<V> get(K key) {
-    return value(ask(GET, keys.encode(key)));
+    return value(execute(GET, keys.encode(key)));
   }
 
   /**
@@ -195,24 +195,24 @@ public final class Cache<K, V> implements AutoCloseable {
 
   /** Stores a value that does not expire. */
   public void put(K key, V value) {
-    ReplyReader.simple(ask(set(key, value, Optional.empty(), false)));
+    ReplyReader.simple(execute(set(key, value, Optional.empty(), false)));
   }
 
   /** Stores a value that expires after {@code ttl}. */
   public void put(K key, V value, Duration ttl) {
-    ReplyReader.simple(ask(set(key, value, Optional.of(ttl), false)));
+    ReplyReader.simple(execute(set(key, value, Optional.of(ttl), false)));
   }
 
   /**
    * Stores a value without a TTL if the key does not exist. Returns whether the value was stored.
    */
   public boolean putIfAbsent(K key, V value) {
-    return !ReplyReader.isNull(ask(set(key, value, Optional.empty(), true)));
+    return !ReplyReader.isNull(execute(set(key, value, Optional.empty(), true)));
   }
 
   /** Stores a value with a TTL if the key does not exist. Returns whether the value was stored. */
   public boolean putIfAbsent(K key, V value, Duration ttl) {
-    return !ReplyReader.isNull(ask(set(key, value, Optional.of(ttl), true)));
+    return !ReplyReader.isNull(execute(set(key, value, Optional.of(ttl), true)));
   }
 
   private Arguments set(K key, V value, Optional<Duration> ttl, boolean ifAbsent) {
@@ -244,16 +244,16 @@ public final class Cache<K, V> implements AutoCloseable {
 
   private Optional<V> compute(K key, Optional<Duration> ttl, UnaryOperator<Optional<V>> change) {
     byte[] name = keys.encode(key);
-    try (Inside alone = node.inside(database)) {
+    try (Inside client = node.inside(database)) {
       while (true) {
         Arguments watch = Arguments.of(ascii("WATCH"), name);
         Optional<V> next =
-            change.apply(value(Futures.joined(alone.ask(watch, Arguments.of(GET, name)))));
+            change.apply(value(Futures.joined(client.ask(watch, Arguments.of(GET, name)))));
         Arguments write =
             next.map(value -> set(key, value, ttl, false)).orElseGet(() -> Arguments.of(DEL, name));
         byte[] done =
             Futures.joined(
-                alone.ask(Arguments.of(ascii("MULTI")), write, Arguments.of(ascii("EXEC"))));
+                client.ask(Arguments.of(ascii("MULTI")), write, Arguments.of(ascii("EXEC"))));
         if (!ReplyReader.isNull(done)) {
           return next;
         }
@@ -263,17 +263,18 @@ public final class Cache<K, V> implements AutoCloseable {
 
   /** Removes a key. Returns whether the key existed. */
   public boolean remove(K key) {
-    return ReplyReader.integer(ask(DEL, keys.encode(key))) == 1;
+    return ReplyReader.integer(execute(DEL, keys.encode(key))) == 1;
   }
 
   /** Returns whether a key exists, regardless of the type of its value. */
   public boolean contains(K key) {
-    return ReplyReader.integer(ask(ascii("EXISTS"), keys.encode(key))) == 1;
+    return ReplyReader.integer(execute(ascii("EXISTS"), keys.encode(key))) == 1;
   }
 
   /** Sets the TTL of a key. Returns whether the key exists. */
   public boolean expire(K key, Duration ttl) {
-    return ReplyReader.integer(ask(ascii("PEXPIRE"), keys.encode(key), TtlArgument.ms(ttl))) == 1;
+    return ReplyReader.integer(execute(ascii("PEXPIRE"), keys.encode(key), TtlArgument.ms(ttl)))
+        == 1;
   }
 
   /**
@@ -281,7 +282,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * exist.
    */
   public Optional<Duration> timeToLive(K key) {
-    long ms = ReplyReader.integer(ask(ascii("PTTL"), keys.encode(key)));
+    long ms = ReplyReader.integer(execute(ascii("PTTL"), keys.encode(key)));
     return ms < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ms));
   }
 
@@ -299,7 +300,7 @@ public final class Cache<K, V> implements AutoCloseable {
     List<byte[]> words = new ArrayList<>(List.of(ascii("MGET")));
     all.forEach(key -> words.add(keys.encode(key)));
     int at = 0;
-    List<Optional<byte[]>> replies = ReplyReader.bulks(ask(words.toArray(byte[][]::new)));
+    List<Optional<byte[]>> replies = ReplyReader.bulks(execute(words.toArray(byte[][]::new)));
     for (K key : all) {
       replies.get(at++).ifPresent(bytes -> found.put(key, values.decode(bytes)));
     }
@@ -316,7 +317,7 @@ public final class Cache<K, V> implements AutoCloseable {
       words.add(keys.encode(key));
       words.add(values.encode(value));
     });
-    ReplyReader.simple(ask(words.toArray(byte[][]::new)));
+    ReplyReader.simple(execute(words.toArray(byte[][]::new)));
   }
 
   /** Atomically stores all entries with the given TTL. */
@@ -324,19 +325,19 @@ public final class Cache<K, V> implements AutoCloseable {
     List<Arguments> requests = new ArrayList<>(List.of(Arguments.of(ascii("MULTI"))));
     all.forEach((key, value) -> requests.add(set(key, value, Optional.of(ttl), false)));
     requests.add(Arguments.of(ascii("EXEC")));
-    try (Inside alone = node.inside(database)) {
-      ReplyReader.isNull(Futures.joined(alone.ask(requests.toArray(Arguments[]::new))));
+    try (Inside client = node.inside(database)) {
+      ReplyReader.isNull(Futures.joined(client.ask(requests.toArray(Arguments[]::new))));
     }
   }
 
   /** Removes all keys from this database. */
   public void clear() {
-    ReplyReader.simple(ask(ascii("FLUSHDB")));
+    ReplyReader.simple(execute(ascii("FLUSHDB")));
   }
 
   /** Returns the number of keys in this database. */
   public long size() {
-    return ReplyReader.integer(ask(ascii("DBSIZE")));
+    return ReplyReader.integer(execute(ascii("DBSIZE")));
   }
 
   // Listeners, statistics and lifecycle.
@@ -381,11 +382,11 @@ public final class Cache<K, V> implements AutoCloseable {
     return node.addresses().stream().findFirst();
   }
 
-  private byte[] ask(byte[]... words) {
-    return ask(Arguments.of(words));
+  private byte[] execute(byte[]... words) {
+    return execute(Arguments.of(words));
   }
 
-  private byte[] ask(Arguments request) {
+  private byte[] execute(Arguments request) {
     return Futures.joined(inside.ask(request));
   }
 
@@ -402,10 +403,10 @@ public final class Cache<K, V> implements AutoCloseable {
   public void close() {
     if (database == 0) {
       node.close();
-      deliveries.forEach(each -> each.close(LONGEST_CLOSE));
+      deliveries.forEach(each -> each.close(CLOSE_TIMEOUT));
     } else {
       deliveries.remove(delivery);
-      delivery.close(LONGEST_CLOSE);
+      delivery.close(CLOSE_TIMEOUT);
     }
   }
 }

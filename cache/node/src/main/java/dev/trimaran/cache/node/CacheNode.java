@@ -59,10 +59,10 @@ public final class CacheNode implements AutoCloseable {
       @Nullable ClusterSetup setup)
       throws IOException {
     Transport transport = Transport.named(config.listeners().transport());
-    if (!transport.obstacle().isEmpty()) {
+    if (!transport.unavailableReason().isEmpty()) {
       throw new IOException(
           "the transport %s cannot be used here: %s; omit the setting to use the best available one"
-              .formatted(config.listeners().transport(), transport.obstacle()));
+              .formatted(config.listeners().transport(), transport.unavailableReason()));
     }
     loop = transport.loop("cache-loop", daemon);
     try {
@@ -71,7 +71,7 @@ public final class CacheNode implements AutoCloseable {
               loop,
               config,
               new EngineLoop.ProcessContext(
-                  outside.clock(), outside.randomness(), heap, this::failed, this::endLater),
+                  outside.clock(), outside.randomness(), heap, this::failed, this::closeLater),
               setup);
     } catch (RuntimeException | Error e) {
       stopLoop(loop);
@@ -95,7 +95,7 @@ public final class CacheNode implements AutoCloseable {
       }
     } catch (IOException | RuntimeException | Error e) {
       try {
-        end(false); // Release ports, files and the thread before the caller retries.
+        shutDown(false); // Release ports, files and the thread before the caller retries.
       } catch (RuntimeException second) {
         e.addSuppressed(second);
       }
@@ -151,18 +151,18 @@ public final class CacheNode implements AutoCloseable {
   }
 
   private static ClientLimits limits(CacheConfig.Listeners config) {
-    ClientLimits usual = ClientLimits.DEFAULT;
+    ClientLimits defaults = ClientLimits.DEFAULT;
     return new ClientLimits(
         config.maxClients(),
-        usual.request(),
-        usual.queryBytes(),
+        defaults.request(),
+        defaults.queryBytes(),
         config.idleSeconds(),
-        usual.keepAliveSeconds(),
-        usual.frameSeconds(),
-        usual.waitingBytes(),
-        usual.stuckSeconds(),
-        usual.normal(),
-        usual.pubsub());
+        defaults.keepAliveSeconds(),
+        defaults.frameSeconds(),
+        defaults.waitingBytes(),
+        defaults.stuckSeconds(),
+        defaults.normal(),
+        defaults.pubsub());
   }
 
   private InetSocketAddress open(InetSocketAddress address, @Nullable SslContext tls)
@@ -185,7 +185,7 @@ public final class CacheNode implements AutoCloseable {
   private void awaitLog() throws IOException {
     AtomicBoolean begins = new AtomicBoolean(true);
     while (begins.get()) {
-      onLoop(() -> begins.set(execution.isLogBeginning()));
+      onLoop(() -> begins.set(execution.isLogStarting()));
       if (begins.get()) {
         LockSupport.parkNanos(5_000_000);
       }
@@ -246,7 +246,7 @@ public final class CacheNode implements AutoCloseable {
 
   /** Returns the {@code INFO} metrics that monitoring needs, at most one second old. */
   public ServerFigures metrics() {
-    return execution.figures();
+    return execution.metrics();
   }
 
   /** Same as {@link #metrics}. */
@@ -268,7 +268,7 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /** Closes the node on another thread, after a client has sent {@code SHUTDOWN}. */
-  private void endLater() {
+  private void closeLater() {
     Thread.ofPlatform().name("cache-end").start(this::close);
   }
 
@@ -280,7 +280,7 @@ public final class CacheNode implements AutoCloseable {
       } else {
         LOG.error("the cache is stopping because of a fatal error", cause);
       }
-      Thread.ofPlatform().name("cache-fault").start(() -> end(false));
+      Thread.ofPlatform().name("cache-fault").start(() -> shutDown(false));
     }
   }
 
@@ -292,7 +292,7 @@ public final class CacheNode implements AutoCloseable {
    */
   @Override
   public void close() {
-    end(true);
+    shutDown(true);
     stopped.complete(null);
   }
 
@@ -301,27 +301,27 @@ public final class CacheNode implements AutoCloseable {
     return execution.isSaving();
   }
 
-  private void end(boolean sound) {
+  private void shutDown(boolean clean) {
     try {
       if (!loop.isShuttingDown()) {
-        stop(sound);
+        stop(clean);
       }
     } catch (RejectedExecutionException e) {
       LOG.debug("another thread has already stopped the cache", e);
     }
   }
 
-  private void stop(boolean sound) {
+  private void stop(boolean clean) {
     execution.ending();
     ClusterLoop cluster = execution.cluster();
-    if (sound && cluster != null) {
+    if (clean && cluster != null) {
       cluster.leave();
     }
     listener.close();
-    CountDownLatch kept = new CountDownLatch(1);
-    loop.execute(() -> execution.close(sound, kept::countDown));
+    CountDownLatch persisted = new CountDownLatch(1);
+    loop.execute(() -> execution.close(clean, persisted::countDown));
     try {
-      while (!kept.await(STOP_SECONDS, TimeUnit.SECONDS)) {
+      while (!persisted.await(STOP_SECONDS, TimeUnit.SECONDS)) {
         if (!execution.isSaving()) {
           LOG.error("the append-only log could not be synced to disk within {} s", STOP_SECONDS);
           break;

@@ -29,10 +29,10 @@ public record CacheSettings<K, V>(
     Duration loading,
     int eventQueue) {
 
-  private static final Duration USUAL_LOADING = Duration.ofMinutes(1);
-  private static final int USUAL_EVENT_QUEUE = 65_536;
+  private static final Duration DEFAULT_LOAD_TIMEOUT = Duration.ofMinutes(1);
+  private static final int DEFAULT_EVENT_QUEUE = 65_536;
 
-  private static final int MANY_CLIENTS = 10_000;
+  private static final int DEFAULT_MAX_CLIENTS = 10_000;
 
   public CacheSettings {
     Checks.argument(
@@ -47,14 +47,14 @@ public record CacheSettings<K, V>(
         keys,
         values,
         new CacheConfig(
-            new CacheConfig.Listeners(List.of(), "auto", Optional.empty(), MANY_CLIENTS, 0),
+            new CacheConfig.Listeners(List.of(), "auto", Optional.empty(), DEFAULT_MAX_CLIENTS, 0),
             new CacheConfig.Memory(0, "allkeys-s3fifo", 1),
             CacheConfig.Durability.NONE,
             Optional.empty(),
             ""),
         Optional.empty(),
-        USUAL_LOADING,
-        USUAL_EVENT_QUEUE);
+        DEFAULT_LOAD_TIMEOUT,
+        DEFAULT_EVENT_QUEUE);
   }
 
   /** Returns default settings for string keys and values. */
@@ -98,19 +98,19 @@ public record CacheSettings<K, V>(
   /**
    * Returns a copy that persists data to the given disk. Close the disk after closing the cache.
    */
-  public CacheSettings<K, V> withDisk(Disk keeper, CacheConfig.Durability durability) {
+  public CacheSettings<K, V> withDisk(Disk newDisk, CacheConfig.Durability durability) {
     return new CacheSettings<>(
         keys,
         values,
         with(config.listeners(), config.memory(), durability).config(),
-        Optional.of(keeper),
+        Optional.of(newDisk),
         loading,
         eventQueue);
   }
 
   /** Returns a copy with the given load timeout. */
-  public CacheSettings<K, V> withLoading(Duration most) {
-    return new CacheSettings<>(keys, values, config, disk, most, eventQueue);
+  public CacheSettings<K, V> withLoading(Duration timeout) {
+    return new CacheSettings<>(keys, values, config, disk, timeout, eventQueue);
   }
 
   /** Returns a copy with the given capacity for the listeners' event queue. */

@@ -186,7 +186,7 @@ final class EventDelivery<K, V> implements KeyListener {
   }
 
   /** Stops the delivery, waiting up to the given time for queued events to be delivered. */
-  void close(Duration most) {
+  void close(Duration timeout) {
     Thread running;
     synchronized (lock) {
       closed = true;
@@ -197,8 +197,8 @@ final class EventDelivery<K, V> implements KeyListener {
       return;
     }
     try {
-      if (!running.join(most)) {
-        LOG.warn("a listener is still busy with an event after {} s", most.toSeconds());
+      if (!running.join(timeout)) {
+        LOG.warn("a listener is still busy with an event after {} s", timeout.toSeconds());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -26,7 +26,7 @@ final class ReplyReader {
   }
 
   static boolean isNull(byte[] reply) {
-    refuse(reply);
+    throwIfError(reply);
     return reply[1] == '-';
   }
 
@@ -74,13 +74,13 @@ final class ReplyReader {
   }
 
   private static void expect(byte[] reply, char kind) {
-    refuse(reply);
+    throwIfError(reply);
     if (reply[0] != kind) {
       throw new IllegalStateException("unexpected reply type: " + line(reply));
     }
   }
 
-  private static void refuse(byte[] reply) {
+  private static void throwIfError(byte[] reply) {
     if (reply[0] == '-') {
       String text = line(reply);
       throw text.startsWith("OOM ")

@@ -33,7 +33,7 @@ final class SingleFlight<V> {
   private static final byte[] SETLEASE = "SETLEASE".getBytes(US_ASCII);
   private static final byte[] DELLEASE = "DELLEASE".getBytes(US_ASCII);
   private static final byte[] WAIT = "WAIT".getBytes(US_ASCII);
-  private static final byte[] FOR_EVER = "0".getBytes(US_ASCII);
+  private static final byte[] NO_TIMEOUT = "0".getBytes(US_ASCII);
 
   /** The reply to {@code GETLEASE}. The thread that receives a token must load the value. */
   private record Ticket(byte @Nullable [] value, byte @Nullable [] token) {}
@@ -65,14 +65,15 @@ final class SingleFlight<V> {
   /** Returns the value of a key, loading it if it is missing. */
   V load(byte[] key, Lifetime lifetime, Supplier<V> loader) {
     while (true) {
-      Optional<V> there = get(key);
-      if (there.isPresent()) {
-        return there.get();
+      Optional<V> cached = get(key);
+      if (cached.isPresent()) {
+        return cached.get();
       }
-      CompletableFuture<Optional<V>> mine = new CompletableFuture<>();
-      CompletableFuture<Optional<V>> running = singleFlight.putIfAbsent(ByteBuffer.wrap(key), mine);
+      CompletableFuture<Optional<V>> flight = new CompletableFuture<>();
+      CompletableFuture<Optional<V>> running =
+          singleFlight.putIfAbsent(ByteBuffer.wrap(key), flight);
       if (running == null) {
-        return lead(key, lifetime, loader, mine);
+        return lead(key, lifetime, loader, flight);
       }
       Optional<V> joined = loading.await(key, () -> Futures.joined(running));
       if (joined.isPresent()) {
@@ -94,12 +95,12 @@ final class SingleFlight<V> {
     }
     return token == null
         ? load(key, lifetime, loader)
-        : fulfil(key, token, lifetime, loader, () -> {}).value();
+        : loadUnderLease(key, token, lifetime, loader, () -> {}).value();
   }
 
   private void refresh(byte[] key, byte[] token, Lifetime lifetime, Supplier<V> loader) {
     try {
-      fulfil(key, token, lifetime, loader, () -> {});
+      loadUnderLease(key, token, lifetime, loader, () -> {});
     } catch (RuntimeException e) {
       LOG.warn("cannot refresh a stale value; the next read will try again", e);
     }
@@ -111,32 +112,33 @@ final class SingleFlight<V> {
   }
 
   private V lead(
-      byte[] key, Lifetime lifetime, Supplier<V> loader, CompletableFuture<Optional<V>> mine) {
-    try (Inside alone = clients.get()) {
-      Arguments ask = Arguments.of(GETLEASE, key, leaseMs, WAIT, FOR_EVER);
-      Ticket ticket = loading.await(key, () -> ticket(ask, alone));
+      byte[] key, Lifetime lifetime, Supplier<V> loader, CompletableFuture<Optional<V>> flight) {
+    try (Inside client = clients.get()) {
+      Arguments ask = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
+      Ticket ticket = loading.await(key, () -> ticket(ask, client));
       if (ticket.token() == null) {
         // The key already has a value. It may have changed since, so the waiting threads look it up
         // again.
         V value = codec.decode(Objects.requireNonNull(ticket.value()));
-        endFlight(key, mine);
-        mine.complete(Optional.empty());
+        endFlight(key, flight);
+        flight.complete(Optional.empty());
         return value;
       }
       // Unregister the shared load before storing the value, so that a thread that misses after a
       // later change requests a new lease.
-      Loaded<V> loaded = fulfil(key, ticket.token(), lifetime, loader, () -> endFlight(key, mine));
-      mine.complete(loaded.stored() ? Optional.of(loaded.value()) : Optional.empty());
+      Loaded<V> loaded =
+          loadUnderLease(key, ticket.token(), lifetime, loader, () -> endFlight(key, flight));
+      flight.complete(loaded.stored() ? Optional.of(loaded.value()) : Optional.empty());
       return loaded.value();
     } catch (RuntimeException | Error e) {
-      endFlight(key, mine);
-      mine.completeExceptionally(e);
+      endFlight(key, flight);
+      flight.completeExceptionally(e);
       throw e;
     }
   }
 
-  private void endFlight(byte[] key, CompletableFuture<Optional<V>> mine) {
-    singleFlight.remove(ByteBuffer.wrap(key), mine);
+  private void endFlight(byte[] key, CompletableFuture<Optional<V>> flight) {
+    singleFlight.remove(ByteBuffer.wrap(key), flight);
   }
 
   private static Ticket ticket(Arguments ask, Inside by) {
@@ -145,7 +147,7 @@ final class SingleFlight<V> {
   }
 
   /** Loads under a lease, and releases the lease if the load fails. */
-  private Loaded<V> fulfil(
+  private Loaded<V> loadUnderLease(
       byte[] key, byte[] token, Lifetime lifetime, Supplier<V> loader, Runnable onLoaded) {
     boolean isLeaseOver = false;
     try {

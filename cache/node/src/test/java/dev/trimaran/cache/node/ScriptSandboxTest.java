@@ -198,7 +198,7 @@ final class ScriptSandboxTest {
     String first = (String) client.eval("return redis.sha1hex(ARGV[1])", 0, "return 'first'");
     assertThat(client.scriptExists(first)).isTrue();
     try (Pipeline pipeline = client.pipelined()) {
-      for (int i = 0; i < ScriptCache.MOST_EVALUATED; i++) {
+      for (int i = 0; i < ScriptCache.MAX_EVALUATED; i++) {
         pipeline.eval("return " + i);
       }
     }

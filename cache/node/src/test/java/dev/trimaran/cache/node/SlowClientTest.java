@@ -25,7 +25,7 @@ final class SlowClientTest {
   private RunningCache cache;
   private PlainClient other;
   private PlainClient slow;
-  private long most;
+  private long max;
 
   @BeforeEach
   void start() throws IOException {
@@ -52,7 +52,7 @@ final class SlowClientTest {
     Matcher waiting = OUTPUT.matcher(other.text("CLIENT LIST"));
     boolean there = waiting.find();
     if (there) {
-      most = Math.max(most, Long.parseLong(waiting.group(1)));
+      max = Math.max(max, Long.parseLong(waiting.group(1)));
     }
     return there;
   }
@@ -68,7 +68,7 @@ final class SlowClientTest {
     limit("normal 1mb 0 0");
     slow.send("GET k", "GET k", "GET k", "GET k");
     untilGone();
-    assertThat(most).isLessThan(2 * VALUE);
+    assertThat(max).isLessThan(2 * VALUE);
     assertThat(slow.drain()).isLessThan(2 * VALUE);
   }
 
@@ -98,7 +98,7 @@ final class SlowClientTest {
   @Test
   void withoutALimitItsRepliesAreKept() throws IOException {
     slow.send("GET k", "GET k", "GET k", "GET k", "GET k", "GET k");
-    while (most < 5 * VALUE) {
+    while (max < 5 * VALUE) {
       assertThat(isThere()).isTrue();
     }
     for (int i = 0; i < 6; i++) {
@@ -128,7 +128,7 @@ final class SlowClientTest {
     limit("pubsub 1mb 0 0");
     assertThat(slow.ask("SUBSCRIBE c")).isEqualTo("*3");
     untilNobodyListens();
-    assertThat(most).isBetween(1L, 1L << 21);
+    assertThat(max).isBetween(1L, 1L << 21);
     untilGone();
     assertThat(slow.drain()).isPositive();
   }
@@ -138,7 +138,7 @@ final class SlowClientTest {
     limit("pubsub 0 128kb 1");
     assertThat(slow.ask("SUBSCRIBE c")).isEqualTo("*3");
     long begin = System.nanoTime();
-    while (most <= 128 << 10) {
+    while (max <= 128 << 10) {
       begin = System.nanoTime();
       other.ask("PUBLISH c " + "x".repeat(60_000));
       assertThat(isThere()).isTrue();

@@ -169,7 +169,7 @@ final class CacheCluster implements AutoCloseable {
       case KILL -> {
         wires.refuse(node.number());
         process(node).signalKill();
-        process(node).awaitDeath();
+        process(node).awaitExit();
       }
       case HANG -> process(node).pause();
       case CUT -> wires.cut(node.number(), true);
@@ -185,7 +185,7 @@ final class CacheCluster implements AutoCloseable {
   }
 
   /** Returns the in-sync replicas of a key, with the primary first. */
-  List<Node> holders(String key) throws IOException {
+  List<Node> replicas(String key) throws IOException {
     try (var client = new RespClient(nodes.getFirst().plain())) {
       List<String> words = client.call("RING", "LOOKUP", key).lines().toList();
       return words.subList(words.indexOf("primary"), words.indexOf("planned")).stream()
@@ -222,7 +222,7 @@ final class CacheCluster implements AutoCloseable {
   }
 
   /** Waits until all virtual nodes are fully replicated, even if data is still moving. */
-  void awaitCopies() throws InterruptedException {
+  void awaitFullReplication() throws InterruptedException {
     await(() ->
         nodes.subList(0, VOTERS).stream()
             .filter(node -> !"0".equals(info(node).get("ring_vnodes_degraded")))

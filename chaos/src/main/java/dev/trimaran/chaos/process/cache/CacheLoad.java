@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class CacheLoad implements AutoCloseable {
 
-  private static final int RESTING_KEYS = 5_000;
+  private static final int STATIC_KEYS = 5_000;
 
   private static final int LISTS = 10;
   private static final int BATCH = 500;
@@ -46,17 +46,17 @@ final class CacheLoad implements AutoCloseable {
     }
   }
 
-  private static String restingValue(int number) {
+  private static String staticValue(int number) {
     return String.format(Locale.ROOT, "%08d", number).repeat(25);
   }
 
   void start() throws IOException {
     try (var client = new RespClient(cluster.members().getFirst().plain())) {
-      for (int first = 0; first < RESTING_KEYS; first += BATCH) {
+      for (int first = 0; first < STATIC_KEYS; first += BATCH) {
         Stream<String> pairs =
             IntStream.range(first, first + BATCH)
                 .boxed()
-                .flatMap(i -> Stream.of("rest:" + i, restingValue(i)));
+                .flatMap(i -> Stream.of("rest:" + i, staticValue(i)));
         client.call(Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new));
       }
     }
@@ -67,7 +67,7 @@ final class CacheLoad implements AutoCloseable {
       }
     }
     for (CacheCluster.Node node : cluster.all()) {
-      repeat(() -> slots.ask(node.name(), node.cluster()), SLOTS_PAUSE, () -> {});
+      repeat(() -> slots.poll(node.name(), node.cluster()), SLOTS_PAUSE, () -> {});
     }
   }
 
@@ -96,7 +96,7 @@ final class CacheLoad implements AutoCloseable {
    */
   Duration awaitService(long signalledNanos) throws InterruptedException {
     long now = System.nanoTime();
-    lists.forEach(list -> list.meter().hit(signalledNanos, now));
+    lists.forEach(list -> list.meter().faultInjected(signalledNanos, now));
     List<Duration> outages = new ArrayList<>();
     for (ListWriter.Target list : lists) {
       if (!list.meter().awaitService(CacheCluster.LIMIT)) {
@@ -120,7 +120,7 @@ final class CacheLoad implements AutoCloseable {
   }
 
   /** Stops the clients, reads all keys from every node, and returns the violations. */
-  List<String> judge() throws IOException, InterruptedException {
+  List<String> check() throws IOException, InterruptedException {
     close();
     for (FutureTask<Boolean> task : running) {
       try {
@@ -136,20 +136,18 @@ final class CacheLoad implements AutoCloseable {
           client.send("LRANGE", list.ledger().key(), "0", "-1");
           found.addAll(list.ledger().violations(client.reply()));
         }
-        found.addAll(judgeResting(client));
+        found.addAll(checkStaticKeys(client));
       }
     }
     return found.stream().distinct().toList();
   }
 
-  private static List<String> judgeResting(RespClient client) throws IOException {
-    Stream<String> keys = IntStream.range(0, RESTING_KEYS).mapToObj(i -> "rest:" + i);
+  private static List<String> checkStaticKeys(RespClient client) throws IOException {
+    Stream<String> keys = IntStream.range(0, STATIC_KEYS).mapToObj(i -> "rest:" + i);
     client.send(Stream.concat(Stream.of("MGET"), keys).toArray(String[]::new));
     List<String> values = client.reply();
     long wrong =
-        IntStream.range(0, RESTING_KEYS)
-            .filter(i -> !values.get(i).equals(restingValue(i)))
-            .count();
+        IntStream.range(0, STATIC_KEYS).filter(i -> !values.get(i).equals(staticValue(i))).count();
     return wrong == 0
         ? List.of()
         : List.of(wrong + " keys that were never modified are lost or wrong");

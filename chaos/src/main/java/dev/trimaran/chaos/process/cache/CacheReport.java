@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record CacheReport(
     CachePlan plan,
-    List<Hit> hits,
+    List<InjectedFault> faults,
     Writes writes,
     SortedMap<String, Integer> errors,
     int slotAnswers,
@@ -36,7 +36,7 @@ public record CacheReport(
    * @param stall the longest time for which a list accepted no write, from the end of the outage
    *     until the cluster had recovered
    */
-  public record Hit(Fault fault, String what, Duration outage, Duration stall) {
+  public record InjectedFault(Fault fault, String what, Duration outage, Duration stall) {
 
     public String line() {
       return String.format(
@@ -50,16 +50,16 @@ public record CacheReport(
   }
 
   /** The number of writes with each outcome. */
-  public record Writes(int acknowledged, int refused, int unknown) {
+  public record Writes(int acknowledged, int rejected, int unknown) {
 
     Writes plus(Writes more) {
       return new Writes(
-          acknowledged + more.acknowledged, refused + more.refused, unknown + more.unknown);
+          acknowledged + more.acknowledged, rejected + more.rejected, unknown + more.unknown);
     }
   }
 
   public CacheReport {
-    hits = List.copyOf(hits);
+    faults = List.copyOf(faults);
     violations = List.copyOf(violations);
   }
 
@@ -80,7 +80,7 @@ public record CacheReport(
                 plan.program().name(), plan.vnodes() == 1 ? "unsharded" : "sharded", plan.seed()));
     lines.add(
         "writes         %s acknowledged, %s rejected, %s of unknown outcome"
-            .formatted(writes.acknowledged(), writes.refused(), writes.unknown()));
+            .formatted(writes.acknowledged(), writes.rejected(), writes.unknown()));
     String kinds =
         errors.entrySet().stream()
             .map(kind -> kind.getValue() + " " + kind.getKey())
@@ -91,10 +91,10 @@ public record CacheReport(
       times(
           lines,
           "after a " + name(fault),
-          hits.stream().filter(hit -> hit.fault() == fault).toList(),
-          Hit::outage);
+          faults.stream().filter(injected -> injected.fault() == fault).toList(),
+          InjectedFault::outage);
     }
-    times(lines, "while healing", hits, Hit::stall);
+    times(lines, "while healing", faults, InjectedFault::stall);
     violations.forEach(
         text -> lines.add("VIOLATION      " + text.replace("\n", "\n               ")));
     lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
@@ -105,7 +105,10 @@ public record CacheReport(
   }
 
   private static void times(
-      List<String> lines, String label, List<Hit> some, Function<Hit, Duration> time) {
+      List<String> lines,
+      String label,
+      List<InjectedFault> some,
+      Function<InjectedFault, Duration> time) {
     List<Duration> sorted = some.stream().map(time).sorted().toList();
     if (!sorted.isEmpty()) {
       lines.add(

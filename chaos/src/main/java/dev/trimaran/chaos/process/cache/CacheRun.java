@@ -22,12 +22,15 @@ public final class CacheRun {
   private final CachePlan plan;
   private final CacheCluster cluster;
   private final CacheLoad load;
-  private final Consumer<CacheReport.Hit> progress;
+  private final Consumer<CacheReport.InjectedFault> progress;
   private final SplittableRandom random;
-  private final List<CacheReport.Hit> hits = new ArrayList<>();
+  private final List<CacheReport.InjectedFault> injectedFaults = new ArrayList<>();
 
   private CacheRun(
-      CachePlan plan, CacheCluster cluster, CacheLoad load, Consumer<CacheReport.Hit> progress) {
+      CachePlan plan,
+      CacheCluster cluster,
+      CacheLoad load,
+      Consumer<CacheReport.InjectedFault> progress) {
     this.plan = plan;
     this.cluster = cluster;
     this.load = load;
@@ -40,7 +43,7 @@ public final class CacheRun {
    *
    * @param progress called after each fault has ended
    */
-  public static CacheReport run(CachePlan plan, Consumer<CacheReport.Hit> progress)
+  public static CacheReport run(CachePlan plan, Consumer<CacheReport.InjectedFault> progress)
       throws IOException, InterruptedException {
     try (ServerGroup group = ServerGroup.in(plan.directory(), "cache");
         CacheCluster cluster = new CacheCluster(plan, group);
@@ -48,8 +51,8 @@ public final class CacheRun {
       CacheRun run = new CacheRun(plan, cluster, load, progress);
       List<String> violations = new ArrayList<>();
       try {
-        run.attack();
-        violations.addAll(load.judge());
+        run.injectFaults();
+        violations.addAll(load.check());
         violations.addAll(load.slots().violations());
       } catch (NoService | IOException e) {
         violations.add(String.valueOf(e.getMessage()));
@@ -63,7 +66,7 @@ public final class CacheRun {
       }
       return new CacheReport(
           plan,
-          run.hits,
+          run.injectedFaults,
           load.writes(),
           load.errors().counts(),
           load.slots().answers(),
@@ -72,17 +75,17 @@ public final class CacheRun {
     }
   }
 
-  private void attack() throws IOException, InterruptedException {
+  private void injectFaults() throws IOException, InterruptedException {
     cluster.growTo(CacheCluster.VOTERS);
     cluster.awaitSettled();
     load.start();
     Thread.sleep(WARM_UP);
     stage();
     cluster.growTo(cluster.all().size());
-    hitVoter();
+    injectVoterFault();
     stage();
     cluster.shrink();
-    hitVoter();
+    injectVoterFault();
     stage();
   }
 
@@ -98,9 +101,9 @@ public final class CacheRun {
     long end = System.nanoTime() + plan.duration().toNanos() / STAGES;
     for (int round = 0; round == 0 || System.nanoTime() - end < 0; round++) {
       for (Fault fault : plan.faults()) {
-        List<CacheCluster.Node> holders = cluster.holders(any(load.keys()));
-        CacheCluster.Node victim = round == 0 ? holders.getFirst() : any(holders);
-        hit(fault, victim, victim.equals(holders.getFirst()) ? "a primary" : "a replica");
+        List<CacheCluster.Node> replicas = cluster.replicas(any(load.keys()));
+        CacheCluster.Node victim = round == 0 ? replicas.getFirst() : any(replicas);
+        injectFault(fault, victim, victim.equals(replicas.getFirst()) ? "a primary" : "a replica");
       }
     }
   }
@@ -109,14 +112,14 @@ public final class CacheRun {
    * Injects a fault into a voter while data is moving. An unsharded cluster may have nothing to
    * move.
    */
-  private void hitVoter() throws IOException, InterruptedException {
+  private void injectVoterFault() throws IOException, InterruptedException {
     CacheCluster.Node victim = any(cluster.all().subList(0, CacheCluster.VOTERS));
-    hit(any(plan.faults()), victim, "while " + cluster.moving() + " vnodes move");
+    injectFault(any(plan.faults()), victim, "while " + cluster.moving() + " vnodes move");
   }
 
-  private void hit(Fault fault, CacheCluster.Node victim, String role)
+  private void injectFault(Fault fault, CacheCluster.Node victim, String role)
       throws IOException, InterruptedException {
-    cluster.awaitCopies();
+    cluster.awaitFullReplication();
     String what =
         "%s of %s, %s%s"
             .formatted(
@@ -132,7 +135,7 @@ public final class CacheRun {
     cluster.end(fault, victim);
     cluster.awaitSettled();
     load.awaitService(System.nanoTime());
-    hits.add(new CacheReport.Hit(fault, what, outage, load.takeStall()));
-    progress.accept(hits.getLast());
+    injectedFaults.add(new CacheReport.InjectedFault(fault, what, outage, load.takeStall()));
+    progress.accept(injectedFaults.getLast());
   }
 }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 final class Errors {
 
-  private static final String UNSURE = "ERR the write may or may not last";
+  private static final String UNKNOWN_OUTCOME = "ERR the write may or may not last";
 
   private final SortedMap<String, Integer> counts = new TreeMap<>();
   private final SortedSet<String> undocumented = new TreeSet<>();
@@ -27,16 +27,16 @@ final class Errors {
    */
   synchronized boolean note(IOException failure, boolean onClusterPort) {
     String kind = "closed";
-    boolean refused = false;
+    boolean rejected = false;
     if (failure instanceof ErrorReply reply) {
       kind = reply.text().split(" ", 2)[0];
-      refused =
+      rejected =
           switch (kind) {
             case "CLUSTERDOWN", "NOREPLICAS", "LOADING" -> true;
             case "MOVED" -> onClusterPort;
             default -> false;
           };
-      if (!refused && !reply.text().startsWith(UNSURE)) {
+      if (!rejected && !reply.text().startsWith(UNKNOWN_OUTCOME)) {
         undocumented.add(reply.text());
       }
     } else if (failure instanceof SocketTimeoutException || failure instanceof ProtocolException) {
@@ -44,7 +44,7 @@ final class Errors {
       undocumented.add(failure.toString());
     }
     counts.merge(kind, 1, Integer::sum);
-    return refused;
+    return rejected;
   }
 
   synchronized SortedMap<String, Integer> counts() {

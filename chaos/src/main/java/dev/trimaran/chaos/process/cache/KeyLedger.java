@@ -24,7 +24,7 @@ final class KeyLedger {
 
   private final Set<String> unknown = new HashSet<>();
   private final List<String> staleReads = new ArrayList<>();
-  private int refused;
+  private int rejected;
   private int longest;
   private long acknowledgedNanos = System.nanoTime();
   private long stallNanos;
@@ -46,8 +46,8 @@ final class KeyLedger {
   }
 
   /** Records a write that has certainly not been executed. */
-  synchronized void refused() {
-    refused++;
+  synchronized void rejected() {
+    rejected++;
   }
 
   synchronized void unknown(String word) {
@@ -79,7 +79,7 @@ final class KeyLedger {
   }
 
   synchronized CacheReport.Writes writes() {
-    return new CacheReport.Writes(acknowledged.size(), refused, unknown.size());
+    return new CacheReport.Writes(acknowledged.size(), rejected, unknown.size());
   }
 
   /** Checks the final contents of the list and returns the violations. */

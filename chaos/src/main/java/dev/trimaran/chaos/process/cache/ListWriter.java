@@ -70,7 +70,7 @@ final class ListWriter {
       target.meter().acknowledged(began, System.nanoTime());
     } catch (IOException e) {
       if (note(e)) {
-        ledger.refused();
+        ledger.rejected();
       } else {
         ledger.unknown(word);
       }

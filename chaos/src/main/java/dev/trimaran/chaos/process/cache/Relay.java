@@ -58,7 +58,7 @@ final class Relay implements AutoCloseable {
     notifyAll();
   }
 
-  private synchronized void awaitWhole() throws InterruptedException {
+  private synchronized void awaitHealed() throws InterruptedException {
     while (isCut) {
       wait();
     }
@@ -81,7 +81,7 @@ final class Relay implements AutoCloseable {
     Socket far = new Socket();
     sockets.addAll(Set.of(near, far));
     try {
-      awaitWhole();
+      awaitHealed();
       far.connect(target);
       Thread.startVirtualThread(() -> pass(far, near));
       pass(near, far);
@@ -97,7 +97,7 @@ final class Relay implements AutoCloseable {
       for (int count = 0; count >= 0; ) {
         to.getOutputStream().write(buffer, 0, count);
         count = read(from, buffer);
-        awaitWhole();
+        awaitHealed();
       }
     } catch (IOException | InterruptedException _) {
       // One side has closed the connection, so both sockets are closed below.

@@ -25,10 +25,10 @@ final class SlotWatch {
     this.errors = errors;
   }
 
-  void ask(String name, InetSocketAddress node) {
+  void poll(String name, InetSocketAddress node) {
     try (var client = new RespClient(node)) {
       client.send("CLUSTER", "SLOTS");
-      judge(name, (List<?>) client.tree());
+      check(name, (List<?>) client.tree());
     } catch (ErrorReply e) {
       errors.note(e, true);
     } catch (IOException _) {
@@ -36,7 +36,7 @@ final class SlotWatch {
     }
   }
 
-  void judge(String name, List<?> ranges) {
+  void check(String name, List<?> ranges) {
     answers.incrementAndGet();
     int[] owners = new int[SLOTS];
     for (Object each : ranges) {

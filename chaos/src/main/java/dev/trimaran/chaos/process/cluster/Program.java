@@ -58,11 +58,11 @@ public record Program(
     return new Program("trimaran", launched(launcher, "server"), NO_BUILD, Flags.EVENTS);
   }
 
-  private static List<String> launched(Path launcher, String verb) {
+  private static List<String> launched(Path launcher, String subcommand) {
     Checks.argument(
         Files.isExecutable(launcher),
         launcher + " is not the launcher; run ./trimaran chaos, or specify --launcher PATH");
-    return List.of(launcher.toString(), verb);
+    return List.of(launcher.toString(), subcommand);
   }
 
   /** Returns this program with additional flags. */

@@ -69,14 +69,14 @@ public final class ServerGroup implements AutoCloseable {
     }
   }
 
-  private void killForGood() {
+  private void killAll() {
     servers.forEach(ServerProcess::close);
-    servers.forEach(ServerProcess::awaitDeath);
+    servers.forEach(ServerProcess::awaitExit);
   }
 
   /** Removes all processes and files after the run was interrupted. */
   private void killAndDelete() {
-    killForGood();
+    killAll();
     try {
       deleteFiles();
     } catch (IOException _) {
@@ -87,7 +87,7 @@ public final class ServerGroup implements AutoCloseable {
   /** Kills all servers and waits for them to exit. The files are kept. */
   @Override
   public void close() {
-    killForGood();
+    killAll();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {

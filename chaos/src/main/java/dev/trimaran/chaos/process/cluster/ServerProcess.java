@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerProcess {
 
-  private static final int DEATH_SECONDS = 20;
+  private static final int EXIT_TIMEOUT_SECONDS = 20;
 
   private final Member member;
   private final List<String> commandLine;
@@ -74,7 +74,7 @@ public final class ServerProcess {
     return process != null && process.isAlive() ? process.pid() : -1;
   }
 
-  /** Sends SIGKILL without waiting. Use {@link #awaitDeath} to wait for the exit. */
+  /** Sends SIGKILL without waiting. Use {@link #awaitExit} to wait for the exit. */
   public synchronized void signalKill() {
     if (process != null) {
       process.destroyForcibly();
@@ -83,14 +83,14 @@ public final class ServerProcess {
   }
 
   /** Waits until the killed process has exited. */
-  public void awaitDeath() {
+  public void awaitExit() {
     Process dying;
     synchronized (this) {
       dying = process;
     }
     try {
       Checks.that(
-          dying == null || dying.waitFor(DEATH_SECONDS, TimeUnit.SECONDS),
+          dying == null || dying.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS),
           member.name() + " survived SIGKILL");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

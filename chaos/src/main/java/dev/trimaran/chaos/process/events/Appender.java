@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Appender implements Runnable {
 
-  private static final long PATIENCE_SECONDS = 3;
-  private static final int MOST = 3;
+  private static final long TIMEOUT_SECONDS = 3;
+  private static final int MAX_EVENTS_PER_APPEND = 3;
 
   private final String stream;
   private final Connection connection;
@@ -35,7 +35,7 @@ final class Appender implements Runnable {
   private final OutageMeter meter;
   private final Duration pause;
   private final SplittableRandom random;
-  private volatile boolean over;
+  private volatile boolean stopped;
 
   /** Creates a writer for the given stream. */
   Appender(String stream, Connection connection, Ledger ledger, OutageMeter meter, Pace pace) {
@@ -56,7 +56,7 @@ final class Appender implements Runnable {
   record Pace(Duration pause, SplittableRandom random) {}
 
   void stop() {
-    over = true;
+    stopped = true;
   }
 
   @Override
@@ -64,25 +64,25 @@ final class Appender implements Runnable {
     try {
       do {
         List<String> ids = new ArrayList<>();
-        for (int left = random.nextInt(MOST); left >= 0; left--) {
+        for (int left = random.nextInt(MAX_EVENTS_PER_APPEND); left >= 0; left--) {
           ids.add(new java.util.UUID(random.nextLong(), random.nextLong()).toString());
         }
         ledger.trying(ids);
-        while (!told(ids)) {
-          connection.forget();
+        while (!tryAppend(ids)) {
+          connection.disconnect();
         }
         Thread.sleep(pause);
-      } while (!over);
+      } while (!stopped);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Sends an append. Returns true if it was acknowledged or the connection has been closed. */
-  private boolean told(List<String> ids) throws InterruptedException {
+  private boolean tryAppend(List<String> ids) throws InterruptedException {
     Channel channel = connection.channel();
     if (channel == null) {
-      over = true;
+      stopped = true;
       return true;
     }
     long began = System.nanoTime();
@@ -108,7 +108,7 @@ final class Appender implements Runnable {
     CompletableFuture<AppendResp> answered = new CompletableFuture<>();
     StreamObserver<AppendReq> call =
         StreamsGrpc.newStub(channel)
-            .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .append(
                 new StreamObserver<>() {
                   @Override

@@ -31,7 +31,7 @@ final class CompetingConsumer implements Runnable {
         var requests = PersistentSubscriptionsGrpc.newStub(to).read(call);
         requests.onNext(ConsumerGroup.connect());
         call.over.await();
-        connection.forgetAndPause();
+        connection.disconnectAndPause();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

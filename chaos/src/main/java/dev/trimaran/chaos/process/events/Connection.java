@@ -33,7 +33,7 @@ final class Connection implements AutoCloseable {
   private static final Metadata.Key<String> REQUIRES_LEADER =
       Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER);
   private static final long GOSSIP_MILLIS = 1_000;
-  static final long AGAIN_MILLIS = 50;
+  static final long RETRY_MILLIS = 50;
 
   private final List<String> seeds;
   private final Preference preference;
@@ -71,7 +71,7 @@ final class Connection implements AutoCloseable {
       }
       String endpoint = discover(seeds, preference);
       if (endpoint == null) {
-        Thread.sleep(AGAIN_MILLIS);
+        Thread.sleep(RETRY_MILLIS);
       } else {
         use(open(endpoint));
       }
@@ -87,7 +87,7 @@ final class Connection implements AutoCloseable {
   }
 
   /** Drops the current channel, so that the next request discovers a node again. */
-  synchronized void forget() {
+  synchronized void disconnect() {
     if (channel != null) {
       channel.shutdownNow();
       channel = null;
@@ -95,19 +95,19 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Like {@link #forget}, but also pauses briefly, so that a client that is rejected immediately
-   * does not retry in a tight loop.
+   * Like {@link #disconnect}, but also pauses briefly, so that a client that is rejected
+   * immediately does not retry in a tight loop.
    */
-  void forgetAndPause() throws InterruptedException {
-    forget();
-    Thread.sleep(AGAIN_MILLIS);
+  void disconnectAndPause() throws InterruptedException {
+    disconnect();
+    Thread.sleep(RETRY_MILLIS);
   }
 
   /** Cancels the calls in progress and prevents new ones. */
   @Override
   public synchronized void close() {
     closed = true;
-    forget();
+    disconnect();
   }
 
   /** Opens a channel to the given node, regardless of its role. */

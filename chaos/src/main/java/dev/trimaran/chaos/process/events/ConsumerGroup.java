@@ -23,7 +23,7 @@ final class ConsumerGroup {
   private static final int BUFFER = 50;
   private static final int MESSAGE_TIMEOUT_MILLIS = 1_000;
   private static final int MAX_RETRIES = 3;
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   private ConsumerGroup() {}
 
@@ -95,10 +95,10 @@ final class ConsumerGroup {
       try {
         call.accept(
             PersistentSubscriptionsGrpc.newBlockingStub(to)
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS));
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         return;
       } catch (StatusRuntimeException _) {
-        connection.forget(); // Retry on the next leader.
+        connection.disconnect(); // Retry on the next leader.
       }
     }
   }

@@ -26,11 +26,11 @@ final class ConsumerReplies {
   private static final int PARK_PERCENT = 2;
   private static final int SILENCE_PERCENT = 1;
 
-  private final Set<String> told = ConcurrentHashMap.newKeySet();
+  private final Set<String> delivered = ConcurrentHashMap.newKeySet();
   private final Set<String> settled = ConcurrentHashMap.newKeySet();
   private final SplittableRandom random;
   private final Map<ConsumerReply, Long> counts = new EnumMap<>(ConsumerReply.class);
-  private boolean kind;
+  private boolean acknowledgesAll;
 
   ConsumerReplies(SplittableRandom random) {
     this.random = random;
@@ -38,13 +38,13 @@ final class ConsumerReplies {
 
   /** Acknowledges every message from now on. */
   synchronized void acknowledgeAll() {
-    kind = true;
+    acknowledgesAll = true;
   }
 
   /** Records the delivery of an event and chooses the reply. */
   synchronized ConsumerReply to(String id) {
-    ConsumerReply answer = kind ? ConsumerReply.ACK : roll();
-    told.add(id);
+    ConsumerReply answer = acknowledgesAll ? ConsumerReply.ACK : roll();
+    delivered.add(id);
     if (answer == ConsumerReply.ACK) {
       settled.add(id);
     }
@@ -71,11 +71,11 @@ final class ConsumerReplies {
 
   /** Returns how many of the given events were never delivered. */
   long undelivered(Collection<String> ids) {
-    return ids.stream().filter(id -> !told.contains(id)).count();
+    return ids.stream().filter(id -> !delivered.contains(id)).count();
   }
 
   /** Returns how many of the given events were delivered but never acknowledged. */
   long open(Collection<String> ids) {
-    return ids.stream().filter(id -> told.contains(id) && !settled.contains(id)).count();
+    return ids.stream().filter(id -> delivered.contains(id) && !settled.contains(id)).count();
   }
 }

@@ -23,7 +23,7 @@ final class EventChecker {
       }
       long lost =
           ledger.acknowledged().entrySet().stream()
-              .filter(told -> !told.getValue().equals(node.places().get(told.getKey())))
+              .filter(received -> !received.getValue().equals(node.places().get(received.getKey())))
               .count();
       if (lost > 0) {
         violations.add(node.node() + " has lost or moved " + lost + " acknowledged events");
@@ -39,29 +39,29 @@ final class EventChecker {
   /**
    * Checks that a subscriber received every matching event exactly once and in order.
    *
-   * @param told the event IDs in the order in which they were received
+   * @param received the event IDs in the order in which they were received
    * @param places the locations of all events, in the order of {@code $all}
    */
   static List<String> ofSubscriber(
-      ReadScope reading, List<String> told, Map<String, Ledger.Place> places) {
+      ReadScope reading, List<String> received, Map<String, Ledger.Place> places) {
     List<String> expected =
         places.entrySet().stream()
             .filter(event -> reading.takes(event.getValue().stream()))
             .map(Map.Entry::getKey)
             .toList();
     int same = 0;
-    while (same < Math.min(told.size(), expected.size())
-        && told.get(same).equals(expected.get(same))) {
+    while (same < Math.min(received.size(), expected.size())
+        && received.get(same).equals(expected.get(same))) {
       same++;
     }
-    return same == expected.size() && same == told.size()
+    return same == expected.size() && same == received.size()
         ? List.of()
         : List.of(
             String.format(
                 Locale.ROOT,
                 "a subscriber of %s received %d events of %d; the first %d are correct",
                 reading.name(),
-                told.size(),
+                received.size(),
                 expected.size(),
                 same));
   }

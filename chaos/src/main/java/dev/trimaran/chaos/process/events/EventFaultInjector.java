@@ -19,7 +19,7 @@ import java.util.List;
 final class EventFaultInjector implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final Duration ASKED = Duration.ofSeconds(2);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final long POLL_MILLIS = 50;
   private static final int NO_CONTENT = 204;
   private static final String[] REJOIN = {"--initial-cluster-state", "rejoin"};
@@ -68,8 +68,8 @@ final class EventFaultInjector implements AutoCloseable {
   private void kill(ServerProcess victim) throws InterruptedException {
     long signalled = System.nanoTime();
     victim.signalKill();
-    victim.awaitDeath();
-    meter.hit(signalled, System.nanoTime());
+    victim.awaitExit();
+    meter.faultInjected(signalled, System.nanoTime());
     awaitService("killing " + victim.member().name());
   }
 
@@ -84,8 +84,8 @@ final class EventFaultInjector implements AutoCloseable {
   void killAll() throws InterruptedException {
     long signalled = System.nanoTime();
     cluster.servers().forEach(ServerProcess::signalKill);
-    cluster.servers().forEach(ServerProcess::awaitDeath);
-    meter.hit(signalled, System.nanoTime());
+    cluster.servers().forEach(ServerProcess::awaitExit);
+    meter.faultInjected(signalled, System.nanoTime());
     for (ServerProcess server : cluster.servers()) {
       server.start(REJOIN); // The flag is ignored by a server that still has its data.
     }
@@ -122,7 +122,7 @@ final class EventFaultInjector implements AutoCloseable {
     URI uri = URI.create("http://" + server.member().events() + "/health/ready");
     try {
       return http.send(
-                  HttpRequest.newBuilder(uri).timeout(ASKED).build(),
+                  HttpRequest.newBuilder(uri).timeout(PROBE_TIMEOUT).build(),
                   HttpResponse.BodyHandlers.discarding())
               .statusCode()
           == NO_CONTENT;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of an event store run.
  *
- * @param figures the run's statistics as lines of text
+ * @param statistics the run's statistics as lines of text
  * @param acknowledged the number of acknowledged events
  * @param outages the time without an acknowledged append after each fault; the last entry is for
  *     the crash of all nodes
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param kept the directory with the logs and data, or null if they were deleted
  */
 public record EventReport(
-    List<String> figures,
+    List<String> statistics,
     long acknowledged,
     List<Duration> outages,
     List<String> violations,
     @Nullable Path kept) {
 
   public EventReport {
-    figures = List.copyOf(figures);
+    statistics = List.copyOf(statistics);
     outages = List.copyOf(outages);
     violations = List.copyOf(violations);
   }
@@ -36,7 +36,7 @@ public record EventReport(
 
   /** Returns the report as lines of text. */
   public List<String> lines() {
-    List<String> lines = new ArrayList<>(figures);
+    List<String> lines = new ArrayList<>(statistics);
     List<Duration> sorted = outages.stream().sorted().toList();
     if (!sorted.isEmpty()) {
       lines.add(

@@ -41,12 +41,12 @@ public final class EventRun {
         EventLoad load =
             new EventLoad(EventFaultInjector.seeds(cluster), meter, plan.pause(), plan.seed())) {
       try {
-        attack(faults, load);
-        judge(cluster, load);
+        injectFaults(faults, load);
+        check(cluster, load);
       } catch (NoService e) {
         violations.add(String.valueOf(e.getMessage()));
       }
-      List<String> figures = figures(faults, load);
+      List<String> statistics = statistics(faults, load);
       load.close();
       cluster.close();
       Path kept = null;
@@ -56,11 +56,11 @@ public final class EventRun {
         kept = cluster.directory();
       }
       int acknowledged = load.ledger().acknowledged().size();
-      return new EventReport(figures, acknowledged, meter.outages(), violations, kept);
+      return new EventReport(statistics, acknowledged, meter.outages(), violations, kept);
     }
   }
 
-  private void attack(EventFaultInjector faults, EventLoad load)
+  private void injectFaults(EventFaultInjector faults, EventLoad load)
       throws IOException, InterruptedException {
     faults.awaitReady();
     load.start(SETTLED);
@@ -76,7 +76,7 @@ public final class EventRun {
     load.stopWriting(SETTLED);
   }
 
-  private void judge(ClusterUnderTest cluster, EventLoad load) throws InterruptedException {
+  private void check(ClusterUnderTest cluster, EventLoad load) throws InterruptedException {
     List<ReplicaEvents> nodes = new ArrayList<>();
     for (ServerProcess server : cluster.servers()) {
       nodes.add(ReplicaEvents.read(server.member().name(), server.member().events()));
@@ -86,7 +86,8 @@ public final class EventRun {
     load.settle(load.ledger().acknowledged().keySet(), SETTLED);
     violations.addAll(EventChecker.ofNodes(nodes, load.ledger()));
     for (Subscriber subscriber : load.subscribers()) {
-      violations.addAll(EventChecker.ofSubscriber(subscriber.reading(), subscriber.told(), places));
+      violations.addAll(
+          EventChecker.ofSubscriber(subscriber.reading(), subscriber.received(), places));
     }
     violations.addAll(EventChecker.ofGroup(load.answers(), load.ledger()));
     if (places.isEmpty()) {
@@ -94,7 +95,7 @@ public final class EventRun {
     }
   }
 
-  private List<String> figures(EventFaultInjector faults, EventLoad load) {
+  private List<String> statistics(EventFaultInjector faults, EventLoad load) {
     ConsumerReplies answers = load.answers();
     int calls = load.subscribers().stream().mapToInt(Subscriber::calls).sum();
     return List.of(

@@ -44,7 +44,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
   /** Checks that log positions and stream revisions have no gaps. */
   private static final class Scan {
 
-    private static final int MOST_TOLD = 5;
+    private static final int MAX_REPORTED = 5;
 
     private final String node;
     private final Map<String, Ledger.Place> places = new LinkedHashMap<>();
@@ -83,7 +83,7 @@ record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String>
     }
 
     private void wrong(String what) {
-      if (violations.size() < MOST_TOLD) {
+      if (violations.size() < MAX_REPORTED) {
         violations.add(node + " " + what);
       }
     }

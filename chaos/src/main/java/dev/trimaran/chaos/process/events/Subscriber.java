@@ -16,7 +16,7 @@ final class Subscriber implements Runnable {
 
   private final ReadScope reading;
   private final Connection connection;
-  private final List<String> told = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
   private int calls;
 
   Subscriber(ReadScope reading, Connection connection) {
@@ -29,12 +29,12 @@ final class Subscriber implements Runnable {
   }
 
   /** Returns the IDs of the workload's events in the order in which they were received. */
-  synchronized List<String> told() {
-    return List.copyOf(told);
+  synchronized List<String> received() {
+    return List.copyOf(received);
   }
 
   synchronized int count() {
-    return told.size();
+    return received.size();
   }
 
   /** Returns how many times the subscription was opened. */
@@ -48,7 +48,7 @@ final class Subscriber implements Runnable {
     try {
       for (Channel to = connection.channel(); to != null; to = connection.channel()) {
         last = follow(to, last);
-        connection.forget();
+        connection.disconnect();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -78,7 +78,7 @@ final class Subscriber implements Runnable {
 
   private synchronized void take(ReadResp.ReadEvent.RecordedEvent event) {
     if (EventLoad.isOurs(event.getStreamIdentifier().getStreamName().toStringUtf8())) {
-      told.add(event.getData().toStringUtf8());
+      received.add(event.getData().toStringUtf8());
     }
   }
 }

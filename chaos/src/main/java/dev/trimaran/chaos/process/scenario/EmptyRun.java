@@ -11,9 +11,9 @@ final class EmptyRun {
 
   private EmptyRun() {}
 
-  static List<String> violations(int hits, long acknowledged, long uniquePuts) {
+  static List<String> violations(int faults, long acknowledged, long uniquePuts) {
     List<String> violations = new ArrayList<>();
-    if (hits == 0) {
+    if (faults == 0) {
       violations.add("vacuous: no fault was injected");
     }
     if (acknowledged == 0) {

@@ -20,16 +20,16 @@ final class FaultInjector {
   static final Duration SERVICE_LIMIT = Duration.ofSeconds(30);
 
   private static final int STORM_GAP_MILLIS = 1_500;
-  private static final int STORM_DEATH_MILLIS = 300;
+  private static final int STORM_DOWNTIME_MILLIS = 300;
   private static final Duration PAUSE = Duration.ofSeconds(5);
-  private static final Duration ASKED_BEFORE_RETURN = Duration.ofSeconds(1);
+  private static final Duration READ_BEFORE_RESUME = Duration.ofSeconds(1);
 
   private final ClusterUnderTest cluster;
   private final Load load;
   private final OutageMeter meter;
   private final Duration down;
   private final SplittableRandom random;
-  private int hits;
+  private int faults;
 
   /**
    * Creates an injector.
@@ -45,8 +45,8 @@ final class FaultInjector {
   }
 
   /** Returns the number of injected faults, excluding the final crash of all servers. */
-  int hits() {
-    return hits;
+  int faults() {
+    return faults;
   }
 
   void injectFault(Scenario scenario) throws InterruptedException {
@@ -64,7 +64,7 @@ final class FaultInjector {
   }
 
   private void killOne(ServerProcess victim) throws InterruptedException {
-    hits++;
+    faults++;
     kill(List.of(victim));
     if (cluster.servers().size() > 2) {
       requireService();
@@ -81,10 +81,10 @@ final class FaultInjector {
     for (int i = 0; i < kills; i++) {
       ServerProcess victim = pick(cluster.servers());
       if (victim.isAlive()) {
-        hits++;
+        faults++;
         kill(List.of(victim));
       }
-      Thread.sleep(random.nextInt(STORM_DEATH_MILLIS));
+      Thread.sleep(random.nextInt(STORM_DOWNTIME_MILLIS));
       if (random.nextBoolean()) {
         victim.start();
       }
@@ -100,14 +100,14 @@ final class FaultInjector {
   }
 
   private void pauseOne(ServerProcess victim) throws InterruptedException {
-    hits++;
+    faults++;
     long signalled = System.nanoTime();
     victim.pause();
-    meter.hit(signalled, System.nanoTime());
-    Thread.sleep(PAUSE.minus(ASKED_BEFORE_RETURN));
+    meter.faultInjected(signalled, System.nanoTime());
+    Thread.sleep(PAUSE.minus(READ_BEFORE_RESUME));
     String endpoint = victim.member().endpoint();
     CompletableFuture<Void> waiting = load.readAll(endpoint);
-    Thread.sleep(ASKED_BEFORE_RETURN);
+    Thread.sleep(READ_BEFORE_RESUME);
     victim.resume();
     CompletableFuture<Void> onReturn = load.readAll(endpoint);
     CompletableFuture.allOf(waiting, onReturn).join();
@@ -131,8 +131,8 @@ final class FaultInjector {
   private void kill(List<ServerProcess> victims) {
     long signalled = System.nanoTime();
     victims.forEach(ServerProcess::signalKill);
-    victims.forEach(ServerProcess::awaitDeath);
-    meter.hit(signalled, System.nanoTime());
+    victims.forEach(ServerProcess::awaitExit);
+    meter.faultInjected(signalled, System.nanoTime());
   }
 
   private void requireService() throws InterruptedException {

@@ -48,7 +48,7 @@ public final class FaultRun {
             ClusterUnderTest.start(plan.program(), plan.nodes(), plan.directory());
         Load load = new Load(cluster.endpoints(), clients(), meter)) {
       FaultInjector injector = new FaultInjector(cluster, load, meter, plan);
-      boolean serves = attack(cluster, load, injector);
+      boolean serves = injectFaults(cluster, load, injector);
       load.stop();
       if (serves) {
         readEverywhere(cluster, load);
@@ -58,7 +58,7 @@ public final class FaultRun {
       if (serves) {
         violations.addAll(RunChecker.ofServers(cluster, history));
       }
-      return report(cluster, history, injector.hits());
+      return report(cluster, history, injector.faults());
     }
   }
 
@@ -70,7 +70,7 @@ public final class FaultRun {
    * Injects faults for the planned duration and then kills all servers. Returns whether the cluster
    * recovered.
    */
-  private boolean attack(ClusterUnderTest cluster, Load load, FaultInjector injector)
+  private boolean injectFaults(ClusterUnderTest cluster, Load load, FaultInjector injector)
       throws IOException, InterruptedException {
     try {
       cluster.awaitAll(START_LIMIT);
@@ -101,9 +101,10 @@ public final class FaultRun {
     CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new)).join();
   }
 
-  private RunReport report(ClusterUnderTest cluster, History history, int hits) throws IOException {
+  private RunReport report(ClusterUnderTest cluster, History history, int faults)
+      throws IOException {
     long uniquePuts = new Readback(history, Load::isUnique).acknowledged();
-    violations.addAll(EmptyRun.violations(hits, history.count(Outcome.OK), uniquePuts));
+    violations.addAll(EmptyRun.violations(faults, history.count(Outcome.OK), uniquePuts));
     Path kept = null;
     cluster.close();
     if (violations.isEmpty() && !plan.keep()) {
@@ -112,6 +113,6 @@ public final class FaultRun {
       kept = cluster.directory();
       Files.write(kept.resolve("history.jsonl"), HistoryLines.write(history));
     }
-    return new RunReport(plan, history, uniquePuts, hits, outages, restart, violations, kept);
+    return new RunReport(plan, history, uniquePuts, faults, outages, restart, violations, kept);
   }
 }

@@ -28,7 +28,7 @@ final class RunChecker {
         new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT).check(history);
     switch (verdict) {
       case Verdict.Legal _ -> {}
-      case Verdict.Illegal illegal -> violations.add(illegal.words());
+      case Verdict.Illegal illegal -> violations.add(illegal.explanation());
       case Verdict.Unknown unknown ->
           violations.add("linearizability could not be determined: " + unknown.why());
     }

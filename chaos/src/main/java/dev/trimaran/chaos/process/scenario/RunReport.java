@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param history all client operations
  * @param uniquePuts the number of acknowledged puts of unique keys, each of which is read back from
  *     every server
- * @param hits the number of servers killed or paused before the final crash of all servers
+ * @param faults the number of servers killed or paused before the final crash of all servers
  * @param outages the duration of the outage after each fault
  * @param restart the duration of the outage after all servers were killed, or null if the run ended
  *     earlier
@@ -26,7 +26,7 @@ public record RunReport(
     RunPlan plan,
     History history,
     long uniquePuts,
-    int hits,
+    int faults,
     List<Duration> outages,
     @Nullable Duration restart,
     List<String> violations,
@@ -66,7 +66,7 @@ public record RunReport(
             "unique puts  %d acknowledged%s",
             uniquePuts,
             ok() ? ", all read back from every node" : ""));
-    lines.add(String.format(Locale.ROOT, "faults       %d, then all nodes killed", hits));
+    lines.add(String.format(Locale.ROOT, "faults       %d, then all nodes killed", faults));
     lines.add(
         "outage       median %s, max %s, after killing all nodes %s"
             .formatted(millis(median(outages)), millis(max(outages)), millis(restart)));

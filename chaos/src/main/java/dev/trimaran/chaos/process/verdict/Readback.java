@@ -63,11 +63,11 @@ public final class Readback {
           if (found == null) {
             lost.add(key);
           } else if (!isWhatWasWritten(put, found)
-              || found.modRevision() != put.told().revision()) {
+              || found.modRevision() != put.requireAnswer().revision()) {
             wrong.add(
                 key
                     + " (acknowledged at revision "
-                    + put.told().revision()
+                    + put.requireAnswer().revision()
                     + ", is "
                     + found
                     + ")");

@@ -22,7 +22,7 @@ import java.util.Map;
 public record Replica(String server, long revision, Map<String, Held> held) {
 
   private static final int PAGE = 2_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   public Replica {
     held = Map.copyOf(held);
@@ -35,7 +35,7 @@ public record Replica(String server, long revision, Map<String, Held> held) {
    */
   public static Replica read(String server, String endpoint, String prefix) {
     Map<String, Held> held = new HashMap<>();
-    KvClientConfig config = KvClientConfig.of(List.of(endpoint)).withTimeout(PATIENCE);
+    KvClientConfig config = KvClientConfig.of(List.of(endpoint)).withTimeout(TIMEOUT);
     try (KvClient client = KvClient.connect(config)) {
       ByteString end = end(prefix);
       ByteString from = KvClient.bytes(prefix);

@@ -34,13 +34,13 @@ public final class Revisions {
     int next = 0;
     for (Operation operation : invoked) {
       while (ended.get(next).ended() < operation.invoked()) {
-        highest = Math.max(highest, ended.get(next++).told().revision());
+        highest = Math.max(highest, ended.get(next++).requireAnswer().revision());
       }
-      long revision = operation.told().revision();
+      long revision = operation.requireAnswer().revision();
       if (revision == Answer.NOT_GIVEN) {
         continue;
       }
-      boolean wrote = !operation.command().readOnly() && operation.told().succeeded();
+      boolean wrote = !operation.command().readOnly() && operation.requireAnswer().succeeded();
       if (revision < highest || wrote && revision == highest) {
         violations.add(
             String.format(

@@ -23,9 +23,9 @@ public final class Load implements AutoCloseable {
    * The short timeout. Half of the clients use it, and the others wait long enough to outlast most
    * faults.
    */
-  private static final Duration IMPATIENT = Duration.ofSeconds(1);
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Duration PATIENT = Duration.ofSeconds(8);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(8);
   private static final int DIRECT_PROCESS = 1_000;
   private static final int UNIQUE_PROCESS = 1_000_000;
 
@@ -54,13 +54,13 @@ public final class Load implements AutoCloseable {
     long began = System.nanoTime();
     this.recorder = new HistoryRecorder(() -> System.nanoTime() - began);
     for (int i = 0; i < who.sharers(); i++) {
-      RecordingClient client = client(from(i), i % 2 == 0 ? IMPATIENT : PATIENT);
+      RecordingClient client = client(from(i), i % 2 == 0 ? SHORT_TIMEOUT : LONG_TIMEOUT);
       shared.add(new SharedKeysClient(i, client, PAUSE, who.seed() + i));
     }
     for (String endpoint : endpoints) {
-      direct.add(client(List.of(endpoint), PATIENT));
+      direct.add(client(List.of(endpoint), LONG_TIMEOUT));
     }
-    unique = new UniqueKeysClient(UNIQUE_PROCESS, client(from(0), PATIENT), who.pace());
+    unique = new UniqueKeysClient(UNIQUE_PROCESS, client(from(0), LONG_TIMEOUT), who.pace());
   }
 
   /** Returns the endpoints rotated to start at index {@code first}. */

@@ -16,24 +16,24 @@ public final class OutageMeter {
   private final List<Duration> outages = new ArrayList<>();
   private boolean open;
   private long signalled;
-  private long hit;
+  private long faultInjected;
 
   /**
    * Starts an outage. If the previous outage has not ended, it is discarded.
    *
    * @param signalledNanos the time just before the signal was sent
-   * @param hitNanos a time at which the signal had certainly arrived
+   * @param effectiveNanos a time at which the signal had certainly arrived
    */
-  public synchronized void hit(long signalledNanos, long hitNanos) {
-    Checks.argument(hitNanos - signalledNanos >= 0, "a signal arrives after it was sent");
+  public synchronized void faultInjected(long signalledNanos, long effectiveNanos) {
+    Checks.argument(effectiveNanos - signalledNanos >= 0, "a signal arrives after it was sent");
     open = true;
     signalled = signalledNanos;
-    hit = hitNanos;
+    faultInjected = effectiveNanos;
   }
 
   /** Records an acknowledged write, which may end the current outage. */
   public synchronized void acknowledged(long invokedNanos, long endedNanos) {
-    if (open && invokedNanos - hit >= 0) {
+    if (open && invokedNanos - faultInjected >= 0) {
       open = false;
       outages.add(Duration.ofNanos(endedNanos - signalled));
       notifyAll();

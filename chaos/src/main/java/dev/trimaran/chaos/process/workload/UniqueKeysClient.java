@@ -16,12 +16,12 @@ final class UniqueKeysClient implements Runnable {
   /** The prefix of all unique keys. */
   static final String PREFIX = "unique/";
 
-  private static final int MOST_UNDER_WAY = 1_000;
+  private static final int MAX_UNDER_WAY = 1_000;
 
   private final int firstProcess;
   private final RecordingClient client;
   private final Duration pace;
-  private final Semaphore room = new Semaphore(MOST_UNDER_WAY);
+  private final Semaphore room = new Semaphore(MAX_UNDER_WAY);
   private volatile boolean stopped;
 
   /**
@@ -52,6 +52,6 @@ final class UniqueKeysClient implements Runnable {
       number++;
       LockSupport.parkNanos(pace.toNanos());
     }
-    room.acquireUninterruptibly(MOST_UNDER_WAY);
+    room.acquireUninterruptibly(MAX_UNDER_WAY);
   }
 }

@@ -96,7 +96,7 @@ class CompetingConsumerTest {
         last = next;
       }
       assertThat(Duration.ofNanos(shortest))
-          .isGreaterThanOrEqualTo(Duration.ofMillis(Connection.AGAIN_MILLIS));
+          .isGreaterThanOrEqualTo(Duration.ofMillis(Connection.RETRY_MILLIS));
     } finally {
       connection.close();
       consumer.join();

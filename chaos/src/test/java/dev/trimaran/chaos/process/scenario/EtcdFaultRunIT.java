@@ -49,7 +49,7 @@ class EtcdFaultRunIT {
   void aClusterThatKeepsItsDataIsGreenAndLeavesNothingBehind() throws Exception {
     RunReport report = run(false);
     assertThat(report.violations()).isEmpty();
-    assertThat(report.hits()).isEqualTo(1);
+    assertThat(report.faults()).isEqualTo(1);
     assertThat(directory).isEmptyDirectory();
   }
 

@@ -11,7 +11,7 @@ class OutageMeterTest {
 
   @Test
   void anOutageEndsWithTheFirstAcknowledgementOfAWriteThatBeganAfterTheHit() {
-    meter.hit(1_000, 1_500);
+    meter.faultInjected(1_000, 1_500);
     meter.acknowledged(1_600, 4_000);
     meter.acknowledged(4_000, 4_100);
     assertThat(meter.outages()).containsExactly(Duration.ofNanos(3_000));
@@ -19,7 +19,7 @@ class OutageMeterTest {
 
   @Test
   void aWriteThatWasUnderWayProvesNothing() throws InterruptedException {
-    meter.hit(1_000, 1_500);
+    meter.faultInjected(1_000, 1_500);
     meter.acknowledged(900, 1_600);
     meter.acknowledged(1_400, 1_700);
     assertThat(meter.outages()).isEmpty();
@@ -35,9 +35,9 @@ class OutageMeterTest {
 
   @Test
   void everyHitIsMeasured() {
-    meter.hit(0, 0);
+    meter.faultInjected(0, 0);
     meter.acknowledged(1, 10);
-    meter.hit(20, 20);
+    meter.faultInjected(20, 20);
     meter.acknowledged(20, 50);
     assertThat(meter.outages()).containsExactly(Duration.ofNanos(10), Duration.ofNanos(30));
   }

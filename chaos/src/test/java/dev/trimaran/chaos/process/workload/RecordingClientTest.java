@@ -57,14 +57,14 @@ class RecordingClientTest {
 
   @Test
   void anAcknowledgedPutIsOkAtItsRevision() {
-    assertThat(outcome(PUT).told().revision()).isEqualTo(7);
+    assertThat(outcome(PUT).requireAnswer().revision()).isEqualTo(7);
   }
 
   @Test
   void aSwapWhoseConditionDidNotHoldHappenedAndWroteNothing() {
     Operation swap = outcome(new Command.CompareAndSet("a", "1", "2"));
     assertThat(swap.outcome()).isEqualTo(Outcome.OK);
-    assertThat(swap.told().succeeded()).isFalse();
+    assertThat(swap.requireAnswer().succeeded()).isFalse();
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmbeddedCluster implements AutoCloseable {
 
-  private static final int MOST = 7;
+  private static final int MAX_NODES = 7;
 
   private final Path directory;
   private final List<NodeId> ids;
@@ -31,7 +31,8 @@ public final class EmbeddedCluster implements AutoCloseable {
   private final @Nullable EmbeddedNode[] running;
 
   private EmbeddedCluster(Path directory, int nodes) {
-    Checks.argument(nodes > 0 && nodes <= MOST, "a cluster must have 1 to " + MOST + " nodes");
+    Checks.argument(
+        nodes > 0 && nodes <= MAX_NODES, "a cluster must have 1 to " + MAX_NODES + " nodes");
     this.directory = directory;
     this.ids = IntStream.rangeClosed(1, nodes).mapToObj(NodeId::new).toList();
     this.names = ids.stream().map(_ -> InProcessServerBuilder.generateName()).toList();

@@ -79,11 +79,11 @@ public final class EventNode implements AutoCloseable {
       RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {
     CompletableFuture<IOException> broken = new CompletableFuture<>();
-    SipHash hash = NameKey.of(indexWorld(world).disk(), config.hash(), broken::complete);
+    SipHash hash = NameKey.of(indexEnvironment(world).disk(), config.hash(), broken::complete);
     Supplier<EventState> empty =
         () -> new EventState(hash, config.limits().deduplicationEvents(), bugs);
     EventIndex index =
-        new EventIndex(indexWorld(world), config.index(), secret(hash), broken::complete);
+        new EventIndex(indexEnvironment(world), config.index(), secret(hash), broken::complete);
     EventMachine machine = new EventMachine(empty, index);
     RaftNode raft;
     try {
@@ -107,7 +107,7 @@ public final class EventNode implements AutoCloseable {
       scavenger =
           Scavenger.start(
               new Scavenger.ScavengerContext(
-                  indexWorld(world),
+                  indexEnvironment(world),
                   machine::scavenge,
                   index,
                   raft.rewriter(),
@@ -138,7 +138,7 @@ public final class EventNode implements AutoCloseable {
   }
 
   /** Returns the environment for the index, whose disk is confined to a subdirectory. */
-  private static World indexWorld(World world) {
+  private static World indexEnvironment(World world) {
     return new World(
         world.clock(),
         world.randomness(),
@@ -157,10 +157,11 @@ public final class EventNode implements AutoCloseable {
   public static CompletableFuture<Long> importLog(
       World world, EventNodeConfig config, EntrySource source) throws IOException {
     CompletableFuture<Long> done = new CompletableFuture<>();
-    SipHash hash = NameKey.of(indexWorld(world).disk(), config.hash(), done::completeExceptionally);
+    SipHash hash =
+        NameKey.of(indexEnvironment(world).disk(), config.hash(), done::completeExceptionally);
     EventIndex index =
         new EventIndex(
-            indexWorld(world), config.index(), secret(hash), done::completeExceptionally);
+            indexEnvironment(world), config.index(), secret(hash), done::completeExceptionally);
     EventMachine machine =
         new EventMachine(
             () -> new EventState(hash, config.limits().deduplicationEvents(), Set.of()), index);

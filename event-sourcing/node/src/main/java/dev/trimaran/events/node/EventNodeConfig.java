@@ -51,8 +51,8 @@ public record EventNodeConfig(
     this(raft, limits, hash, index, ScavengeConfig.DEFAULT);
   }
 
-  public EventNodeConfig withScavenge(ScavengeConfig itsScavenge) {
-    return new EventNodeConfig(raft, limits, hash, index, itsScavenge);
+  public EventNodeConfig withScavenge(ScavengeConfig newScavenge) {
+    return new EventNodeConfig(raft, limits, hash, index, newScavenge);
   }
 
   /**

@@ -50,7 +50,7 @@ final class StoppedWithinBatchTest {
         RaftGroups groups = RaftGroups.open(real.world())) {
       EventNodeConfig config = EventNodeConfig.of(RaftNodeConfig.of(NODE, 9, Set.of(NODE)));
       EventNode node = EventNode.start(groups, real.world(), config.withScavenge(restless));
-      node.scavenging().begin().join();
+      node.scavenging().startAsync().join();
       while (node.heads().head("$scavenges").state().revision() < NOTES - 1) {
         LockSupport.parkNanos(1_000_000); // the applier's own batches would end this one
       }

@@ -78,20 +78,20 @@ public final class GoldenEvents {
    * @throws AssertionError if there are differences; the message lists all of them
    */
   public void check(Object... samples) {
-    List<String> faults = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     for (Object sample : samples) {
-      checkSample(sample, faults);
+      checkSample(sample, problems);
     }
     for (Path file : files()) {
-      checkFile(file, faults);
+      checkFile(file, problems);
     }
-    if (!faults.isEmpty()) {
-      throw new AssertionError(String.join("\n", faults));
+    if (!problems.isEmpty()) {
+      throw new AssertionError(String.join("\n", problems));
     }
   }
 
   /** Checks that a sample is written in the format of its version. */
-  private void checkSample(Object sample, List<String> faults) {
+  private void checkSample(Object sample, List<String> problems) {
     VersionedEvent written = events.toJson(sample);
     Path file = directory.resolve(written.type() + "." + written.version() + ".json");
     JsonNode data = mapper.readTree(mapper.writeValueAsBytes(written.data()));
@@ -100,7 +100,7 @@ public final class GoldenEvents {
       if (!golden.equals(data)
           && !matchesEarlier(golden, data, old -> old.valueToTree(sample))
           && !matchesEarlier(golden, data, old -> events.with(old).toJson(sample).data())) {
-        faults.add(
+        problems.add(
             String.format(
                 Locale.ROOT,
                 "%s: the sample is written as %s, but version %d has %s: if the record has changed,"
@@ -115,38 +115,38 @@ public final class GoldenEvents {
       golden.set("written", data);
       save(file, golden);
     } else {
-      faults.add(
+      problems.add(
           "%s is missing: run this test once with -D%s=true and commit the file"
               .formatted(file.getFileName(), WRITE));
     }
   }
 
   /** Checks that an old event still upcasts to the result recorded in its file. */
-  private void checkFile(Path file, List<String> faults) {
+  private void checkFile(Path file, List<String> problems) {
     ObjectNode golden = parse(file);
-    JsonNode today;
+    JsonNode upcast;
     try {
-      today = today(mapper, file, golden);
+      upcast = upcast(mapper, file, golden);
     } catch (RuntimeException e) {
-      faults.add("%s can no longer be read: %s".formatted(file.getFileName(), e.getMessage()));
+      problems.add("%s can no longer be read: %s".formatted(file.getFileName(), e.getMessage()));
       return;
     }
-    if (!today.equals(golden.get("today"))
-        && !matchesEarlier(golden.path("today"), today, old -> today(old, file, golden))) {
+    if (!upcast.equals(golden.get("today"))
+        && !matchesEarlier(golden.path("today"), upcast, old -> upcast(old, file, golden))) {
       if (write) {
-        golden.set("today", today);
+        golden.set("today", upcast);
         save(file, golden);
       } else {
-        faults.add(
+        problems.add(
             "%s: this event is read as %s, but %s was expected: fix the upcasters, or run with -D%s=true"
-                    .formatted(file.getFileName(), today, golden.get("today"), WRITE)
+                    .formatted(file.getFileName(), upcast, golden.get("today"), WRITE)
                 + " and review the difference");
       }
     }
   }
 
   /** Upcasts the event in a file and returns the result as JSON, using the given mapper. */
-  private JsonNode today(JsonMapper json, Path file, ObjectNode golden) {
+  private JsonNode upcast(JsonMapper json, Path file, ObjectNode golden) {
     Matcher name = FILE_NAME.matcher(file.getFileName().toString());
     if (!name.matches()) {
       throw new IllegalArgumentException("a golden file must be named TYPE.VERSION.json");
@@ -154,12 +154,12 @@ public final class GoldenEvents {
     // Parsed again, because a step may change the data.
     var data = (ObjectNode) json.readTree(mapper.writeValueAsBytes(golden.path("written")));
     var written = new VersionedEvent(name.group(1), Integer.parseInt(name.group(2)), data);
-    var today = json.createArrayNode();
+    var upcast = json.createArrayNode();
     for (Object value : events.with(json).fromJson(written)) {
-      today.addObject().set(value.getClass().getSimpleName(), json.valueToTree(value));
+      upcast.addObject().set(value.getClass().getSimpleName(), json.valueToTree(value));
     }
     // Converted to bytes and back like the file, because the nodes of 1 and 1L are not equal.
-    return json.readTree(json.writeValueAsBytes(today));
+    return json.readTree(json.writeValueAsBytes(upcast));
   }
 
   // ---- files of earlier releases

@@ -14,12 +14,12 @@ public final class Outcome<S, E> {
   /** Asserts that the command produced exactly these events, in this order. */
   @SafeVarargs
   public final Outcome<S, E> then(E... events) {
-    if (end.refusal() != null) {
+    if (end.rejection() != null) {
       throw new AssertionError(
           end.description()
               + "expected the command to succeed, but it was rejected: "
-              + end.refusal(),
-          end.refusal());
+              + end.rejection(),
+          end.rejection());
     }
     Difference.check(end.description(), List.of(events), end.events());
     return this;

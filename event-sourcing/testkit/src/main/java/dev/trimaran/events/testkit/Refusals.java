@@ -11,7 +11,7 @@ final class Refusals {
             + "expected the command to be rejected with "
             + by.getSimpleName()
             + (message.isEmpty() ? "" : " containing \"" + message + "\"");
-    RuntimeException refusal = end.refusal();
+    RuntimeException refusal = end.rejection();
     if (refusal == null) {
       throw new AssertionError(expected + ", but it succeeded: " + end.events());
     }

@@ -14,14 +14,14 @@ final class Story<C, S, E> {
    * @param given the events before the first command
    * @param commands the commands, in the order in which they were handled
    * @param events the events that the commands produced
-   * @param refusal the exception that rejected the last command, or null if it succeeded
+   * @param rejection the exception that rejected the last command, or null if it succeeded
    */
   record End<S, E>(
       List<?> given,
       List<?> commands,
       List<E> events,
       S state,
-      @Nullable RuntimeException refusal) {
+      @Nullable RuntimeException rejection) {
 
     /** Formats the past events and the commands as the start of a failure message. */
     String description() {
@@ -38,7 +38,7 @@ final class Story<C, S, E> {
   private final List<C> commands = new ArrayList<>();
   private final List<E> events = new ArrayList<>();
   private S state;
-  private @Nullable RuntimeException refusal;
+  private @Nullable RuntimeException rejection;
 
   Story(Decider<C, S, E> decider, List<E> given) {
     this.decider = decider;
@@ -48,8 +48,8 @@ final class Story<C, S, E> {
   }
 
   End<S, E> play(C command) {
-    carryOut(command);
-    return new End<>(given, commands, events, state, refusal);
+    execute(command);
+    return new End<>(given, commands, events, state, rejection);
   }
 
   /**
@@ -58,12 +58,12 @@ final class Story<C, S, E> {
    */
   End<S, E> playConflict(C faster, C slower) {
     decided(slower);
-    carryOut(faster);
-    carryOut(slower);
-    return new End<>(given, commands, events, state, refusal);
+    execute(faster);
+    execute(slower);
+    return new End<>(given, commands, events, state, rejection);
   }
 
-  private void carryOut(C command) {
+  private void execute(C command) {
     commands.add(command);
     for (E event : decided(command)) {
       events.add(event);
@@ -72,11 +72,11 @@ final class Story<C, S, E> {
   }
 
   private List<E> decided(C command) {
-    refusal = null;
+    rejection = null;
     try {
       return decider.decide(command, state);
     } catch (RuntimeException e) {
-      refusal = e;
+      rejection = e;
       return List.of();
     }
   }

@@ -249,7 +249,7 @@ class ProcessRecoveryTest {
       }
       assertThat(ending.failure().orElseThrow()).hasMessageContaining("round and round");
       settle(); // The clock stands still: no lease can be over.
-      assertThat(worker.isAtWork()).isTrue();
+      assertThat(worker.isActive()).isTrue();
       assertThat(store.read("order-1")).endsWith(new Shipped("1"));
     }
   }

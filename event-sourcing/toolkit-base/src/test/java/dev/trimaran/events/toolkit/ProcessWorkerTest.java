@@ -67,7 +67,7 @@ class ProcessWorkerTest {
     assertThat(worker.runOnce(Duration.ZERO)).isFalse();
     clock.advance(ProcessDefinition.LEASE);
     settle();
-    assertThat(worker.isAtWork()).isTrue();
+    assertThat(worker.isActive()).isTrue();
   }
 
   // ---- commands
@@ -281,7 +281,7 @@ class ProcessWorkerTest {
 
     worker.close();
     assertThat(standby.runOnce(Duration.ZERO)).isTrue();
-    assertThat(standby.isAtWork()).isTrue();
+    assertThat(standby.isActive()).isTrue();
   }
 
   @Test
@@ -291,14 +291,14 @@ class ProcessWorkerTest {
     assertThat(other.runOnce(Duration.ZERO)).isFalse();
     clock.advance(ProcessDefinition.LEASE);
     other.runOnce(Duration.ZERO);
-    assertThat(other.isAtWork()).isTrue();
+    assertThat(other.isActive()).isTrue();
 
     place("1");
     pay("1");
     settle();
-    assertThat(worker.isAtWork()).isFalse();
+    assertThat(worker.isActive()).isFalse();
     while (other.runOnce(Duration.ZERO)) {
-      assertThat(other.isAtWork()).isTrue();
+      assertThat(other.isActive()).isTrue();
     }
     assertThat(store.read("order-1"))
         .containsExactly(new Placed("1"), new Paid("1"), new Shipped("1"));

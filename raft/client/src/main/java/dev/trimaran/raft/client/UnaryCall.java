@@ -20,7 +20,7 @@ final class UnaryCall<Q, R> {
   private static final Status NO_RESPONSE =
       Status.INTERNAL.withDescription("the server ended the call without a response");
   private static final long FIRST_PAUSE_MILLIS = 10;
-  private static final long LONGEST_PAUSE_MILLIS = 250;
+  private static final long MAX_PAUSE_MILLIS = 250;
 
   /**
    * An RPC method.
@@ -87,11 +87,11 @@ final class UnaryCall<Q, R> {
       outcome.completeExceptionally(expired());
       return;
     }
-    long patience = method.safe() && endpoints.size() > 1 ? attemptNanos() : left;
+    long timeout = method.safe() && endpoints.size() > 1 ? attemptNanos() : left;
     var transmission = new Transmission();
     CallOptions options =
         CallOptions.DEFAULT
-            .withDeadlineAfter(Math.min(left, patience), TimeUnit.NANOSECONDS)
+            .withDeadlineAfter(Math.min(left, timeout), TimeUnit.NANOSECONDS)
             .withStreamTracerFactory(transmission);
     ClientCalls.asyncUnaryCall(
         endpoints.channel(endpoint).newCall(method.descriptor(), options),
@@ -128,7 +128,7 @@ final class UnaryCall<Q, R> {
       return;
     }
     KvException known = lastFailure;
-    KvException chosen = known == null || says(failure) >= says(known) ? failure : known;
+    KvException chosen = known == null || rank(failure) >= rank(known) ? failure : known;
     lastFailure = chosen;
     endpoint = endpoints.after(endpoint);
     attempts++;
@@ -148,7 +148,7 @@ final class UnaryCall<Q, R> {
    * Ranks a failure by how informative it is: a server error ranks above a timeout, and a timeout
    * above an unreachable endpoint.
    */
-  private static int says(KvException failure) {
+  private static int rank(KvException failure) {
     if (failure.kind() == KvException.Kind.UNREACHABLE) {
       return 0;
     }
@@ -157,7 +157,7 @@ final class UnaryCall<Q, R> {
 
   private long pauseMillis() {
     int doublings = Math.min(10, attempts / endpoints.size() - 1);
-    return Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << doublings);
+    return Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << doublings);
   }
 
   private KvException expired() {

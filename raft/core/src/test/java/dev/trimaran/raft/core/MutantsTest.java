@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The invariants of the random runs find each bug that lives in the core. */
 class MutantsTest {
 
-  private static final int MOST_SEEDS = 3000;
+  private static final int MAX_SEEDS = 3000;
 
   @ParameterizedTest
   @EnumSource(
@@ -20,8 +20,8 @@ class MutantsTest {
       names = {"SNAPSHOT_WITHOUT_LOG_RESET", "ACKNOWLEDGE_BEFORE_FSYNC"})
   void aRandomRunFindsTheBug(PlantedBug bug) {
     String found = "";
-    for (int i = 0; i < MOST_SEEDS && found.isEmpty(); i++) {
-      found = whatBroke(bug, 1 + (recordedSeed(bug) - 1 + i) % MOST_SEEDS);
+    for (int i = 0; i < MAX_SEEDS && found.isEmpty(); i++) {
+      found = whatBroke(bug, 1 + (recordedSeed(bug) - 1 + i) % MAX_SEEDS);
     }
     assertThat(found).as("what broke under %s", bug).contains(guarantee(bug));
   }

@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 final class Admission {
 
   /** The number of ticks between handshake attempts. */
-  private static final int GREETING_TICKS = 5;
+  private static final int HANDSHAKE_TICKS = 5;
 
   /** The leader that accepted this node's rejoin request, and the barrier that it assigned. */
   private record Registered(NodeId leader, long term, long barrier) {}
@@ -72,14 +72,14 @@ final class Admission {
   private final NodeId self;
   private final Set<NodeId> others;
   private final GroupLog logger;
-  private final int patience;
+  private final int timeout;
   private final MemberFile file;
   private final Context context;
   private final Map<NodeId, Long> durable;
   private final Set<NodeId> vouching = new HashSet<>();
-  private final Set<NodeId> newborns = new HashSet<>();
-  private final boolean bornInThisLife;
-  private boolean rejoinsInThisLife;
+  private final Set<NodeId> newPeers = new HashSet<>();
+  private final boolean newInThisIncarnation;
+  private boolean rejoinsInThisIncarnation;
   private final PastPromises promises = new PastPromises();
   private final QuorumLoss quorumLoss;
   private boolean leaderKnown;
@@ -87,7 +87,7 @@ final class Admission {
   private MemberState memberState;
   private boolean hasStarted;
   private boolean promoting;
-  private boolean renamed = true;
+  private boolean storageIdDurable = true;
   private @Nullable Registered registered;
 
   /** Null once the node knows that its directory is not an older copy. */
@@ -105,19 +105,20 @@ final class Admission {
     this.logger = config.logger();
     this.others = new TreeSet<>(config.voters());
     others.remove(self);
-    this.patience = config.raft().electionTicks();
+    this.timeout = config.raft().electionTicks();
     this.file = file;
     this.context = context;
     this.content = found;
     this.memberState = found.state();
     this.durable = new HashMap<>(found.known());
-    this.bornInThisLife = memberState == MemberState.NEWBORN;
-    this.rejoinsInThisLife =
+    this.newInThisIncarnation = memberState == MemberState.NEWBORN;
+    this.rejoinsInThisIncarnation =
         memberState == MemberState.REJOINING || memberState == MemberState.REJOINED;
     this.quorumLoss = new QuorumLoss(config);
-    boolean checks = memberState.takesPart() && config.voters().contains(self) && !others.isEmpty();
+    boolean checks =
+        memberState.participates() && config.voters().contains(self) && !others.isEmpty();
     this.olderCopyCheck =
-        checks ? new OlderCopyCheck(others, context.randomness().nextLong(), log, patience) : null;
+        checks ? new OlderCopyCheck(others, context.randomness().nextLong(), log, timeout) : null;
   }
 
   /**
@@ -128,7 +129,7 @@ final class Admission {
         content,
         () -> {
           hasStarted = true;
-          greet();
+          sendHandshakes();
           then.run();
         });
   }
@@ -138,7 +139,7 @@ final class Admission {
    * until it is, because after a crash the node would generate a different ID, which they would
    * reject.
    */
-  boolean isUnborn() {
+  boolean isStorageIdPending() {
     return memberState == MemberState.NEWBORN && !hasStarted;
   }
 
@@ -146,8 +147,8 @@ final class Admission {
    * Returns whether this node participates in Raft. If it does not, its core receives no ticks and
    * never starts an election.
    */
-  boolean takesPart() {
-    return memberState.takesPart() && olderCopyCheck == null;
+  boolean participates() {
+    return memberState.participates() && olderCopyCheck == null;
   }
 
   /**
@@ -166,7 +167,7 @@ final class Admission {
   }
 
   void tick() {
-    if (isUnborn()) {
+    if (isStorageIdPending()) {
       return;
     }
     quorumLoss.tick(memberState == MemberState.REJOINING, leaderKnown);
@@ -181,16 +182,16 @@ final class Admission {
       olderCopyCheck = check.isOver() ? null : check;
     }
     if ((memberState != MemberState.MEMBER || olderCopyCheck != null)
-        && ++ticks % GREETING_TICKS == 0) {
-      greet();
-      promoteNewborn();
+        && ++ticks % HANDSHAKE_TICKS == 0) {
+      sendHandshakes();
+      promoteIfNew();
     }
   }
 
   /** Returns whether to accept a frame with this storage ID, and records the ID if it is new. */
   boolean admits(NodeId from, long storage, Frame frame) {
     Long known = content.known().get(from);
-    boolean replaces = frame instanceof Frame.Greeting greeting && greeting.rejoining();
+    boolean replaces = frame instanceof Frame.Handshake handshake && handshake.rejoining();
     if (known == null || (known != storage && replaces)) {
       durable.remove(from);
       promises.forget(from);
@@ -199,13 +200,13 @@ final class Admission {
       return false;
     }
     Long now = durable.get(from);
-    if (known != storage && olderCopyCheck != null && !(frame instanceof Frame.Greeting)) {
+    if (known != storage && olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
       // If this directory is an older copy, its record of the peers is outdated too, so do not
       // reject the peer yet.
       return frame instanceof Frame.StartCheckReply answer && answer.more();
     }
     if (known != storage) {
-      welcome(from, storage, true);
+      handshakeResponse(from, storage, true);
       return false;
     }
     if (now != null && olderCopyCheck != null) {
@@ -218,49 +219,49 @@ final class Admission {
   private void recorded(NodeId from, long storage, Frame frame) {
     if (content.known().getOrDefault(from, 0L) == storage) {
       durable.put(from, storage);
-      if (frame instanceof Frame.Greeting greeting) {
-        greeted(from, greeting);
+      if (frame instanceof Frame.Handshake handshake) {
+        onHandshake(from, handshake);
       }
     }
   }
 
   /** Handles the handshake of a new or rejoining peer. */
-  void greeted(NodeId from, Frame.Greeting greeting) {
-    if (!greeting.rejoining() && others.contains(from)) {
-      newborns.add(from);
-      promoteNewborn();
+  void onHandshake(NodeId from, Frame.Handshake handshake) {
+    if (!handshake.rejoining() && others.contains(from)) {
+      newPeers.add(from);
+      promoteIfNew();
     }
-    if (greeting.rejoining() && others.contains(from)) {
-      quorumLoss.greeted(from);
+    if (handshake.rejoining() && others.contains(from)) {
+      quorumLoss.rejoinHandshake(from);
     }
-    welcome(from, durable.getOrDefault(from, 0L), false);
+    handshakeResponse(from, durable.getOrDefault(from, 0L), false);
   }
 
   /** Handles a peer's response to this node's handshake. */
-  void welcomed(NodeId from, Frame.Welcome welcome) {
-    boolean mine = welcome.directory() == content.storage() && others.contains(from);
+  void onHandshakeResponse(NodeId from, Frame.HandshakeResponse handshakeResponse) {
+    boolean mine = handshakeResponse.directory() == content.storage() && others.contains(from);
     if (!mine) {
       return; // the response is for an earlier storage ID
     }
-    if (welcome.refused() && olderCopyCheck != null) {
+    if (handshakeResponse.refused() && olderCopyCheck != null) {
       logger.warn(
           "this node has lost its member file: node {} knows it under a different data directory",
           from);
       rejoin();
       return;
     }
-    if (welcome.refused() && rejoinsInThisLife) {
+    if (handshakeResponse.refused() && rejoinsInThisIncarnation) {
       return; // the peer has not received the handshake yet, and it will be repeated
     }
-    if (welcome.refused()) {
+    if (handshakeResponse.refused()) {
       context.stop().accept(new LostDirectoryException(self, from));
       return;
     }
     vouching.add(from);
-    if (welcome.newborn()) {
-      newborns.add(from);
+    if (handshakeResponse.newborn()) {
+      newPeers.add(from);
     }
-    promoteNewborn();
+    promoteIfNew();
   }
 
   /**
@@ -276,7 +277,7 @@ final class Admission {
   /** Handles a peer's response to this node's startup check. */
   void startCheckReply(NodeId from, Frame.StartCheckReply answer) {
     OlderCopyCheck check = olderCopyCheck;
-    Boolean more = check == null ? null : check.answered(from, answer);
+    Boolean more = check == null ? null : check.onResponse(from, answer);
     if (more == null || check == null) {
       return;
     }
@@ -295,9 +296,9 @@ final class Admission {
   /** Switches to rejoining under a new storage ID, but keeps the log. */
   private void rejoin() {
     olderCopyCheck = null;
-    rejoinsInThisLife = true;
+    rejoinsInThisIncarnation = true;
     memberState = MemberState.REJOINING;
-    renamed = false; // accept nothing until the new storage ID is durable
+    storageIdDurable = false; // accept nothing until the new storage ID is durable
     vouching.clear();
     durable.clear(); // the others may have new directories by now
     long storage = context.randomness().nextLong() | 1;
@@ -305,9 +306,9 @@ final class Admission {
     file.save(
         content,
         () -> {
-          renamed = true;
+          storageIdDurable = true;
           context.codec().storage(storage);
-          greet();
+          sendHandshakes();
         });
   }
 
@@ -326,15 +327,15 @@ final class Admission {
   }
 
   private boolean rejoining(NodeId from, Message message) {
-    if (!renamed) {
+    if (!storageIdDurable) {
       return false;
     }
     Registered leader = registered;
     boolean isRegistered =
         leader != null && leader.leader().equals(from) && leader.term() == message.term();
     if (message instanceof Message.RejoinResponse answer && others.contains(from)) {
-      boolean news = leader == null || answer.term() > leader.term();
-      if (news) {
+      boolean newer = leader == null || answer.term() > leader.term();
+      if (newer) {
         registered = new Registered(from, answer.term(), answer.barrier());
       }
       return false;
@@ -363,11 +364,11 @@ final class Admission {
     }
   }
 
-  private void promoteNewborn() {
+  private void promoteIfNew() {
     int voters = others.size() + 1;
     int majority = voters / 2 + 1;
     boolean vouched = vouching.size() >= Math.min(majority, others.size());
-    boolean groupIsNew = newborns.size() + 1 >= majority && ticks >= patience;
+    boolean groupIsNew = newPeers.size() + 1 >= majority && ticks >= timeout;
     if (memberState == MemberState.NEWBORN && (vouched || groupIsNew)) {
       promote(MemberState.MEMBER);
     }
@@ -388,25 +389,25 @@ final class Admission {
         });
   }
 
-  private void greet() {
+  private void sendHandshakes() {
     OlderCopyCheck check = olderCopyCheck;
     if (check != null) {
       check
           .silent()
-          .forEach(
-              other -> context.network().send(other, context.codec().encode(check.question())));
+          .forEach(other -> context.network().send(other, context.codec().encode(check.request())));
     }
     if (memberState == MemberState.MEMBER) {
       return;
     }
-    Frame.Greeting greeting = new Frame.Greeting(rejoinsInThisLife);
+    Frame.Handshake handshake = new Frame.Handshake(rejoinsInThisIncarnation);
     others.stream()
-        .filter(other -> !memberState.takesPart() || !vouching.contains(other))
-        .forEach(other -> context.network().send(other, context.codec().encode(greeting)));
+        .filter(other -> !memberState.participates() || !vouching.contains(other))
+        .forEach(other -> context.network().send(other, context.codec().encode(handshake)));
   }
 
-  private void welcome(NodeId to, long directory, boolean refused) {
-    Frame.Welcome welcome = new Frame.Welcome(directory, refused, bornInThisLife);
-    context.network().send(to, context.codec().encode(welcome));
+  private void handshakeResponse(NodeId to, long directory, boolean refused) {
+    Frame.HandshakeResponse handshakeResponse =
+        new Frame.HandshakeResponse(directory, refused, newInThisIncarnation);
+    context.network().send(to, context.codec().encode(handshakeResponse));
   }
 }

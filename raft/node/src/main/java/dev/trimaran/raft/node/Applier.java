@@ -73,7 +73,7 @@ final class Applier implements Poller {
    * Whether the applier's loop may have failed to acquire the lock and needs to be woken. Written
    * only by the applier's loop.
    */
-  private volatile boolean turnedAway;
+  private volatile boolean needsWake;
 
   private final PriorityQueue<Await> waiting = new PriorityQueue<>();
   private final List<StateMachine.Result> results = new ArrayList<>();
@@ -205,10 +205,10 @@ final class Applier implements Poller {
    */
   @Override
   public long poll(long nowNanos) {
-    turnedAway = true; // set before trying the lock, so that its holder sees it after the unlock
+    needsWake = true; // set before trying the lock, so that its holder sees it after the unlock
     if (working.tryLock()) {
       try {
-        turnedAway = false;
+        needsWake = false;
         inbox.drain(this::work);
       } finally {
         working.unlock();
@@ -232,7 +232,7 @@ final class Applier implements Poller {
     } finally {
       working.unlock();
     }
-    if (turnedAway) {
+    if (needsWake) {
       inbox.wake();
     }
   }

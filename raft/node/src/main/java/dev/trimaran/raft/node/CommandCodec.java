@@ -31,7 +31,7 @@ final class CommandCodec {
    * @throws InvariantViolation if a newer release wrote the command. Other nodes will apply it, so
    *     this node must stop rather than skip it.
    */
-  static boolean isSound(byte[] data) {
+  static boolean isValid(byte[] data) {
     if (data.length > 0 && data[0] != VERSION) {
       throw new InvariantViolation(
           "the log has a command in format "

@@ -54,7 +54,7 @@ final class Driver implements Poller {
    * The maximum number of entries to apply inline. Larger batches, which occur during replay after
    * a restart, go to the applier's loop.
    */
-  private static final int APPLIED_AT_ONCE = 1024;
+  private static final int MAX_INLINE_ENTRIES = 1024;
 
   private final NodeContext context;
   private final Consensus core;
@@ -190,14 +190,14 @@ final class Driver implements Poller {
       case Frame.Messages messages -> {
         for (Message message : messages.messages()) {
           // A node that is low on disk space declines a leadership transfer.
-          boolean unfit = lowOnSpace && message instanceof Message.TimeoutNow;
-          if (admission.passes(from, message) && !unfit) {
+          boolean declined = lowOnSpace && message instanceof Message.TimeoutNow;
+          if (admission.passes(from, message) && !declined) {
             step(new Input.Received(from, message));
           }
         }
       }
-      case Frame.Greeting greeting -> admission.greeted(from, greeting);
-      case Frame.Welcome welcome -> admission.welcomed(from, welcome);
+      case Frame.Handshake greeting -> admission.onHandshake(from, greeting);
+      case Frame.HandshakeResponse welcome -> admission.onHandshakeResponse(from, welcome);
       case Frame.StartCheck found -> admission.startCheck(from, found);
       case Frame.StartCheckReply startCheckReply ->
           admission.startCheckReply(from, startCheckReply);
@@ -223,12 +223,12 @@ final class Driver implements Poller {
     } else if (quorumLoss != null) {
       context.proposals().fail(pending, Reason.NO_LEADER, quorumLoss);
     } else if (lowOnSpace) {
-      refuse(
+      reject(
           pending,
           Reason.DISK_FULL,
           "the disk of this node is nearly full; free space on it, then try again");
     } else if (view.committed() - components.applier().applied() > maxApplyLag) {
-      refuse(
+      reject(
           pending,
           Reason.OVERLOADED,
           "more than "
@@ -250,7 +250,7 @@ final class Driver implements Poller {
     }
   }
 
-  private void refuse(Pending pending, Reason reason, String why) {
+  private void reject(Pending pending, Reason reason, String why) {
     refused.add(1);
     context.proposals().fail(pending, reason, why);
   }
@@ -258,7 +258,7 @@ final class Driver implements Poller {
   private void tick() {
     ticks++;
     components.admission().tick();
-    if (components.admission().takesPart()) {
+    if (components.admission().participates()) {
       step(new Input.Tick());
     }
     context.proposals().tick(knownLeader != null);
@@ -327,7 +327,7 @@ final class Driver implements Poller {
       return;
     }
     boolean caughtUp = components.applier().applied() + 1 == toApply.getFirst().index();
-    if (view.configuration().single() && caughtUp && toApply.size() <= APPLIED_AT_ONCE) {
+    if (view.configuration().single() && caughtUp && toApply.size() <= MAX_INLINE_ENTRIES) {
       components.applier().applyNow(toApply);
     } else {
       components.applier().inbox().add(new Applier.Apply(List.copyOf(toApply)));

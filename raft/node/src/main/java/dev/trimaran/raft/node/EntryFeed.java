@@ -20,23 +20,23 @@ final class EntryFeed {
 
   private final @Nullable KeptLogReader reader;
   private final Executor loop;
-  private final Consumer<Input> answers;
-  private String complaint = "";
+  private final Consumer<Input> results;
+  private String lastError = "";
 
   /** The number of entries read for followers. */
   final Counter fed = new Counter();
 
-  EntryFeed(@Nullable KeptLogReader reader, Executor loop, Consumer<Input> answers) {
+  EntryFeed(@Nullable KeptLogReader reader, Executor loop, Consumer<Input> results) {
     this.reader = reader;
     this.loop = loop;
-    this.answers = answers;
+    this.results = results;
   }
 
   void read(Effect.ReadEntries wanted) {
     KeptLogReader log = reader;
     Checks.that(log != null, "entries are read from disk only with Retention.KEEP");
     if (log != null) {
-      loop.execute(() -> answers.accept(answer(log, wanted)));
+      loop.execute(() -> results.accept(answer(log, wanted)));
     }
   }
 
@@ -57,8 +57,8 @@ final class EntryFeed {
       fed.add(entries.size());
       return new Input.EntriesRead(wanted.to(), from, prevTerm, entries);
     } catch (IOException e) {
-      if (!complaint.equals(e.getMessage())) {
-        complaint = String.valueOf(e.getMessage());
+      if (!lastError.equals(e.getMessage())) {
+        lastError = String.valueOf(e.getMessage());
         log.logger().error("cannot read entry {} from disk for node {}", from, wanted.to(), e);
       }
       return new Input.EntriesUnreadable(wanted.to(), from);

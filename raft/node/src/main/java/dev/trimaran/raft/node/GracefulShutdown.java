@@ -31,10 +31,10 @@ final class GracefulShutdown {
     STOPPED
   }
 
-  private static final long RELIEF_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TRANSFER_RETRY_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final Clock clock;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final Consumer<Input> step;
   private final BooleanSupplier drained;
   private final Runnable stop;
@@ -49,15 +49,15 @@ final class GracefulShutdown {
    * The earliest time at which a leader with a full disk may start another round of transfer
    * attempts.
    */
-  private long nextRelief;
+  private long nextTransferAttempt;
 
   /** The parts of the node that a shutdown uses. */
   record Context(Consumer<Input> step, BooleanSupplier drained, Runnable stop) {}
 
-  GracefulShutdown(Clock clock, long patienceNanos, Context context) {
+  GracefulShutdown(Clock clock, long timeoutNanos, Context context) {
     this.clock = clock;
-    this.nextRelief = clock.nanoTime();
-    this.patienceNanos = patienceNanos;
+    this.nextTransferAttempt = clock.nanoTime();
+    this.timeoutNanos = timeoutNanos;
     this.step = context.step();
     this.drained = context.drained();
     this.stop = context.stop();
@@ -104,7 +104,7 @@ final class GracefulShutdown {
       return;
     }
     phase = Phase.HANDING_OVER;
-    deadline = clock.nanoTime() + patienceNanos;
+    deadline = clock.nanoTime() + timeoutNanos;
     findSuccessors(view);
   }
 
@@ -126,8 +126,8 @@ final class GracefulShutdown {
     if (phase != Phase.RUNNING || view.role() != Role.LEADER) {
       return;
     }
-    if (clock.nanoTime() - nextRelief >= 0) {
-      nextRelief = clock.nanoTime() + RELIEF_NANOS;
+    if (clock.nanoTime() - nextTransferAttempt >= 0) {
+      nextTransferAttempt = clock.nanoTime() + TRANSFER_RETRY_NANOS;
       findSuccessors(view);
     }
     if (!handingOver && !successors.isEmpty()) {

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
 
   /** The maximum number of batches that may be waiting for the disk. */
-  private static final int AHEAD = 4;
+  private static final int MAX_PENDING_BATCHES = 4;
 
   private enum Stage {
     ENTRIES,
@@ -112,10 +112,10 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
   private boolean step() throws IOException {
     switch (stage) {
       case ENTRIES -> {
-        if (appended - persisted >= AHEAD) {
+        if (appended - persisted >= MAX_PENDING_BATCHES) {
           return false;
         }
-        List<Entry> entries = source.next().stream().map(LogImport::own).toList();
+        List<Entry> entries = source.next().stream().map(LogImport::withoutConfiguration).toList();
         if (entries.isEmpty()) {
           stage = Stage.END;
           wal.append(++appended, new HardState(term, null), List.of());
@@ -158,7 +158,7 @@ final class LogImport implements Poller, Wal.Listener, SnapshotStore.Listener {
     machine.batchApplied();
   }
 
-  private static Entry own(Entry entry) {
+  private static Entry withoutConfiguration(Entry entry) {
     return entry.kind() == EntryKind.CONFIGURATION
         ? Entry.noop(entry.index(), entry.term())
         : entry;

@@ -52,7 +52,7 @@ public interface LogReader {
    */
   static ByteBuffer command(Entry entry) {
     Checks.argument(
-        entry.kind() == EntryKind.COMMAND && CommandCodec.isSound(entry.data()),
+        entry.kind() == EntryKind.COMMAND && CommandCodec.isValid(entry.data()),
         "the entry must contain a command");
     int header = CommandCodec.HEADER_BYTES;
     return ByteBuffer.wrap(entry.data(), header, entry.data().length - header).slice();

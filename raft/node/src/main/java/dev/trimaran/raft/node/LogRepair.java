@@ -39,7 +39,7 @@ final class LogRepair {
   record Context(Clock clock, Network network, FrameCodec codec, Supplier<View> view) {}
 
   /** The timeout for a peer's response. */
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
    * The pause after a repair attempt. After it, the next read of a damaged entry starts a new
@@ -74,7 +74,7 @@ final class LogRepair {
     /** The peers that may still have the entries. The pending request went to the first of them. */
     final Deque<NodeId> peers;
 
-    long question;
+    long requestId;
     long deadlineNanos;
 
     Search(long segment, List<Long> lost, Deque<NodeId> peers) {
@@ -119,20 +119,20 @@ final class LogRepair {
             lost.size(),
             segment,
             lost.getFirst());
-    Search begun = new Search(segment, lost, peers);
-    search = begun;
-    ask(begun);
+    Search started = new Search(segment, lost, peers);
+    search = started;
+    request(started);
   }
 
-  private void ask(Search open) {
+  private void request(Search open) {
     long first = open.lost.first();
     long last = first;
     while (open.lost.contains(last + 1)) {
       last++;
     }
-    open.question = ++lastId;
-    open.deadlineNanos = context.clock().nanoTime() + PATIENCE_NANOS;
-    var wanted = new Frame.EntriesWanted(open.question, first, last);
+    open.requestId = ++lastId;
+    open.deadlineNanos = context.clock().nanoTime() + TIMEOUT_NANOS;
+    var wanted = new Frame.EntriesWanted(open.requestId, first, last);
     while (!open.peers.isEmpty()) {
       if (context.network().send(open.peers.getFirst(), context.codec().encode(wanted))) {
         return;
@@ -166,7 +166,7 @@ final class LogRepair {
   void found(NodeId from, Frame.EntriesFound answer) {
     loop.execute(() -> {
       Search open = search;
-      if (open != null && answer.id() == open.question && from.equals(open.peers.peekFirst())) {
+      if (open != null && answer.id() == open.requestId && from.equals(open.peers.peekFirst())) {
         take(open, answer.entries());
       }
     });
@@ -186,15 +186,15 @@ final class LogRepair {
     if (open.lost.size() == before) {
       open.peers.removeFirst();
     }
-    ask(open);
+    request(open);
   }
 
   private void write(Search open) {
-    open.question = 0;
+    open.requestId = 0;
     try {
       stored
           .segments()
-          .mend(open.segment, stored.applied().getAsLong(), open.found)
+          .repair(open.segment, stored.applied().getAsLong(), open.found)
           .whenComplete((_, failure) -> loop.execute(() -> written(open, failure)));
     } catch (IOException | IllegalStateException e) { // a scavenge may be rewriting it
       giveUp(open.segment, e.getMessage());
@@ -226,10 +226,10 @@ final class LogRepair {
   private void checkTime() {
     Search open = search;
     if (open != null
-        && open.question != 0
+        && open.requestId != 0
         && context.clock().nanoTime() - open.deadlineNanos >= 0) {
       open.peers.removeFirst();
-      ask(open);
+      request(open);
     }
   }
 

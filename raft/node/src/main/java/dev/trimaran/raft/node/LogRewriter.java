@@ -72,7 +72,7 @@ public interface LogRewriter {
   /** Returns a copy of the entry with a different command but the same session header. */
   static Entry withCommand(Entry entry, byte[] command) {
     Checks.argument(
-        entry.kind() == EntryKind.COMMAND && CommandCodec.isSound(entry.data()),
+        entry.kind() == EntryKind.COMMAND && CommandCodec.isValid(entry.data()),
         "the entry must contain a command");
     byte[] data =
         ByteBuffer.allocate(CommandCodec.HEADER_BYTES + command.length)

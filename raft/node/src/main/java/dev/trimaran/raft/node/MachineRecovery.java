@@ -41,7 +41,7 @@ final class MachineRecovery {
       return new Recovered(restored, false);
     }
     try {
-      if (!stored.sound()) {
+      if (!stored.intact()) {
         throw new ReplayNeededException("no checkpoint can be read");
       }
       restored.restore(disk, snapshot.path(), config.identity());

@@ -180,7 +180,7 @@ final class NodeRuntime {
   private void run() {
     World world = context.world();
     world.network().open(new FrameReceiver());
-    if (admission.isUnborn()) {
+    if (admission.isStorageIdPending()) {
       peerRequests.hold();
     }
     context.inbox().execute(() -> admission.start(peerRequests::release));

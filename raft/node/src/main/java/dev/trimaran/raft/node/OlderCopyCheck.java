@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class OlderCopyCheck {
 
   private final Set<NodeId> silent;
-  private final Frame.StartCheck question;
-  private final int patience;
+  private final Frame.StartCheck request;
+  private final int timeout;
   private int ticks;
 
   /**
@@ -25,16 +25,16 @@ final class OlderCopyCheck {
    *
    * @param start a random ID that distinguishes responses to this startup from earlier ones
    * @param found the Raft state recovered from disk
-   * @param patience the timeout in ticks
+   * @param timeout the timeout in ticks
    */
-  OlderCopyCheck(Set<NodeId> others, long start, View found, int patience) {
+  OlderCopyCheck(Set<NodeId> others, long start, View found, int timeout) {
     this.silent = new TreeSet<>(others);
-    this.question = new Frame.StartCheck(start, found.term(), found.lastIndex());
-    this.patience = patience;
+    this.request = new Frame.StartCheck(start, found.term(), found.lastIndex());
+    this.timeout = timeout;
   }
 
-  Frame.StartCheck question() {
-    return question;
+  Frame.StartCheck request() {
+    return request;
   }
 
   /** Returns the peers that have not responded yet. */
@@ -57,8 +57,8 @@ final class OlderCopyCheck {
    * @return whether this node has lost something that it promised to the peer, or null if the
    *     response is for an earlier startup
    */
-  @Nullable Boolean answered(NodeId from, Frame.StartCheckReply answer) {
-    if (answer.start() != question.start()) {
+  @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply answer) {
+    if (answer.start() != request.start()) {
       return null;
     }
     silent.remove(from);
@@ -66,6 +66,6 @@ final class OlderCopyCheck {
   }
 
   boolean isOver() {
-    return silent.isEmpty() || ticks > patience;
+    return silent.isEmpty() || ticks > timeout;
   }
 }

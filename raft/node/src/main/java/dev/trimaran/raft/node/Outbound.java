@@ -23,7 +23,7 @@ final class Outbound {
     private final List<Message> messages = new ArrayList<>();
     private @Nullable Message lastRequest;
     private @Nullable Message lastResponse;
-    private boolean news;
+    private boolean urgent;
   }
 
   private final Network network;
@@ -38,7 +38,7 @@ final class Outbound {
   void add(NodeId to, Message message) {
     Peer peer = peers.computeIfAbsent(to, id -> new Peer());
     peer.messages.add(message);
-    peer.news |= isNews(peer, message);
+    peer.urgent |= isUrgent(peer, message);
   }
 
   void flush() {
@@ -48,19 +48,19 @@ final class Outbound {
         continue;
       }
       for (ByteBuffer frame : codec.encode(peer.messages)) {
-        if (peer.news) {
+        if (peer.urgent) {
           network.send(entry.getKey(), frame);
         } else {
           network.sendLater(entry.getKey(), frame);
         }
       }
       peer.messages.clear();
-      peer.news = false;
+      peer.urgent = false;
     }
   }
 
   /** Returns whether the message differs from the previous one sent to this peer. */
-  private static boolean isNews(Peer peer, Message message) {
+  private static boolean isUrgent(Peer peer, Message message) {
     if (message instanceof Message.AppendRequest request) {
       boolean same = request.entries().isEmpty() && request.equals(peer.lastRequest);
       peer.lastRequest = request.entries().isEmpty() ? request : null;

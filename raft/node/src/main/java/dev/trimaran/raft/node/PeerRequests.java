@@ -22,11 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class PeerRequests {
 
   /** A request from a client of this node. */
-  record Question(
-      NodeId peer, byte[] question, long timeoutNanos, CompletableFuture<byte[]> answer) {
+  record Request(NodeId peer, byte[] payload, long timeoutNanos, CompletableFuture<byte[]> answer) {
 
-    static Question of(NodeId peer, byte[] question, Duration timeout) {
-      return new Question(peer, question, Durations.nanos(timeout), new CompletableFuture<>());
+    static Request of(NodeId peer, byte[] payload, Duration timeout) {
+      return new Request(peer, payload, Durations.nanos(timeout), new CompletableFuture<>());
     }
   }
 
@@ -41,10 +40,10 @@ final class PeerRequests {
   private final Executor loop;
   private final Map<Long, Open> open = new HashMap<>();
   private RaftNode.AskHandler handler =
-      (from, question) ->
+      (from, payload) ->
           CompletableFuture.failedFuture(
               new IllegalStateException("this node has no handler for requests"));
-  private final Map<Long, Question> held = new LinkedHashMap<>();
+  private final Map<Long, Request> held = new LinkedHashMap<>();
   private boolean isHeld;
   private long lastId;
 
@@ -60,23 +59,23 @@ final class PeerRequests {
     handler = newHandler;
   }
 
-  void ask(Question asked) {
+  void ask(Request request) {
     if (open.size() >= MAX_OPEN) {
       fail(
-          asked.answer(),
+          request.answer(),
           Reason.OVERLOADED,
           "too many requests to peers are pending; try again later");
       return;
     }
     long id = ++lastId;
-    long deadline = world.clock().nanoTime() + asked.timeoutNanos();
-    open.put(id, new Open(asked.peer(), deadline, asked.answer()));
-    if (asked.peer().equals(self)) {
-      answer(self, new Frame.Ask(id, asked.question()));
+    long deadline = world.clock().nanoTime() + request.timeoutNanos();
+    open.put(id, new Open(request.peer(), deadline, request.answer()));
+    if (request.peer().equals(self)) {
+      answer(self, new Frame.Ask(id, request.payload()));
     } else if (isHeld) {
-      held.put(id, asked);
+      held.put(id, request);
     } else {
-      send(id, asked);
+      send(id, request);
     }
   }
 
@@ -92,10 +91,10 @@ final class PeerRequests {
     held.clear();
   }
 
-  private void send(long id, Question asked) {
-    if (!world.network().send(asked.peer(), codec.encode(new Frame.Ask(id, asked.question())))) {
+  private void send(long id, Request request) {
+    if (!world.network().send(request.peer(), codec.encode(new Frame.Ask(id, request.payload())))) {
       open.remove(id);
-      fail(asked.answer(), Reason.TIMEOUT, "node " + asked.peer() + " cannot be reached");
+      fail(request.answer(), Reason.TIMEOUT, "node " + request.peer() + " cannot be reached");
     }
   }
 
@@ -113,16 +112,16 @@ final class PeerRequests {
 
   /** Handles a peer's response. */
   void answered(NodeId from, Frame.Answer answer) {
-    Open asked = open.get(answer.id());
-    if (asked == null || !asked.peer().equals(from)) {
+    Open request = open.get(answer.id());
+    if (request == null || !request.peer().equals(from)) {
       return;
     }
     open.remove(answer.id());
     if (answer.failed()) {
       String why = new String(answer.answer(), UTF_8);
-      fail(asked.answer(), Reason.TIMEOUT, "node " + from + " could not answer: " + why);
+      fail(request.answer(), Reason.TIMEOUT, "node " + from + " could not answer: " + why);
     } else {
-      asked.answer().complete(answer.answer());
+      request.answer().complete(answer.answer());
     }
   }
 
@@ -133,20 +132,20 @@ final class PeerRequests {
     long now = world.clock().nanoTime();
     List<Open> late = new ArrayList<>();
     open.values()
-        .removeIf(asked -> {
-          boolean isLate = now - asked.deadlineNanos() >= 0;
+        .removeIf(request -> {
+          boolean isLate = now - request.deadlineNanos() >= 0;
           if (isLate) {
-            late.add(asked);
+            late.add(request);
           }
           return isLate;
         });
-    for (Open asked : late) {
-      fail(asked.answer(), Reason.TIMEOUT, "no answer from node " + asked.peer() + " in time");
+    for (Open request : late) {
+      fail(request.answer(), Reason.TIMEOUT, "no answer from node " + request.peer() + " in time");
     }
   }
 
   void stop(String why) {
-    open.values().forEach(asked -> fail(asked.answer(), Reason.STOPPED, why));
+    open.values().forEach(request -> fail(request.answer(), Reason.STOPPED, why));
     open.clear();
   }
 

@@ -27,12 +27,12 @@ final class Proposals {
 
   private static final int WINDOW = NodeLimits.MAX_WINDOW;
   private static final int MASK = WINDOW - 1;
-  private static final int TAKEN_BYTES = 1 << 20;
+  private static final int BATCH_BYTES = 1 << 20;
 
   private final long session;
   private final NodeLimits limits;
   private final Clock clock;
-  private final long patienceTicks;
+  private final long retryTicks;
 
   /**
    * Pending proposals, indexed by sequence number. The thread that clears a slot completes the
@@ -55,7 +55,7 @@ final class Proposals {
     this.session = session;
     this.limits = limits;
     this.clock = clock;
-    this.patienceTicks = 2L * electionTicks;
+    this.retryTicks = 2L * electionTicks;
   }
 
   long session() {
@@ -111,7 +111,7 @@ final class Proposals {
     }
     int count = 0;
     long bytes = 0;
-    while (count < next.size() && bytes < TAKEN_BYTES) {
+    while (count < next.size() && bytes < BATCH_BYTES) {
       bytes += next.get(count++).data().length;
     }
     List<Proposal> first = next.subList(0, count);
@@ -150,10 +150,10 @@ final class Proposals {
     ticks++;
     advance();
     expire();
-    if (ticks % (patienceTicks / 4) == 0) {
+    if (ticks % (retryTicks / 4) == 0) {
       for (long sequence = lowest; sequence < nextSequence; sequence++) {
         Pending pending = slots.get(slot(sequence));
-        if (pending != null && ticks - pending.lastAttemptTick > patienceTicks) {
+        if (pending != null && ticks - pending.lastAttemptTick > retryTicks) {
           retry(pending);
         }
       }

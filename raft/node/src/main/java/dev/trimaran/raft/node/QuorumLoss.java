@@ -18,19 +18,19 @@ final class QuorumLoss {
    * The detection delay, in election timeouts. A participating voter would start an election within
    * this time, and its peers would notice.
    */
-  private static final int PATIENCE = 10;
+  private static final int DETECTION_DELAY = 10;
 
   /** The interval at which the error is logged again, as a multiple of the detection delay. */
   private static final int REMINDER = 6;
 
   private final RaftNodeConfig config;
-  private final long patience;
+  private final long detectionTicks;
 
   /** The tick at which each peer last sent a rejoin handshake. */
-  private final Map<NodeId, Long> greeted = new HashMap<>();
+  private final Map<NodeId, Long> rejoinHandshake = new HashMap<>();
 
   /** The tick at which each peer last sent a message that only a participating voter sends. */
-  private final Map<NodeId, Long> spoke = new HashMap<>();
+  private final Map<NodeId, Long> lastActive = new HashMap<>();
 
   private long ticks;
   private long since;
@@ -38,19 +38,19 @@ final class QuorumLoss {
 
   QuorumLoss(RaftNodeConfig config) {
     this.config = config;
-    this.patience = (long) PATIENCE * config.raft().electionTicks();
+    this.detectionTicks = (long) DETECTION_DELAY * config.raft().electionTicks();
   }
 
   /** Records a rejoin handshake. The peer may already have been readmitted. */
-  void greeted(NodeId from) {
-    greeted.put(from, ticks);
+  void rejoinHandshake(NodeId from) {
+    rejoinHandshake.put(from, ticks);
   }
 
   /** Records a message if it proves that the peer is a participating voter. */
   void heard(NodeId from, Message message) {
-    if (!greeted.isEmpty()
+    if (!rejoinHandshake.isEmpty()
         && (message instanceof Message.VoteRequest || message instanceof Message.AppendRequest)) {
-      spoke.put(from, ticks);
+      lastActive.put(from, ticks);
     }
   }
 
@@ -61,23 +61,24 @@ final class QuorumLoss {
    */
   void tick(boolean rejoins, boolean leaderKnown) {
     ticks++;
-    greeted.values().removeIf(last -> ticks - last > patience);
-    if (greeted.isEmpty()) {
-      spoke.clear();
+    rejoinHandshake.values().removeIf(last -> ticks - last > detectionTicks);
+    if (rejoinHandshake.isEmpty()) {
+      lastActive.clear();
     }
-    long waiting = greeted.keySet().stream().filter(this::isSilent).count() + (rejoins ? 1 : 0);
+    long waiting =
+        rejoinHandshake.keySet().stream().filter(this::isSilent).count() + (rejoins ? 1 : 0);
     int voters = config.voters().size();
     if (leaderKnown || voters - waiting > voters / 2) {
       since = ticks;
       why = null;
-    } else if ((ticks - since) % (REMINDER * patience) == patience) {
+    } else if ((ticks - since) % (REMINDER * detectionTicks) == detectionTicks) {
       why = text(waiting, voters);
       config.logger().error("{}", why);
     }
   }
 
   private boolean isSilent(NodeId peer) {
-    return ticks - spoke.getOrDefault(peer, Long.MIN_VALUE / 2) > patience;
+    return ticks - lastActive.getOrDefault(peer, Long.MIN_VALUE / 2) > detectionTicks;
   }
 
   private String text(long waiting, int voters) {

@@ -171,7 +171,7 @@ public final class RaftGroups implements AutoCloseable {
   public static boolean participates(World world, RaftNodeConfig config) throws IOException {
     try {
       MemberRecord found = MemberFile.read(diskOf(world.disk(), config.group()), config.identity());
-      return found != null && found.state().takesPart();
+      return found != null && found.state().participates();
     } catch (DamagedFileException e) {
       return true; // the directory exists, and the node repairs this file at startup
     }

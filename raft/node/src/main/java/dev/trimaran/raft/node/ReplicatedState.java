@@ -80,7 +80,7 @@ final class ReplicatedState {
 
   private StateMachine.@Nullable Result command(Entry entry) {
     byte[] data = entry.data();
-    if (!CommandCodec.isSound(data)) {
+    if (!CommandCodec.isValid(data)) {
       return null; // no release writes such an entry, and all nodes skip it
     }
     long session = CommandCodec.session(data);

@@ -150,7 +150,7 @@ final class RunningNode implements RaftNode {
               question.length,
               limits.maxAskBytes()));
     }
-    PeerRequests.Question asked = PeerRequests.Question.of(peer, question, timeout);
+    PeerRequests.Request asked = PeerRequests.Request.of(peer, question, timeout);
     context.inbox().execute(() -> runtime.peerRequests().ask(asked));
     return whenStillRunning(asked.answer());
   }
@@ -188,9 +188,9 @@ final class RunningNode implements RaftNode {
   @Override
   public void close() {
     shutdown();
-    long patience = Durations.nanos(limits.closeTimeout()) + TimeUnit.SECONDS.toNanos(5);
+    long timeout = Durations.nanos(limits.closeTimeout()) + TimeUnit.SECONDS.toNanos(5);
     try {
-      runtime.stopped().get(patience, TimeUnit.NANOSECONDS);
+      runtime.stopped().get(timeout, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       runtime.stop(null); // the driver is stuck in application code, so stop abruptly
     } catch (ExecutionException e) {

@@ -31,11 +31,11 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
         "only one of several voters can rejoin, and this node has no other voter to get its data"
             + " from. Start it without the option to rejoin, on its old directory or on a restored"
             + " backup");
-    long drawn = world.randomness().nextLong() | 1;
+    long newStorageId = world.randomness().nextLong() | 1;
     try {
       MemberRecord found = MemberFile.read(world.disk(), config.identity());
       if (found == null) {
-        return new StartingMember(null, begin(config, stored.isEmpty() && votes, drawn));
+        return new StartingMember(null, begin(config, stored.isEmpty() && votes, newStorageId));
       }
       if (!votes && stored.isEmpty()) {
         config
@@ -52,8 +52,9 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
                 "{} The other nodes have the missing entries, and this node will catch up from"
                     + " them",
                 shorter.on(world.disk()).getMessage());
-        MemberRecord anew = new MemberRecord(drawn, MemberState.REJOINING, found.known());
-        return new StartingMember(found, anew);
+        MemberRecord replacement =
+            new MemberRecord(newStorageId, MemberState.REJOINING, found.known());
+        return new StartingMember(found, replacement);
       }
       boolean lost = found.state() == MemberState.NEWBORN && config.rejoin();
       return new StartingMember(found, lost ? found.with(MemberState.REJOINING) : found);
@@ -63,8 +64,8 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
           .warn(
               "{} The file will be recreated; no data is affected",
               e.on(world.disk()).getMessage());
-      MemberState anew = votes ? MemberState.REJOINING : MemberState.MEMBER;
-      return new StartingMember(null, new MemberRecord(drawn, anew, Map.of()));
+      MemberState replacement = votes ? MemberState.REJOINING : MemberState.MEMBER;
+      return new StartingMember(null, new MemberRecord(newStorageId, replacement, Map.of()));
     }
   }
 
@@ -72,8 +73,8 @@ record StartingMember(@Nullable MemberRecord stored, MemberRecord now) {
    * Creates the record for a directory without a member file. The node starts as a full member
    * unless its directory is empty and it is one of several voters.
    */
-  private static MemberRecord begin(RaftNodeConfig config, boolean isNew, long drawn) {
+  private static MemberRecord begin(RaftNodeConfig config, boolean isNew, long newStorageId) {
     MemberState first = config.rejoin() ? MemberState.REJOINING : MemberState.NEWBORN;
-    return new MemberRecord(drawn, isNew ? first : MemberState.MEMBER, Map.of());
+    return new MemberRecord(newStorageId, isNew ? first : MemberState.MEMBER, Map.of());
   }
 }

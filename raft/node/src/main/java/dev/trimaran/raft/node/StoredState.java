@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The state found on disk at startup: a snapshot and the log that follows it.
  *
  * @param snapshot the latest snapshot, or null
- * @param sound whether the snapshot is readable; if it is not, the log is uncompacted and contains
+ * @param intact whether the snapshot is readable; if it is not, the log is uncompacted and contains
  *     all its entries
  * @param log the log as read from disk
  * @param restored the state to pass to the core
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredState(
     SnapshotStore.@Nullable Stored snapshot,
-    boolean sound,
+    boolean intact,
     RecoveredLog log,
     Restored restored,
     @Nullable SnapshotMeta resetTo) {
@@ -76,8 +76,8 @@ record StoredState(
   private static StoredState kept(World world, RaftNodeConfig config, FoundSnapshot found)
       throws IOException {
     FoundSnapshot.Damaged damaged = found.damaged();
-    SnapshotStore.Stored snapshot = found.sound();
-    boolean sound = snapshot != null || damaged == null;
+    SnapshotStore.Stored snapshot = found.intact();
+    boolean intact = snapshot != null || damaged == null;
     if (snapshot == null && damaged != null) {
       Configuration initial = Configuration.of(config.voters());
       SnapshotMeta named = new SnapshotMeta(damaged.index(), damaged.term(), initial);
@@ -92,34 +92,34 @@ record StoredState(
       first++;
     }
     entries = List.copyOf(entries.subList(first, entries.size()));
-    boolean whole = entries.isEmpty() ? meta == null : entries.getFirst().index() == from;
-    if (!whole || (meta != null && entries.getFirst().term() != meta.term())) {
+    boolean complete = entries.isEmpty() ? meta == null : entries.getFirst().index() == from;
+    if (!complete || (meta != null && entries.getFirst().term() != meta.term())) {
       throw new DamagedFileException(
           "wal", 0, "entry " + from + ", the last entry of the latest snapshot, is not in the log");
     }
     Restored restored = new Restored(log.hardState(), meta, entries, Retention.KEEP);
-    return new StoredState(snapshot, sound, log, restored, null);
+    return new StoredState(snapshot, intact, log, restored, null);
   }
 
   private static StoredState compacted(
       World world, StorageIdentity identity, FoundSnapshot found, Set<PlantedBug> bugs)
       throws IOException {
-    SnapshotStore.Stored snapshot = found.sound();
+    SnapshotStore.Stored snapshot = found.intact();
     RecoveredLog log = Recovery.read(world.disk(), identity);
     SnapshotMeta meta = snapshot == null ? null : snapshot.meta();
     List<Entry> entries = log.entries();
-    refuseGap(meta, log, found.damaged());
-    boolean anew =
+    requireNoGap(meta, log, found.damaged());
+    boolean reset =
         meta != null
-            && isOvertaken(meta, entries)
+            && isSuperseded(meta, entries)
             && !bugs.contains(PlantedBug.SNAPSHOT_WITHOUT_LOG_RESET);
-    Restored restored = new Restored(log.hardState(), meta, anew ? List.of() : entries);
-    return new StoredState(snapshot, true, log, restored, anew ? meta : null);
+    Restored restored = new Restored(log.hardState(), meta, reset ? List.of() : entries);
+    return new StoredState(snapshot, true, log, restored, reset ? meta : null);
   }
 
   /** Returns the latest snapshot, or null if there is none or it is unreadable. */
   SnapshotStore.@Nullable Stored usable() {
-    return sound ? snapshot : null;
+    return intact ? snapshot : null;
   }
 
   /** Returns whether the files show that this node has never run. */
@@ -130,16 +130,16 @@ record StoredState(
   }
 
   /** Checks that there is no gap between the snapshot and the log. */
-  private static void refuseGap(
+  private static void requireNoGap(
       @Nullable SnapshotMeta meta, RecoveredLog log, FoundSnapshot.@Nullable Damaged damaged)
       throws DamagedFileException {
     List<Entry> entries = log.entries();
     long end = meta == null ? 0 : meta.index();
     long first = entries.isEmpty() ? log.base() + 1 : entries.getFirst().index();
-    boolean whole = first <= end + 1;
-    if (damaged != null && (!whole || entries.isEmpty())) {
+    boolean complete = first <= end + 1;
+    if (damaged != null && (!complete || entries.isEmpty())) {
       throw damaged.cause();
-    } else if (!whole) {
+    } else if (!complete) {
       throw new DamagedFileException(
           "wal",
           0,
@@ -151,7 +151,7 @@ record StoredState(
     }
   }
 
-  private static boolean isOvertaken(SnapshotMeta meta, List<Entry> entries) {
+  private static boolean isSuperseded(SnapshotMeta meta, List<Entry> entries) {
     if (entries.isEmpty()) {
       return true; // the log may have been reset after an earlier snapshot
     }

@@ -51,7 +51,7 @@ class SlowDiskTest {
   @Test
   void aLeaderTakesNoMoreThanItMayHoldBack() {
     RaftLimits usual = RaftLimits.DEFAULT;
-    int most = 1 << 20;
+    int max = 1 << 20;
     int bytes = 9000;
     cluster.config =
         cluster.config.withRaft(
@@ -63,17 +63,17 @@ class SlowDiskTest {
                 64,
                 8,
                 256 << 10,
-                most,
+                max,
                 64 << 10));
     NodeId leader = cluster.startAll().leader();
     NodeId follower = other(leader);
     cluster.simulation.disk(leader).settings(STALLED);
-    for (int i = 0; i < 4 * most / bytes; i++) {
+    for (int i = 0; i < 4 * max / bytes; i++) {
       cluster.propose(follower, "x".repeat(bytes));
       cluster.simulation.run(Duration.ofMillis(1));
     }
     View view = cluster.node(leader).view();
     long held = (view.lastIndex() - view.durable()) * bytes;
-    assertThat(held).isBetween(most / 2L, most + 2L * bytes);
+    assertThat(held).isBetween(max / 2L, max + 2L * bytes);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Iterator;
  */
 final class AccessLog {
 
-  private static final long SAME_MS = 60_000;
+  private static final long MERGE_WINDOW_MS = 60_000;
 
   private static final class Entry {
     private final Denial denial;
@@ -33,23 +33,23 @@ final class AccessLog {
   }
 
   private final Deque<Entry> entries = new ArrayDeque<>();
-  private int most = 128;
+  private int max = 128;
 
-  void length(int kept) {
-    most = kept;
+  void length(int maxEntries) {
+    max = maxEntries;
     trim();
   }
 
-  /** Records a denial. {@code inside} is true if the request is part of a transaction. */
-  void add(Denial denial, String user, Session session, boolean inside, long nowMs) {
-    String context = session.inScript() ? "lua" : inside ? "multi" : "toplevel";
+  /** Records a denial. {@code inTransaction} is true if the request is part of a transaction. */
+  void add(Denial denial, String user, Session session, boolean inTransaction, long nowMs) {
+    String context = session.inScript() ? "lua" : inTransaction ? "multi" : "toplevel";
     String client = ClientLine.of(session, nowMs);
     for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
       Entry entry = all.next();
       if (entry.denial.equals(denial)
           && entry.user.equals(user)
           && entry.context.equals(context)
-          && nowMs - entry.atMs <= SAME_MS) {
+          && nowMs - entry.atMs <= MERGE_WINDOW_MS) {
         entry.count++;
         entry.atMs = nowMs;
         entry.client = client;
@@ -63,7 +63,7 @@ final class AccessLog {
   }
 
   private void trim() {
-    while (entries.size() > most) {
+    while (entries.size() > max) {
       entries.removeLast();
     }
   }
@@ -86,7 +86,7 @@ final class AccessLog {
     reply.bulk("context");
     reply.bulk(entry.context);
     reply.bulk("object");
-    reply.bulk(entry.denial.what());
+    reply.bulk(entry.denial.target());
     reply.bulk("username");
     reply.bulk(entry.user);
     reply.bulk("age-seconds");

@@ -50,7 +50,7 @@ public final class AclCommands {
   public static void register(
       CommandTable table, Users users, Revocation revocation, HostProcess process) {
     AclCommands all = new AclCommands(table, users, revocation, process);
-    CommandSpec.Draft acl =
+    CommandSpec.Builder acl =
         CommandSpec.named("acl")
             .arity(-2)
             .group(Group.SERVER, "6.0.0")

@@ -3,9 +3,9 @@ package dev.trimaran.cache.core.acl;
 /**
  * The reason why a request was denied.
  *
- * @param what the command, key or channel that the user may not access
+ * @param target the command, key or channel that the user may not access
  */
-record Denial(Reason reason, String what) {
+record Denial(Reason reason, String target) {
 
   /** The kind of check that failed. */
   enum Reason {
@@ -26,9 +26,9 @@ record Denial(Reason reason, String what) {
   }
 
   /** Returns the error reply for the client. */
-  String refusal() {
+  String errorReply() {
     return switch (reason) {
-      case COMMAND -> "NOPERM this user has no permissions to run the '" + what + "' command";
+      case COMMAND -> "NOPERM this user has no permissions to run the '" + target + "' command";
       case KEY -> "NOPERM this user has no permissions to access one of the keys used as arguments";
       case CHANNEL ->
           "NOPERM this user has no permissions to access one of the channels used as arguments";
@@ -40,7 +40,7 @@ record Denial(Reason reason, String what) {
    * Returns the error that {@code EXEC} reports for a request that was allowed when it was queued
    * but is now denied.
    */
-  String withdrawal() {
+  String execErrorReply() {
     return "NOPERM ACLs rules changed between the moment the transaction was accumulated and the"
         + " EXEC call. This command is no longer allowed for the following reason: no permission to "
         + switch (reason) {
@@ -63,10 +63,10 @@ record Denial(Reason reason, String what) {
   /** Returns the reply to {@code ACL DRYRUN}. */
   String explanation() {
     return switch (reason) {
-      case COMMAND -> "This user has no permissions to run the '" + what + "' command";
-      case KEY -> "This user has no permissions to access the '" + what + "' key";
-      case CHANNEL -> "This user has no permissions to access the '" + what + "' channel";
-      case AUTH -> refusal();
+      case COMMAND -> "This user has no permissions to run the '" + target + "' command";
+      case KEY -> "This user has no permissions to access the '" + target + "' key";
+      case CHANNEL -> "This user has no permissions to access the '" + target + "' channel";
+      case AUTH -> errorReply();
     };
   }
 }

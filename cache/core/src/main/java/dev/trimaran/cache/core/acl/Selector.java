@@ -53,7 +53,8 @@ final class Selector {
   Selector copy() {
     Selector copy = new Selector(table);
     copy.commands.addAll(commands);
-    firstArguments.forEach((name, those) -> copy.firstArguments.put(name, new HashSet<>(those)));
+    firstArguments.forEach(
+        (name, arguments) -> copy.firstArguments.put(name, new HashSet<>(arguments)));
     copy.rules.clear();
     copy.rules.addAll(rules);
     copy.keys.addAll(keys);

@@ -49,7 +49,7 @@ public final class User implements Identity {
   }
 
   /** Returns whether this user may subscribe to the channel or channel pattern. */
-  public boolean hears(byte[] channel, boolean pattern) {
+  public boolean maySubscribe(byte[] channel, boolean pattern) {
     return root.allowsChannel(channel, pattern)
         || selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, pattern));
   }
@@ -57,10 +57,10 @@ public final class User implements Identity {
   /**
    * Returns whether this user may subscribe to every channel that {@code other} may subscribe to.
    */
-  boolean hearsAllOf(User other) {
+  boolean maySubscribeToAllOf(User other) {
     return Stream.concat(Stream.of(other.root), other.selectors.stream())
         .flatMap(selector -> selector.channels().stream())
-        .allMatch(channel -> hears(channel.getBytes(StandardCharsets.UTF_8), true));
+        .allMatch(channel -> maySubscribe(channel.getBytes(StandardCharsets.UTF_8), true));
   }
 
   boolean enabled() {
@@ -86,11 +86,11 @@ public final class User implements Identity {
 
   User copy() {
     User copy = new User(name, table);
-    copy.become(this);
+    copy.copyFrom(this);
     return copy;
   }
 
-  void become(User other) {
+  void copyFrom(User other) {
     hashes.clear();
     hashes.addAll(other.hashes);
     selectors.clear();
@@ -133,7 +133,7 @@ public final class User implements Identity {
       }
       case "sanitize-payload", "skip-sanitize-payload" -> {}
       case "clearselectors" -> selectors.clear();
-      case "reset" -> become(new User(name, table));
+      case "reset" -> copyFrom(new User(name, table));
       default -> applyOther(rule);
     }
     unlimited = root.unlimited();

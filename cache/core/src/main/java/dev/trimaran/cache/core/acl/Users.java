@@ -36,10 +36,10 @@ public final class Users {
    */
   public Users(CommandTable table) {
     this.table = table;
-    byName.put(DEFAULT, almighty());
+    byName.put(DEFAULT, unrestrictedUser());
   }
 
-  private User almighty() {
+  private User unrestrictedUser() {
     User user = new User(DEFAULT, table);
     for (String rule : new String[] {"on", "nopass", "allkeys", "allchannels", "allcommands"}) {
       user.apply(rule);
@@ -68,14 +68,14 @@ public final class Users {
    * @throws CommandException if a line is invalid; the message gives the line number
    */
   public void load(String lines, Revocation revocation) {
-    Map<String, User> loaded = new TreeMap<>(Map.of(DEFAULT, almighty()));
+    Map<String, User> loaded = new TreeMap<>(Map.of(DEFAULT, unrestrictedUser()));
     Set<String> named = new HashSet<>();
     int number = 0;
     for (String line : lines.split("\r?\n", -1)) {
       number++;
       String text = line.strip();
       if (!text.isEmpty() && !text.startsWith("#")) {
-        User user = described(text, number);
+        User user = parseUser(text, number);
         if (!named.add(user.name())) {
           throw malformed(number, "Duplicate user '" + user.name() + "' found");
         }
@@ -95,15 +95,15 @@ public final class Users {
   private void replace(String name, User by, Revocation revocation) {
     User before = byName.putIfAbsent(name, by);
     if (before != null) {
-      boolean narrowed = !by.hearsAllOf(before);
-      before.become(by);
+      boolean narrowed = !by.maySubscribeToAllOf(before);
+      before.copyFrom(by);
       if (narrowed) {
         revocation.narrowed(name);
       }
     }
   }
 
-  private User described(String line, int number) {
+  private User parseUser(String line, int number) {
     List<String> words = Rules.joined(List.of(line.split("[ \t]+")));
     if (words.size() < 2 || !words.getFirst().equals("user")) {
       throw malformed(number, "should start with user keyword followed by the username");
@@ -128,8 +128,8 @@ public final class Users {
   }
 
   /** Sets the maximum number of entries in the ACL log ({@code acllog-max-len}). */
-  public void logLength(int most) {
-    log.length(most);
+  public void logLength(int max) {
+    log.length(max);
   }
 
   /** Returns the user that new connections act as. */
@@ -178,8 +178,8 @@ public final class Users {
       byName.put(name, changed);
       return false;
     }
-    boolean narrowed = !changed.hearsAllOf(before);
-    before.become(changed);
+    boolean narrowed = !changed.maySubscribeToAllOf(before);
+    before.copyFrom(changed);
     return narrowed;
   }
 
@@ -204,7 +204,7 @@ public final class Users {
   public void check(Session session, CommandSpec spec, Arguments request, long nowMs) {
     Denial denial = logged(session, spec, request, isQueueing(session), nowMs);
     if (denial != null) {
-      throw new CommandException(denial.refusal());
+      throw new CommandException(denial.errorReply());
     }
   }
 
@@ -215,7 +215,7 @@ public final class Users {
   public void checkAgain(Session session, CommandSpec spec, Arguments request, long nowMs) {
     Denial denial = logged(session, spec, request, true, nowMs);
     if (denial != null) {
-      throw new CommandException(denial.withdrawal());
+      throw new CommandException(denial.execErrorReply());
     }
   }
 
@@ -243,13 +243,13 @@ public final class Users {
   }
 
   private @Nullable Denial logged(
-      Session session, CommandSpec spec, Arguments request, boolean inside, long nowMs) {
+      Session session, CommandSpec spec, Arguments request, boolean inTransaction, long nowMs) {
     if (session.identity().unlimited() || !(session.identity() instanceof User user)) {
       return null;
     }
     Denial denial = denial(user, spec, request);
     if (denial != null) {
-      log.add(denial, user.name(), session, inside, nowMs);
+      log.add(denial, user.name(), session, inTransaction, nowMs);
     }
     return denial;
   }

@@ -119,28 +119,28 @@ final class BitFields {
 
   private static void read(Call call, List<Operation> operations) {
     Keyspace keys = call.keys();
-    long place = call.find(1, Access.READ, ValueType.STRING);
+    long handle = call.find(1, Access.READ, ValueType.STRING);
     call.reply().array(operations.size());
     for (Operation operation : operations) {
-      call.reply().integer(place == Keyspace.ABSENT ? 0 : read(keys, place, operation));
+      call.reply().integer(handle == Keyspace.ABSENT ? 0 : read(keys, handle, operation));
     }
   }
 
-  private static long read(Keyspace keys, long place, Operation operation) {
+  private static long read(Keyspace keys, long handle, Operation operation) {
     IntegerType type = operation.type();
-    byte[] array = keys.array(place);
-    int offset = keys.offset(place);
-    int length = keys.length(place);
+    byte[] array = keys.array(handle);
+    int offset = keys.offset(handle);
+    int length = keys.length(handle);
     return type.wrap(Bits.read(array, offset, length, operation.bit(), type.width()));
   }
 
   private void write(Call call, List<Operation> operations, long highest) {
     Keyspace keys = call.keys();
-    long place = string.holding(call, highest);
+    long handle = string.ensureBit(call, highest);
     long changes = 0;
     call.reply().array(operations.size());
     for (Operation operation : operations) {
-      long before = read(keys, place, operation);
+      long before = read(keys, handle, operation);
       Long after = after(operation, before);
       if (after == null) {
         call.reply().nil();
@@ -149,12 +149,12 @@ final class BitFields {
       call.reply().integer(operation instanceof Increment ? after : before);
       if (!(operation instanceof Get) && (string.grown() || before != after)) {
         int width = operation.type().width();
-        Bits.write(keys.array(place), keys.offset(place), operation.bit(), width, after);
+        Bits.write(keys.array(handle), keys.offset(handle), operation.bit(), width, after);
         changes++;
       }
     }
     if (changes > 0) {
-      keys.touch(place);
+      keys.touch(handle);
       call.changed(KeyEvent.STRING, "setbit", 1);
       call.dirty(changes - 1);
     } else if (string.grown()) {

@@ -62,19 +62,19 @@ final class BitOperation {
   private static int longest(Call call) {
     int longest = 0;
     for (int i = 3; i < call.count(); i++) {
-      long place = call.find(i, Access.READ, ValueType.STRING);
-      longest = Math.max(longest, place == Keyspace.ABSENT ? 0 : call.keys().length(place));
+      long handle = call.find(i, Access.READ, ValueType.STRING);
+      longest = Math.max(longest, handle == Keyspace.ABSENT ? 0 : call.keys().length(handle));
     }
     return longest;
   }
 
   private static void combine(Call call, int index, Kind kind, byte[] result) {
     Keyspace keys = call.keys();
-    long place = call.find(index, Access.READ, ValueType.STRING);
-    boolean there = place != Keyspace.ABSENT;
-    byte[] array = there ? keys.array(place) : EMPTY;
-    int offset = there ? keys.offset(place) : 0;
-    int length = there ? keys.length(place) : 0;
+    long handle = call.find(index, Access.READ, ValueType.STRING);
+    boolean exists = handle != Keyspace.ABSENT;
+    byte[] array = exists ? keys.array(handle) : EMPTY;
+    int offset = exists ? keys.offset(handle) : 0;
+    int length = exists ? keys.length(handle) : 0;
     if (index == 3 && kind != Kind.NOT) {
       System.arraycopy(array, offset, result, 0, length);
       return;
@@ -100,14 +100,14 @@ final class BitOperation {
     Arguments all = call.arguments();
     if (result.length > 0) {
       StringValue value = new StringValue().edited(result, 0, result.length);
-      keys.set(all.array(), all.offset(2), all.length(2), value, Keyspace.NO_DEADLINE);
+      keys.set(all.array(), all.offset(2), all.length(2), value, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.STRING, "set", 2);
       return;
     }
-    long place = call.find(2, Access.WRITE);
-    if (place != Keyspace.ABSENT) {
+    long handle = call.find(2, Access.WRITE);
+    if (handle != Keyspace.ABSENT) {
       call.changed(KeyEvent.GENERIC, "del", 2);
-      keys.remove(place);
+      keys.remove(handle);
     }
   }
 }

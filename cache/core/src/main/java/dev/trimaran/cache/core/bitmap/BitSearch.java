@@ -14,8 +14,8 @@ final class BitSearch {
       new CommandException("ERR The bit argument must be 1 or 0.");
 
   void count(Call call) {
-    long place = call.find(1, Access.READ, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.READ, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
@@ -31,12 +31,12 @@ final class BitSearch {
     }
     boolean bits = arguments == 5 && BitRange.inBits(call, 4);
     Keyspace keys = call.keys();
-    BitRange range = BitRange.of(start, end, bits, keys.length(place));
+    BitRange range = BitRange.of(start, end, bits, keys.length(handle));
     call.reply()
         .integer(
             range.isEmpty()
                 ? 0
-                : Bits.count(keys.array(place), keys.offset(place), range.from(), range.to()));
+                : Bits.count(keys.array(handle), keys.offset(handle), range.from(), range.to()));
   }
 
   /**
@@ -48,8 +48,8 @@ final class BitSearch {
     if (bit != 0 && bit != 1) {
       throw NO_BIT;
     }
-    long place = call.find(1, Access.READ, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.READ, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(-bit);
       return;
     }
@@ -61,10 +61,11 @@ final class BitSearch {
     boolean bits = arguments == 6 && BitRange.inBits(call, 5);
     long end = arguments < 5 ? -1 : call.integer(4);
     Keyspace keys = call.keys();
-    BitRange range = BitRange.of(start, end, bits, keys.length(place));
+    BitRange range = BitRange.of(start, end, bits, keys.length(handle));
     long found = -1;
     if (!range.isEmpty()) {
-      found = Bits.find(keys.array(place), keys.offset(place), range.from(), range.to(), bit == 1);
+      found =
+          Bits.find(keys.array(handle), keys.offset(handle), range.from(), range.to(), bit == 1);
       if (found < 0 && bit == 0 && arguments < 5) {
         found = range.to() + 1;
       }

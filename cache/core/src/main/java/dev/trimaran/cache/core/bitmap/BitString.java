@@ -27,25 +27,25 @@ final class BitString {
   /**
    * Extends the string at key argument 1 so that it contains the given bit, and returns its place.
    */
-  long holding(Call call, long bit) {
+  long ensureBit(Call call, long bit) {
     Keyspace keys = call.keys();
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
     int wanted = (int) (bit >>> 3) + 1;
-    int before = place == Keyspace.ABSENT ? 0 : keys.length(place);
+    int before = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
     limits.checkGrowth(before, wanted);
     grown = before < wanted;
-    if (place == Keyspace.ABSENT) {
+    if (handle == Keyspace.ABSENT) {
       Arguments all = call.arguments();
-      place = keys.set(all.array(), all.offset(1), all.length(1), none, Keyspace.NO_DEADLINE);
+      handle = keys.set(all.array(), all.offset(1), all.length(1), none, Keyspace.NO_EXPIRY);
     }
     if (grown) {
-      return keys.resize(place, wanted);
+      return keys.resize(handle, wanted);
     }
-    keys.edit(place);
-    return place;
+    keys.edit(handle);
+    return handle;
   }
 
-  /** Returns whether the last call of {@link #holding} created or extended the string. */
+  /** Returns whether the last call of {@link #ensureBit} created or extended the string. */
   boolean grown() {
     return grown;
   }

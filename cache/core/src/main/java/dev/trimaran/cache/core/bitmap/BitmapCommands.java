@@ -22,7 +22,7 @@ public final class BitmapCommands {
 
   private BitmapCommands() {}
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.BITMAP, since);
   }
 

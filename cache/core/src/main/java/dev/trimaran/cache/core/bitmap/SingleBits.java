@@ -24,13 +24,13 @@ final class SingleBits {
 
   void get(Call call) {
     long bit = BitOffset.of(call, 2, limits);
-    long place = call.find(1, Access.READ, ValueType.STRING);
+    long handle = call.find(1, Access.READ, ValueType.STRING);
     Keyspace keys = call.keys();
     call.reply()
         .integer(
-            place == Keyspace.ABSENT
+            handle == Keyspace.ABSENT
                 ? 0
-                : Bits.read(keys.array(place), keys.offset(place), keys.length(place), bit, 1));
+                : Bits.read(keys.array(handle), keys.offset(handle), keys.length(handle), bit, 1));
   }
 
   void set(Call call) {
@@ -39,14 +39,14 @@ final class SingleBits {
     if (value != 0 && value != 1) {
       throw NO_BIT;
     }
-    long place = string.holding(call, bit);
+    long handle = string.ensureBit(call, bit);
     Keyspace keys = call.keys();
-    byte[] array = keys.array(place);
-    int offset = keys.offset(place);
-    long before = Bits.read(array, offset, keys.length(place), bit, 1);
+    byte[] array = keys.array(handle);
+    int offset = keys.offset(handle);
+    long before = Bits.read(array, offset, keys.length(handle), bit, 1);
     if (string.grown() || before != value) {
       Bits.write(array, offset, bit, 1, value);
-      keys.touch(place);
+      keys.touch(handle);
       call.changed(KeyEvent.STRING, "setbit", 1);
     }
     call.reply().integer(before);

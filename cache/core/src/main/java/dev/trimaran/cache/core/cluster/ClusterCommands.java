@@ -60,7 +60,7 @@ public final class ClusterCommands {
    */
   public static void register(CommandTable table, Supplier<@Nullable RingView> ring) {
     ClusterCommands all = new ClusterCommands(ring);
-    CommandSpec.Draft cluster =
+    CommandSpec.Builder cluster =
         CommandSpec.named("cluster")
             .arity(-2)
             .group(Group.CLUSTER, "3.0.0")

@@ -79,7 +79,7 @@ final class RingCommands {
         .contains();
   }
 
-  private static CommandSpec.Draft spec(String name, int arity) {
+  private static CommandSpec.Builder spec(String name, int arity) {
     return CommandSpec.named("ring|" + name)
         .arity(arity)
         .flags(Flag.NOSCRIPT, Flag.NO_MULTI)

@@ -174,11 +174,11 @@ public final class Call {
    * Throws the {@code WRONGTYPE} error if the key has a different type.
    */
   public long find(int key, Access access, ValueType type) {
-    long place = find(key, access);
-    if (place != Keyspace.ABSENT && keys.type(place) != type) {
+    long handle = find(key, access);
+    if (handle != Keyspace.ABSENT && keys.type(handle) != type) {
       throw CommandErrors.WRONG_TYPE;
     }
-    return place;
+    return handle;
   }
 
   /** Stores an argument unchanged as the string value of a key. */
@@ -218,12 +218,12 @@ public final class Call {
    * Completes an in-place change of a collection. Updates the memory accounting and the entry's
    * version, or deletes the key if the collection is now empty. Call this after {@link #changed}.
    */
-  public void settle(int key, long place, CollectionValue collection) {
+  public void settle(int key, long handle, CollectionValue collection) {
     if (collection.keepsItsKey()) {
-      keys.touch(place);
+      keys.touch(handle);
       return;
     }
-    keys.remove(place);
+    keys.remove(handle);
     event(keys, KeyEvent.GENERIC, "del", key);
   }
 

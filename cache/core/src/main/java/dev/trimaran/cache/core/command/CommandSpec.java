@@ -47,8 +47,8 @@ public record CommandSpec(
   }
 
   /** Returns a builder for the command with the given name. */
-  public static Draft named(String name) {
-    return new Draft(name.toLowerCase(Locale.ROOT));
+  public static Builder named(String name) {
+    return new Builder(name.toLowerCase(Locale.ROOT));
   }
 
   /** Returns whether the command accepts this number of arguments, including the name. */
@@ -90,7 +90,7 @@ public record CommandSpec(
   }
 
   /** A builder for a {@link CommandSpec}. */
-  public static final class Draft {
+  public static final class Builder {
     private final String name;
     private int arity = 1;
     private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
@@ -101,16 +101,16 @@ public record CommandSpec(
     private String syntax = "";
     private final List<CommandSpec> subcommands = new ArrayList<>();
 
-    private Draft(String name) {
+    private Builder(String name) {
       this.name = name;
     }
 
-    public Draft arity(int count) {
+    public Builder arity(int count) {
       arity = count;
       return this;
     }
 
-    public Draft flags(Flag... all) {
+    public Builder flags(Flag... all) {
       flags.addAll(List.of(all));
       return this;
     }
@@ -118,50 +118,50 @@ public record CommandSpec(
     /**
      * Declares the first argument as the only key, with the access that the {@link #flags} imply.
      */
-    public Draft key() {
+    public Builder key() {
       return key(flags.contains(Flag.READONLY) ? KeyUse.READ : KeyUse.READ_AND_UPDATE);
     }
 
     /** Declares the first argument as the only key. */
-    public Draft key(KeyUse use) {
+    public Builder key(KeyUse use) {
       return keys(KeySpec.at(1, use));
     }
 
     /** Declares the key arguments. By default a command has no keys. */
-    public Draft keys(KeySpec... all) {
+    public Builder keys(KeySpec... all) {
       keys = List.of(all);
       return this;
     }
 
-    public Draft group(Group which, String version) {
+    public Builder group(Group which, String version) {
       group = which;
       since = version;
       return this;
     }
 
     /** Sets the one-sentence summary and the argument syntax. */
-    public Draft does(String sentence, String arguments) {
+    public Builder does(String sentence, String arguments) {
       summary = sentence;
       syntax = arguments;
       return this;
     }
 
-    public Draft with(CommandSpec subcommand) {
+    public Builder with(CommandSpec subcommand) {
       subcommands.add(subcommand);
       return this;
     }
 
     /** Builds a command that is run by {@code handler}. */
     public CommandSpec runs(Handler handler) {
-      return made(handler);
+      return build(handler);
     }
 
     /** Builds a container command, which consists only of subcommands. */
     public CommandSpec contains() {
-      return made(null);
+      return build(null);
     }
 
-    private CommandSpec made(@Nullable Handler handler) {
+    private CommandSpec build(@Nullable Handler handler) {
       List<CommandSpec> all = new ArrayList<>(subcommands);
       if (!all.isEmpty()) {
         all.add(Help.of(name, group, since, subcommands));

@@ -8,22 +8,22 @@ import java.util.Arrays;
  */
 public final class CommandStats {
 
-  private static final int CLASSES = 64;
+  private static final int BUCKETS = 64;
 
   private long calls;
   private long nanos;
   private long rejected;
   private long failed;
-  private long[] classes = new long[0];
+  private long[] buckets = new long[0];
 
   /** Records one execution and its duration. */
   public void ran(long durationNanos) {
     calls++;
     nanos += durationNanos;
-    if (classes.length == 0) {
-      classes = new long[CLASSES];
+    if (buckets.length == 0) {
+      buckets = new long[BUCKETS];
     }
-    classes[CLASSES - Long.numberOfLeadingZeros(Math.max(0, durationNanos / 1000 - 1))]++;
+    buckets[BUCKETS - Long.numberOfLeadingZeros(Math.max(0, durationNanos / 1000 - 1))]++;
   }
 
   /**
@@ -44,7 +44,7 @@ public final class CommandStats {
     nanos = 0;
     rejected = 0;
     failed = 0;
-    Arrays.fill(classes, 0);
+    Arrays.fill(buckets, 0);
   }
 
   public long calls() {
@@ -68,8 +68,8 @@ public final class CommandStats {
    */
   public long atMost(int exponent) {
     long sum = 0;
-    for (int i = 0; i <= exponent && i < classes.length; i++) {
-      sum += classes[i];
+    for (int i = 0; i <= exponent && i < buckets.length; i++) {
+      sum += buckets[i];
     }
     return sum;
   }
@@ -77,7 +77,7 @@ public final class CommandStats {
   /** Returns the given latency percentile in microseconds. */
   public double percentile(double percent) {
     long wanted = Math.max(1, (long) Math.ceil(calls * percent / 100));
-    for (int i = 0; i < classes.length - 1; i++) {
+    for (int i = 0; i < buckets.length - 1; i++) {
       if (atMost(i) >= wanted) {
         return 1L << i;
       }

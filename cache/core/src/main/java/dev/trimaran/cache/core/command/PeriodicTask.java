@@ -15,8 +15,7 @@ public interface PeriodicTask {
   int run(Databases databases, Effects effects, int limit);
 
   /**
-   * Returns when work is next due, in milliseconds since the epoch, or {@link
-   * Keyspace#NO_DEADLINE}.
+   * Returns when work is next due, in milliseconds since the epoch, or {@link Keyspace#NO_EXPIRY}.
    */
   long nextDeadline();
 
@@ -29,9 +28,9 @@ public interface PeriodicTask {
   /** Called before a database is flushed or swapped; see {@link Effects#emptied}. */
   default void emptied(Keyspace keys, Keyspace by) {}
 
-  /** Returns the earlier of two times, either of which may be {@link Keyspace#NO_DEADLINE}. */
-  static long sooner(long one, long other) {
-    if (one == Keyspace.NO_DEADLINE || other == Keyspace.NO_DEADLINE) {
+  /** Returns the earlier of two times, either of which may be {@link Keyspace#NO_EXPIRY}. */
+  static long earlier(long one, long other) {
+    if (one == Keyspace.NO_EXPIRY || other == Keyspace.NO_EXPIRY) {
       return Math.max(one, other);
     }
     return Math.min(one, other);

@@ -49,7 +49,7 @@ final class ClientCommands {
       CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> more) {
     ClientCommands all = new ClientCommands(clients, sessions);
     ClientFilters filters = new ClientFilters(sessions, clients);
-    CommandSpec.Draft client =
+    CommandSpec.Builder client =
         ConnectionCommands.spec("client", -2, "2.4.0").does("Shows and changes connections.", "");
     all.about(client);
     all.control(client);
@@ -70,12 +70,12 @@ final class ClientCommands {
     table.add(client.contains());
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
     return ConnectionCommands.spec("client|" + name, arity, "2.4.0", NOSCRIPT, LOADING, STALE)
         .flags(flags);
   }
 
-  private void about(CommandSpec.Draft client) {
+  private void about(CommandSpec.Builder client) {
     client.with(
         spec("id", 2)
             .does("Returns the ID of this connection.", "")
@@ -117,7 +117,7 @@ final class ClientCommands {
             }));
   }
 
-  private void control(CommandSpec.Draft client) {
+  private void control(CommandSpec.Builder client) {
     client.with(
         spec("consistency", -2)
             .does(
@@ -223,7 +223,7 @@ final class ClientCommands {
 
   private void consistency(Call call) {
     Consistency levels = call.session().consistency();
-    levels = levels == null ? clients.usualConsistency() : levels;
+    levels = levels == null ? clients.defaultConsistency() : levels;
     if (call.count() == 2) {
       call.reply().map(2);
       call.reply().bulk("write");

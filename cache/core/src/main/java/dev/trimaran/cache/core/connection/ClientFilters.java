@@ -56,8 +56,8 @@ final class ClientFilters {
 
   private static Predicate<Session> ofType(String type) {
     return switch (type.toLowerCase(Locale.ROOT)) {
-      case "normal" -> session -> !session.listens();
-      case "pubsub" -> Session::listens;
+      case "normal" -> session -> !session.isSubscribed();
+      case "pubsub" -> Session::isSubscribed;
       case "master", "replica", "slave" -> _ -> false;
       default -> throw new CommandException("ERR Unknown client type '" + type + "'");
     };
@@ -71,20 +71,20 @@ final class ClientFilters {
     if (call.count() % 2 != 0) {
       throw CommandErrors.SYNTAX;
     }
-    boolean spareMe = true;
-    Predicate<Session> meant = _ -> true;
+    boolean skipMe = true;
+    Predicate<Session> selected = _ -> true;
     for (int i = 2; i < call.count(); i += 2) {
       String value = call.arguments().text(i + 1);
       String option = call.arguments().text(i).toLowerCase(Locale.ROOT);
       if (option.equals("skipme")) {
-        spareMe = yes(value);
+        skipMe = yes(value);
       } else {
-        meant = meant.and(filter(call, option, i + 1));
+        selected = selected.and(filter(call, option, i + 1));
       }
     }
     List<Session> killed = new ArrayList<>();
     for (Session session : sessions.all()) {
-      if (meant.test(session) && !(spareMe && session.id() == call.session().id())) {
+      if (selected.test(session) && !(skipMe && session.id() == call.session().id())) {
         killed.add(session);
       }
     }

@@ -27,7 +27,7 @@ public final class ClientLine {
         session.id() + 7,
         session.name(),
         Math.max(0, nowMs - session.sinceMs()) / 1000,
-        Math.max(0, nowMs - session.heardMs()) / 1000,
+        Math.max(0, nowMs - session.lastRequestMs()) / 1000,
         flags(session, clientState),
         session.database(),
         clientState.channels(),
@@ -45,15 +45,15 @@ public final class ClientLine {
         session.identity().name(),
         clientState.redirection(),
         outbox.reply().resp3() ? 3 : 2,
-        said("lib-name", session.library()),
-        said("lib-ver", session.libraryVersion()));
+        optionalField("lib-name", session.library()),
+        optionalField("lib-ver", session.libraryVersion()));
   }
 
   /**
    * Formats a field set by {@code CLIENT SETINFO}. An unset field is omitted, because Redis 7.0
    * does not have these fields.
    */
-  private static String said(String field, String value) {
+  private static String optionalField(String field, String value) {
     return value.isEmpty() ? "" : " " + field + "=" + value;
   }
 
@@ -62,7 +62,7 @@ public final class ClientLine {
     if (session.monitor()) {
       flags.append('O');
     }
-    if (session.listens()) {
+    if (session.isSubscribed()) {
       flags.append('P');
     }
     if (clientState.queued() >= 0) {
@@ -72,7 +72,7 @@ public final class ClientLine {
       flags.append('b');
     }
     flags.append(clientState.trackingFlags());
-    if (clientState.overtaken()) {
+    if (clientState.watchedKeyChanged()) {
       flags.append('d');
     }
     if (session.closing()) {

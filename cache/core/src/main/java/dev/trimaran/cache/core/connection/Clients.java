@@ -33,5 +33,5 @@ public interface Clients {
   boolean knowsUser(String name);
 
   /** Returns the consistency levels for clients that have not set their own. */
-  Consistency usualConsistency();
+  Consistency defaultConsistency();
 }

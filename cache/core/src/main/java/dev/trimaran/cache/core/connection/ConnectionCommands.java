@@ -33,22 +33,22 @@ public final class ConnectionCommands {
   /**
    * Registers the connection commands.
    *
-   * @param moreOfClient the {@code CLIENT} subcommands that other packages implement
+   * @param clientSubcommands the {@code CLIENT} subcommands that other packages implement
    */
   public static void register(
-      CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> moreOfClient) {
+      CommandTable table, Clients clients, Sessions sessions, List<CommandSpec> clientSubcommands) {
     ConnectionCommands all = new ConnectionCommands(clients);
-    all.talk(table);
+    all.registerBasics(table);
     all.clientState(table);
     Authentication.register(table, clients);
-    ClientCommands.register(table, clients, sessions, moreOfClient);
+    ClientCommands.register(table, clients, sessions, clientSubcommands);
   }
 
-  static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.CONNECTION, since);
   }
 
-  private void talk(CommandTable table) {
+  private void registerBasics(CommandTable table) {
     table.add(
         spec("ping", -1, "1.0.0", FAST)
             .does("Returns PONG, or the given message.", "[message]")

@@ -76,7 +76,7 @@ public final class Digest {
       case HASH -> hash((HashValue) keys.collection(place));
       case STREAM -> stream((StreamValue) keys.collection(place));
     }
-    if (keys.deadline(place) != Keyspace.NO_DEADLINE) {
+    if (keys.expiryTime(place) != Keyspace.NO_EXPIRY) {
       add(EXPIRES, 0, EXPIRES.length);
     }
     return this;
@@ -110,7 +110,7 @@ public final class Digest {
       Digest element = new Digest();
       element.mix(field);
       element.mix(value);
-      if (hash.deadline(field) != Keyspace.NO_DEADLINE) {
+      if (hash.expiryTime(field) != Keyspace.NO_EXPIRY) {
         element.add(FIELD_EXPIRES, 0, FIELD_EXPIRES.length);
       }
       add(element);

@@ -37,7 +37,7 @@ final class Deserializer {
       case RdbType.SET_INTEGERS -> set(pack(in, CompactEncodings::integers));
       case RdbType.SET_LISTPACK -> set(pack(in, CompactEncodings::listpack));
       case RdbType.HASH -> hash(strings(in, 2 * in.length()));
-      case RdbType.HASH_WITH_DEADLINES -> hashWithDeadlines(in);
+      case RdbType.HASH_WITH_TTLS -> hashWithTtls(in);
       case RdbType.HASH_ZIPLIST -> hash(pack(in, CompactEncodings::ziplist));
       case RdbType.HASH_LISTPACK -> hash(pack(in, CompactEncodings::listpack));
       case RdbType.LIST -> list(strings(in, in.length()));
@@ -142,7 +142,7 @@ final class Deserializer {
     return hash;
   }
 
-  private HashValue hashWithDeadlines(RdbInput in) {
+  private HashValue hashWithTtls(RdbInput in) {
     HashValue hash = new HashValue(seed);
     View field = new View();
     View value = new View();
@@ -153,7 +153,7 @@ final class Deserializer {
       field.of(in.string());
       unique(hash.put(field, value.of(in.string()), limits));
       if (later > 0) {
-        hash.deadline(field, earliest + later - 1);
+        hash.expiryTime(field, earliest + later - 1);
       }
     }
     return hash;

@@ -40,11 +40,11 @@ public final class DumpCommands {
   }
 
   private static void dump(Call call) {
-    long place = call.find(1, Access.READ);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.READ);
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().bulk(new Serializer().serialize(call.keys(), place));
+      call.reply().bulk(new Serializer().serialize(call.keys(), handle));
     }
   }
 }

@@ -34,35 +34,35 @@ public final class EntryRequests {
 
   private final Serializer serializer = new Serializer();
 
-  public void describe(Keyspace keys, long place, Sink sink) {
-    long deadline = keys.deadline(place);
-    boolean mortal = deadline != Keyspace.NO_DEADLINE;
-    if (keys.type(place) != ValueType.STRING) {
-      begin(RESTORE, 6, keys, place, sink);
-      sink.argument(decimal(mortal ? deadline : 0));
-      sink.argument(serializer.serialize(keys, place));
+  public void describe(Keyspace keys, long handle, Sink sink) {
+    long expiryTime = keys.expiryTime(handle);
+    boolean expires = expiryTime != Keyspace.NO_EXPIRY;
+    if (keys.type(handle) != ValueType.STRING) {
+      begin(RESTORE, 6, keys, handle, sink);
+      sink.argument(decimal(expires ? expiryTime : 0));
+      sink.argument(serializer.serialize(keys, handle));
       sink.argument(REPLACE);
       sink.argument(ABSTTL);
       return;
     }
-    begin(SET, mortal ? 5 : 3, keys, place, sink);
-    sink.argument(keys.array(place), keys.offset(place), keys.length(place));
-    if (mortal) {
+    begin(SET, expires ? 5 : 3, keys, handle, sink);
+    sink.argument(keys.array(handle), keys.offset(handle), keys.length(handle));
+    if (expires) {
       sink.argument(PXAT);
-      sink.argument(decimal(deadline));
+      sink.argument(decimal(expiryTime));
     }
-    long soft = keys.soft().get(place);
-    if (soft != Keyspace.NO_DEADLINE) {
-      begin(SOFTEXPIREAT, 3, keys, place, sink);
+    long soft = keys.soft().get(handle);
+    if (soft != Keyspace.NO_EXPIRY) {
+      begin(SOFTEXPIREAT, 3, keys, handle, sink);
       sink.argument(decimal(soft));
     }
   }
 
   /** Starts a request by writing its command name and the key of an entry. */
-  public static void begin(byte[] command, int arguments, Keyspace keys, long place, Sink sink) {
+  public static void begin(byte[] command, int arguments, Keyspace keys, long handle, Sink sink) {
     sink.begin(keys.number(), arguments);
     sink.argument(command);
-    sink.argument(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+    sink.argument(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
   }
 
   public static byte[] decimal(long value) {

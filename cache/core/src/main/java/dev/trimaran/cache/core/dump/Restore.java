@@ -33,10 +33,10 @@ final class Restore implements Handler {
       new CommandException("ERR Invalid IDLETIME value, must be >= 0");
   private static final CommandException BAD_FREQUENCY =
       new CommandException("ERR Invalid FREQ value, must be >= 0 and <= 255");
-  private static final CommandException UNSOUND =
+  private static final CommandException BAD_CHECKSUM =
       new CommandException("ERR DUMP payload version or checksum are wrong");
   private static final CommandException BAD_DATA = new CommandException("ERR Bad data format");
-  private static final int MOST_FREQUENT = 255;
+  private static final int MAX_FREQUENCY = 255;
 
   private final ValueLimits limits;
 
@@ -55,28 +55,28 @@ final class Restore implements Handler {
       throw BAD_TTL;
     }
     Arguments all = call.arguments();
-    if (!RdbInput.isSound(all.array(), all.offset(3), all.length(3))) {
-      throw UNSOUND;
+    if (!RdbInput.hasValidFooter(all.array(), all.offset(3), all.length(3))) {
+      throw BAD_CHECKSUM;
     }
     Object value = value(call);
-    long there = call.find(1, Access.PEEK);
-    if (there != Keyspace.ABSENT) {
-      call.keys().remove(there);
+    long existing = call.find(1, Access.PEEK);
+    if (existing != Keyspace.ABSENT) {
+      call.keys().remove(existing);
     }
-    long deadline = ttl == 0 ? Keyspace.NO_DEADLINE : options.absolute ? ttl : call.now() + ttl;
-    if (ttl != 0 && deadline <= call.now()) {
-      if (there != Keyspace.ABSENT) {
+    long expiryTime = ttl == 0 ? Keyspace.NO_EXPIRY : options.absolute ? ttl : call.now() + ttl;
+    if (ttl != 0 && expiryTime <= call.now()) {
+      if (existing != Keyspace.ABSENT) {
         call.changed(KeyEvent.GENERIC, "del", 1);
         call.journal(Arguments.of("DEL".getBytes(US_ASCII), all.copy(1)));
       }
     } else {
-      store(call, value, deadline);
-      long place = call.find(1, Access.PEEK);
-      if (place != Keyspace.ABSENT) {
-        call.keys().restoreUse(place, options.idleSeconds, options.frequency);
+      store(call, value, expiryTime);
+      long handle = call.find(1, Access.PEEK);
+      if (handle != Keyspace.ABSENT) {
+        call.keys().restoreUse(handle, options.idleSeconds, options.frequency);
       }
       call.changed(KeyEvent.GENERIC, "restore", 1);
-      journal(call, Math.max(0, deadline));
+      journal(call, Math.max(0, expiryTime));
     }
     call.reply().ok();
   }
@@ -100,14 +100,14 @@ final class Restore implements Handler {
     }
   }
 
-  private static void store(Call call, Object value, long deadline) {
+  private static void store(Call call, Object value, long expiryTime) {
     Arguments all = call.arguments();
     if (value instanceof CollectionValue collection) {
-      call.put(1, collection, deadline);
+      call.put(1, collection, expiryTime);
     } else {
       byte[] bytes = (byte[]) value;
       StringValue string = new StringValue().of(bytes, 0, bytes.length);
-      call.keys().set(all.array(), all.offset(1), all.length(1), string, deadline);
+      call.keys().set(all.array(), all.offset(1), all.length(1), string, expiryTime);
     }
   }
 
@@ -115,13 +115,13 @@ final class Restore implements Handler {
    * Journals the request with an absolute expiry time, because a relative TTL would restart on
    * every replay.
    */
-  private static void journal(Call call, long deadline) {
+  private static void journal(Call call, long expiryTime) {
     Arguments all = call.arguments();
     call.journal(
         Arguments.of(
             "RESTORE".getBytes(US_ASCII),
             all.copy(1),
-            Long.toString(deadline).getBytes(US_ASCII),
+            Long.toString(expiryTime).getBytes(US_ASCII),
             all.copy(3),
             "REPLACE".getBytes(US_ASCII),
             "ABSTTL".getBytes(US_ASCII)));
@@ -147,7 +147,7 @@ final class Restore implements Handler {
           }
         } else if (hasValue && idle < 0 && call.arguments().is(i, FREQ)) {
           frequency = call.integer(++i);
-          if (frequency < 0 || frequency > MOST_FREQUENT) {
+          if (frequency < 0 || frequency > MAX_FREQUENCY) {
             throw BAD_FREQUENCY;
           }
         } else {

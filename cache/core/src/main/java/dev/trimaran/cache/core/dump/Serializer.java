@@ -16,23 +16,23 @@ public final class Serializer {
   private final RdbOutput out = new RdbOutput();
 
   /** Returns the {@code DUMP} payload of a value. The serializer can be reused afterward. */
-  public byte[] serialize(Keyspace keys, long place) {
-    switch (keys.type(place)) {
+  public byte[] serialize(Keyspace keys, long handle) {
+    switch (keys.type(handle)) {
       case STRING ->
           out.type(RdbType.STRING)
-              .string(keys.array(place), keys.offset(place), keys.length(place));
-      case HASH -> hash((HashValue) keys.collection(place));
-      case SET -> set((SetValue) keys.collection(place));
-      case LIST -> list((ListValue) keys.collection(place));
-      case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(place));
-      case STREAM -> StreamPayload.write((StreamValue) keys.collection(place), out);
+              .string(keys.array(handle), keys.offset(handle), keys.length(handle));
+      case HASH -> hash((HashValue) keys.collection(handle));
+      case SET -> set((SetValue) keys.collection(handle));
+      case LIST -> list((ListValue) keys.collection(handle));
+      case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(handle));
+      case STREAM -> StreamPayload.write((StreamValue) keys.collection(handle), out);
     }
     return out.finish();
   }
 
   private void hash(HashValue hash) {
-    if (hash.hasDeadlines()) {
-      hashWithDeadlines(hash);
+    if (hash.hasTtls()) {
+      hashWithTtls(hash);
       return;
     }
     out.type(RdbType.HASH).length(hash.size());
@@ -45,12 +45,12 @@ public final class Serializer {
    * Writes each field with its expiry time relative to the earliest expiry time, plus 1. A field
    * without a TTL is written with 0.
    */
-  private void hashWithDeadlines(HashValue hash) {
-    long earliest = hash.nextDeadline();
-    out.type(RdbType.HASH_WITH_DEADLINES).time(earliest).length(hash.size());
+  private void hashWithTtls(HashValue hash) {
+    long earliest = hash.nextExpiryTime();
+    out.type(RdbType.HASH_WITH_TTLS).time(earliest).length(hash.size());
     hash.forEach((field, value) -> {
-      long deadline = hash.deadline(field);
-      out.longLength(deadline == Keyspace.NO_DEADLINE ? 0 : deadline - earliest + 1)
+      long expiryTime = hash.expiryTime(field);
+      out.longLength(expiryTime == Keyspace.NO_EXPIRY ? 0 : expiryTime - earliest + 1)
           .string(field.array(), field.offset(), field.length())
           .string(value.array(), value.offset(), value.length());
     });

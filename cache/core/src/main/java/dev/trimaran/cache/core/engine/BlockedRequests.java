@@ -98,7 +98,7 @@ final class BlockedRequests {
   }
 
   long nextDeadline() {
-    return byDeadline.isEmpty() ? Keyspace.NO_DEADLINE : byDeadline.first().deadlineMs();
+    return byDeadline.isEmpty() ? Keyspace.NO_EXPIRY : byDeadline.first().deadlineMs();
   }
 
   /** Returns the keys of a request. */

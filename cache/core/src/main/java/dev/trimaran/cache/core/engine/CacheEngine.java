@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CacheEngine {
 
-  private static final int MOST_EXPIRED_AT_ONCE = 200;
+  private static final int MAX_EXPIRED_PER_TICK = 200;
   private static final int MAX_EVICTION_STEPS = 1000;
   private final MaintainedDatabases databases;
   private final Journal journal;
@@ -137,7 +137,7 @@ public final class CacheEngine {
   }
 
   /** Returns the statistics for monitoring. */
-  public ServerFigures figures() {
+  public ServerFigures metrics() {
     return ServerFigures.of(server);
   }
 
@@ -215,7 +215,7 @@ public final class CacheEngine {
   void reset(Client client) {
     Transactions.end(client, watches);
     tracking.off(client.tracker);
-    pubSub.forget(client);
+    pubSub.removeSubscriber(client);
     observer.monitors.remove(client.session);
     client.outbox.listening(false);
   }
@@ -271,7 +271,7 @@ public final class CacheEngine {
     try {
       spec = dispatcher.find(request);
       Dispatcher.check(spec, request);
-      client.session.heard(nowMs, spec.name());
+      client.session.recordRequest(nowMs, spec.name());
       checks.checkUser(client, spec, request, scriptRun.busyError());
       if (!client.queuesForElsewhere(spec)) {
         checks.checkNode(client, spec, request);
@@ -283,7 +283,7 @@ public final class CacheEngine {
       }
       admitted = true;
       client.beginRequest();
-      if (client.queueing && !Transactions.runsAtOnce(spec)) {
+      if (client.queueing && !Transactions.runsImmediately(spec)) {
         client.enqueue(spec, request.detached());
         reply.queued();
       } else {
@@ -310,7 +310,7 @@ public final class CacheEngine {
     boolean admitted = false;
     tracking.begin(client.tracker);
     try {
-      client.session.heard(nowMs, spec.name());
+      client.session.recordRequest(nowMs, spec.name());
       checks.checkUser(client, spec, request, null);
       checks.checkConnection(client, spec, request, reply);
       if (error != null) {
@@ -376,10 +376,10 @@ public final class CacheEngine {
    */
   public void tick(long nowMs) {
     advance(nowMs);
-    databases.expire(MOST_EXPIRED_AT_ONCE);
+    databases.expire(MAX_EXPIRED_PER_TICK);
     databases.shrink(MAX_EVICTION_STEPS);
     for (PeriodicTask periodic : periodics()) {
-      periodic.run(databases, changes, MOST_EXPIRED_AT_ONCE);
+      periodic.run(databases, changes, MAX_EXPIRED_PER_TICK);
     }
     runner.timeOut(nowMs);
     runner.serveReady();
@@ -405,18 +405,16 @@ public final class CacheEngine {
     }
   }
 
-  /**
-   * Returns the time at which {@link #tick} next has work to do, or {@link Keyspace#NO_DEADLINE}.
-   */
+  /** Returns the time at which {@link #tick} next has work to do, or {@link Keyspace#NO_EXPIRY}. */
   public long nextTick() {
     if (databases.needsShrinking()) {
       return databases.now();
     }
     long pauseEnd = pauses.nextDeadline(databases.frozen());
-    long waits = PeriodicTask.sooner(runner.blocking().nextDeadline(), pauseEnd);
-    long next = PeriodicTask.sooner(databases.nextDeadline(), waits);
+    long waits = PeriodicTask.earlier(runner.blocking().nextDeadline(), pauseEnd);
+    long next = PeriodicTask.earlier(databases.nextDeadline(), waits);
     for (PeriodicTask periodic : periodics()) {
-      next = PeriodicTask.sooner(next, periodic.nextDeadline());
+      next = PeriodicTask.earlier(next, periodic.nextDeadline());
     }
     return next;
   }

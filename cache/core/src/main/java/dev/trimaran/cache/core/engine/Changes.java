@@ -38,13 +38,13 @@ final class Changes implements Effects, StoreListener {
   final KeyChanges keyChanges;
   private final CommandTable table;
   private final Journal journal;
-  private final Change ofCommand;
+  private final Change commandChange;
 
   /**
-   * Separate from {@code ofCommand}, because a key may expire while a command's change is being
+   * Separate from {@code commandChange}, because a key may expire while a command's change is being
    * dispatched.
    */
-  private final Change ofStore;
+  private final Change storeChange;
 
   private @Nullable CommandObserver observer;
   OtherNodes others = OtherNodes.NONE;
@@ -53,7 +53,7 @@ final class Changes implements Effects, StoreListener {
    * Whether the changes are replicated from a primary on another node, which has already notified
    * the clients.
    */
-  boolean copying;
+  boolean replicating;
 
   Changes(
       Function<StoreListener, MaintainedDatabases> store,
@@ -67,28 +67,28 @@ final class Changes implements Effects, StoreListener {
     events = new KeyspaceEvents(pubSub);
     databases = store.apply(this);
     keyChanges = new KeyChanges(databases);
-    ofCommand = new Change(databases.database(0));
-    ofStore = new Change(databases.database(0));
+    commandChange = new Change(databases.database(0));
+    storeChange = new Change(databases.database(0));
   }
 
   void observe(CommandObserver by) {
     observer = by;
   }
 
-  private void read(Change change) {
+  private void dispatch(Change change) {
     Keyspace keys = change.keys;
     View key = change.key;
     KeyEvent kind = change.kind;
     if (kind != null) {
       table.happened(keys, kind, change.event, key);
     }
-    if (copying) {
+    if (replicating) {
       return;
     }
     if (change.modifies) {
       // Expiry and eviction do not mean that the backing data changed, so the lease stays valid.
       if (change.cause == Change.Cause.COMMAND) {
-        leases.overtake(keys, key.array(), key.offset(), key.length());
+        leases.invalidate(keys, key.array(), key.offset(), key.length());
       }
       watches.modified(keys, key.array(), key.offset(), key.length());
       tracking.modified(key.array(), key.offset(), key.length());
@@ -108,18 +108,18 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void changed(Keyspace keys, KeyEvent kind, String event, View key) {
-    read(ofCommand.of(keys, key, kind, event));
+    dispatch(commandChange.of(keys, key, kind, event));
   }
 
   @Override
   public void modified(Keyspace keys, byte[] key, int offset, int length) {
-    read(ofCommand.of(keys, ofCommand.key.of(key, offset, length), null, ""));
+    dispatch(commandChange.of(keys, commandChange.key.of(key, offset, length), null, ""));
   }
 
   @Override
   public void event(Keyspace keys, KeyEvent kind, String event, View key) {
-    ofCommand.of(keys, key, kind, event).modifies = false;
-    read(ofCommand);
+    commandChange.of(keys, key, kind, event).modifies = false;
+    dispatch(commandChange);
   }
 
   @Override
@@ -129,7 +129,7 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void missed(Keyspace keys, byte[] key, int offset, int length) {
-    leases.overtake(keys, key, offset, length);
+    leases.invalidate(keys, key, offset, length);
     blocked.modified(keys, key, offset, length);
   }
 
@@ -140,12 +140,12 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void emptied(Keyspace keys, Keyspace by) {
-    if (!others.isSpread()) {
+    if (!others.isSharded()) {
       table.emptied(keys, by); // In a sharded cluster, only part of the database is removed.
     }
     journal.emptied(keys.number());
-    if (!copying) {
-      leases.overtakeAll(keys.number());
+    if (!replicating) {
+      leases.invalidateAll(keys.number());
       keyChanges.emptied(keys.number());
       watches.emptied(keys, by);
       blocked.emptied(keys.number());
@@ -154,7 +154,7 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void flushed() {
-    if (!copying) {
+    if (!replicating) {
       tracking.flushed();
       others.flushed();
     }
@@ -162,7 +162,7 @@ final class Changes implements Effects, StoreListener {
 
   @Override
   public void journal(int database, Arguments request) {
-    if (!copying) {
+    if (!replicating) {
       journal.append(database, request);
     }
   }
@@ -172,33 +172,35 @@ final class Changes implements Effects, StoreListener {
   @Override
   public void expired(Keyspace keys, byte[] key, int offset, int length, long lateMs) {
     requireNonNull(observer).counters.expired(lateMs);
-    ofStore.cause = Change.Cause.EXPIRY;
-    read(ofStore.of(keys, ofStore.key.of(key, offset, length), KeyEvent.EXPIRED, "expired"));
+    storeChange.cause = Change.Cause.EXPIRY;
+    dispatch(
+        storeChange.of(keys, storeChange.key.of(key, offset, length), KeyEvent.EXPIRED, "expired"));
   }
 
   @Override
   public void evicted(Keyspace keys, byte[] key, int offset, int length) {
-    ofStore.cause = Change.Cause.EVICTION;
-    read(ofStore.of(keys, ofStore.key.of(key, offset, length), KeyEvent.EVICTED, "evicted"));
+    storeChange.cause = Change.Cause.EVICTION;
+    dispatch(
+        storeChange.of(keys, storeChange.key.of(key, offset, length), KeyEvent.EVICTED, "evicted"));
   }
 
   @Override
-  public void created(Keyspace keys, long place) {
-    if (!copying) {
-      events.created(keys, place);
-      keyChanges.created(keys, place);
+  public void created(Keyspace keys, long handle) {
+    if (!replicating) {
+      events.created(keys, handle);
+      keyChanges.created(keys, handle);
     }
   }
 
   @Override
   public void absent(Keyspace keys, byte[] key, int offset, int length) {
-    if (!copying) {
+    if (!replicating) {
       events.missed(keys, key, offset, length);
     }
   }
 
   @Override
-  public void grew(Keyspace keys, long place) {
-    requireNonNull(observer).bigKeys.grew(keys, place);
+  public void grew(Keyspace keys, long handle) {
+    requireNonNull(observer).bigKeys.grew(keys, handle);
   }
 }

@@ -34,7 +34,7 @@ public final class Client implements Subscriber, ClientState {
   final List<WatchedKey> watched = new ArrayList<>();
   boolean queueing;
   boolean queueingFailed;
-  boolean overtaken;
+  boolean watchedKeyChanged;
   boolean postponed;
 
   private boolean inRequest;
@@ -77,7 +77,9 @@ public final class Client implements Subscriber, ClientState {
 
   /** Returns whether the request is queued in a transaction that may run on another node. */
   boolean queuesForElsewhere(CommandSpec spec) {
-    return queueing && session.port() != Session.Port.ALONE && !Transactions.runsAtOnce(spec);
+    return queueing
+        && session.port() != Session.Port.STANDALONE
+        && !Transactions.runsImmediately(spec);
   }
 
   /** Marks the start of one of this client's requests. */
@@ -91,7 +93,7 @@ public final class Client implements Subscriber, ClientState {
   }
 
   @Override
-  public boolean hearsOtherNodes() {
+  public boolean receivesRemoteEvents() {
     return session.port() != Session.Port.CLUSTER;
   }
 
@@ -162,8 +164,8 @@ public final class Client implements Subscriber, ClientState {
   }
 
   @Override
-  public boolean overtaken() {
-    return overtaken;
+  public boolean watchedKeyChanged() {
+    return watchedKeyChanged;
   }
 
   @Override

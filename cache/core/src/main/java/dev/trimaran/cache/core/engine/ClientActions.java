@@ -63,7 +63,7 @@ final class ClientActions implements Clients {
   }
 
   @Override
-  public Consistency usualConsistency() {
-    return engine.others().usualConsistency();
+  public Consistency defaultConsistency() {
+    return engine.others().defaultConsistency();
   }
 }

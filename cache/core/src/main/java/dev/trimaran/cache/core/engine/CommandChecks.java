@@ -25,11 +25,11 @@ final class CommandChecks {
 
   private static final CommandException NOT_AUTHENTICATED =
       new CommandException("NOAUTH Authentication required.");
-  private static final CommandException NOT_INSIDE =
+  private static final CommandException NOT_IN_TRANSACTION =
       new CommandException("ERR Command not allowed inside a transaction");
   private static final CommandException TOO_MUCH_QUEUED =
       new CommandException("OOM the transaction is larger than 'client-query-buffer-limit' allows");
-  private static final CommandException WATCHES_ONLY =
+  private static final CommandException MONITOR_ONLY =
       new CommandException("ERR Replica can't interact with the keyspace");
   private static final long LARGE_BYTES = 64 << 10;
   private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
@@ -78,7 +78,7 @@ final class CommandChecks {
       throw NOT_AUTHENTICATED;
     }
     if (client.queueing && spec.is(Flag.NO_MULTI)) {
-      throw NOT_INSIDE;
+      throw NOT_IN_TRANSACTION;
     }
     if (!session.identity().unlimited()) {
       users.check(session, spec, request, databases.now());
@@ -104,10 +104,10 @@ final class CommandChecks {
         throw outOfMemory();
       }
     }
-    CommandException obstacle = obstacleToWrites();
-    if (obstacle != null
+    CommandException writeError = writeError();
+    if (writeError != null
         && (client.includes(spec, each -> each.is(Flag.WRITE)) || spec.name().equals("ping"))) {
-      throw obstacle;
+      throw writeError;
     }
   }
 
@@ -134,7 +134,7 @@ final class CommandChecks {
   void checkConnection(Client client, CommandSpec spec, Arguments request, Reply reply) {
     Session session = client.session;
     if (client.queueing
-        && !Transactions.runsAtOnce(spec)
+        && !Transactions.runsImmediately(spec)
         && isTooMuch(client, Client.bytes(request))) {
       client.takeQueue(); // None of its requests will run.
       throw TOO_MUCH_QUEUED;
@@ -146,7 +146,7 @@ final class CommandChecks {
               + " allowed in this context");
     }
     if (session.monitor() && concernsKeys(spec)) {
-      throw WATCHES_ONLY;
+      throw MONITOR_ONLY;
     }
   }
 
@@ -166,9 +166,9 @@ final class CommandChecks {
 
   /** Throws the error reply if the node currently rejects writes. */
   void checkWritable() {
-    CommandException obstacle = obstacleToWrites();
-    if (obstacle != null) {
-      throw obstacle;
+    CommandException writeError = writeError();
+    if (writeError != null) {
+      throw writeError;
     }
   }
 
@@ -198,16 +198,16 @@ final class CommandChecks {
   }
 
   /** Returns the error for writes while they cannot be persisted, or null if writes are allowed. */
-  private @Nullable CommandException obstacleToWrites() {
+  private @Nullable CommandException writeError() {
     return switch (process.danger()) {
       case NONE -> null;
-      case SNAPSHOT_FAILED -> stopsInTime() ? CommandErrors.CANNOT_SAVE : null;
-      case LITTLE_ROOM -> stopsInTime() ? CommandErrors.CANNOT_LOG : null;
+      case SNAPSHOT_FAILED -> stopsWritesOnError() ? CommandErrors.CANNOT_SAVE : null;
+      case LITTLE_ROOM -> stopsWritesOnError() ? CommandErrors.CANNOT_LOG : null;
       case NO_ROOM -> CommandErrors.CANNOT_LOG;
     };
   }
 
-  private boolean stopsInTime() {
+  private boolean stopsWritesOnError() {
     return settings.text("stop-writes-on-bgsave-error").equals("yes");
   }
 

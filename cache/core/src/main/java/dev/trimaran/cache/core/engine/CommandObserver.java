@@ -40,8 +40,8 @@ final class CommandObserver {
 
   long begin(Session session, CommandSpec spec, Arguments request, long nowMs) {
     if (hotKeys.isDue()) {
-      hotKeys.look(spec, request, session.database(), nowMs);
-      bigKeys.lookAgain(nowMs);
+      hotKeys.record(spec, request, session.database(), nowMs);
+      bigKeys.refreshIfDue(nowMs);
     }
     return nanoTime.getAsLong();
   }
@@ -51,14 +51,15 @@ final class CommandObserver {
     spec.stats().ran(nanos);
     counters.ran();
     long micros = nanos / 1000;
-    boolean slow = slowlog.takes(micros) && !spec.is(Flag.SKIP_SLOWLOG);
+    boolean slow = slowlog.shouldLog(micros) && !spec.is(Flag.SKIP_SLOWLOG);
     if (slow || !monitors.isEmpty()) {
-      Arguments shown = Secrets.hidden(spec, request);
+      Arguments shown = Secrets.redacted(spec, request);
       if (slow) {
         slowlog.add(session, shown, micros);
       }
       monitors.send(session, spec, shown);
     }
-    latencies.note(spec.is(Flag.FAST) ? "fast-command" : "command", micros, session.heardMs());
+    latencies.addSample(
+        spec.is(Flag.FAST) ? "fast-command" : "command", micros, session.lastRequestMs());
   }
 }

@@ -15,10 +15,10 @@ import dev.trimaran.cache.core.tracking.Tracking;
  */
 final class EngineParameters {
 
-  private static final int MOST_LEASES = 10_000_000;
-  private static final int MOST_BETWEEN = 1_000_000;
-  private static final long LEAST_SCRIPT_BYTES = 1L << 20;
-  private static final long USUAL_SCRIPT_BYTES = 512L << 20;
+  private static final int MAX_LEASES = 10_000_000;
+  private static final int MAX_SAMPLE_INTERVAL = 1_000_000;
+  private static final long MIN_SCRIPT_BYTES = 1L << 20;
+  private static final long DEFAULT_SCRIPT_BYTES = 512L << 20;
 
   private EngineParameters() {}
 
@@ -36,12 +36,12 @@ final class EngineParameters {
     settings.watch("tracking-table-max-keys", text -> tracking.limit(Long.parseLong(text)));
     settings.live(
         "lease-max-keys",
-        ParameterType.integer(0, MOST_LEASES),
+        ParameterType.integer(0, MAX_LEASES),
         () -> Integer.toString(leases.limit()),
         text -> leases.limit(Integer.parseInt(text)));
     settings.live(
         "hotkeys-sample",
-        ParameterType.integer(0, MOST_BETWEEN),
+        ParameterType.integer(0, MAX_SAMPLE_INTERVAL),
         () -> Integer.toString(hotKeys.sample()),
         text -> hotKeys.sample(Integer.parseInt(text)));
   }
@@ -52,8 +52,8 @@ final class EngineParameters {
     settings.watch("busy-reply-threshold", text -> scripts.threshold(Long.parseLong(text)));
     settings.add(
         "script-max-memory",
-        ParameterType.memory(LEAST_SCRIPT_BYTES),
-        Long.toString(USUAL_SCRIPT_BYTES),
+        ParameterType.memory(MIN_SCRIPT_BYTES),
+        Long.toString(DEFAULT_SCRIPT_BYTES),
         _ -> {});
     settings.watch("script-max-memory", text -> interpreter.maxBytes(Long.parseLong(text)));
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 /** The section {@code INFO hotkeys}: the hottest and the biggest keys. */
 final class HotKeyInfo {
 
-  private static final int MOST = 5;
+  private static final int MAX_KEYS = 5;
   private static final int SHOWN_BYTES = 128;
 
   private HotKeyInfo() {}
@@ -26,7 +26,7 @@ final class HotKeyInfo {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("hotkeys_sample", Integer.toString(observer.hotKeys.sample()));
     int hot = 0;
-    for (HotKey each : observer.hotKeys.hottest(MOST, nowMs)) {
+    for (HotKey each : observer.hotKeys.hottest(MAX_KEYS, nowMs)) {
       lines.put(
           "hot_key_" + ++hot,
           String.format(
@@ -38,7 +38,7 @@ final class HotKeyInfo {
               shown(each.key())));
     }
     int big = 0;
-    for (BigKey each : observer.bigKeys.biggest(MOST, false)) {
+    for (BigKey each : observer.bigKeys.biggest(MAX_KEYS, false)) {
       lines.put(
           "big_key_" + ++big,
           String.format(

@@ -15,7 +15,7 @@ public interface OtherNodes {
   OtherNodes NONE = new OtherNodes() {};
 
   /** Returns whether the cluster is sharded, so that other nodes store different keys. */
-  default boolean isSpread() {
+  default boolean isSharded() {
     return false;
   }
 
@@ -29,7 +29,7 @@ public interface OtherNodes {
   default void checkInScript(Arguments script, CommandSpec spec, Arguments request) {}
 
   /** Returns the consistency levels for clients that have not set their own. */
-  default Consistency usualConsistency() {
-    return Consistency.USUAL;
+  default Consistency defaultConsistency() {
+    return Consistency.DEFAULT;
   }
 }

@@ -85,6 +85,6 @@ final class PausedRequests {
 
   /** Returns the end time of the pause if it is active or requests are still postponed. */
   long nextDeadline(boolean active) {
-    return held.isEmpty() && !active ? Keyspace.NO_DEADLINE : untilMs;
+    return held.isEmpty() && !active ? Keyspace.NO_EXPIRY : untilMs;
   }
 }

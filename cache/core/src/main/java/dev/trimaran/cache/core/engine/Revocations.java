@@ -22,7 +22,7 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
     for (Session session : sessions.of(user)) {
       if (session.identity() instanceof User now
           && session.clientState() instanceof Client client
-          && !client.subscriptions().areAllowed(now::hears)) {
+          && !client.subscriptions().areAllowed(now::maySubscribe)) {
         end(session);
       }
     }
@@ -34,7 +34,7 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
    */
   private void end(Session session) {
     if (session.clientState() instanceof Client client) {
-      pubSub.forget(client);
+      pubSub.removeSubscriber(client);
     }
     session.close();
   }

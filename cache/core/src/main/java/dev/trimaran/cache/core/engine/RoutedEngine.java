@@ -32,7 +32,7 @@ public final class RoutedEngine {
 
   private final CacheEngine engine;
   private final Changes changes;
-  private final Session copier = new Session(0);
+  private final Session replicationSession = new Session(0);
   private final Reply ignored = new Reply();
 
   RoutedEngine(CacheEngine engine, Changes changes) {
@@ -118,12 +118,12 @@ public final class RoutedEngine {
 
   /** Returns whether the client's transaction is certain to abort at {@code EXEC}. */
   public boolean isDoomed(Client client) {
-    return client.queueingFailed || client.overtaken;
+    return client.queueingFailed || client.watchedKeyChanged;
   }
 
   /** Returns whether a command runs immediately, even inside a transaction. */
-  public boolean runsAtOnce(CommandSpec spec) {
-    return Transactions.runsAtOnce(spec);
+  public boolean runsImmediately(CommandSpec spec) {
+    return Transactions.runsImmediately(spec);
   }
 
   /** Clears the client's watched keys and transaction state. */
@@ -132,8 +132,8 @@ public final class RoutedEngine {
   }
 
   /** Makes the client's next {@code EXEC} fail as if a watched key had changed. */
-  public void overtake(Client client) {
-    client.overtaken = true;
+  public void invalidateWatch(Client client) {
+    client.watchedKeyChanged = true;
   }
 
   /** Shortens the timeout of the request that has just blocked by {@code ms} milliseconds. */
@@ -196,7 +196,7 @@ public final class RoutedEngine {
    */
   public void endLeases() {
     for (int database = 0; database < engine.databases().count(); database++) {
-      changes.leases.overtakeAll(database);
+      changes.leases.invalidateAll(database);
     }
   }
 
@@ -218,13 +218,13 @@ public final class RoutedEngine {
     }
     CommandSpec spec = engine.dispatcher().find(effect);
     Dispatcher.check(spec, effect);
-    copier.database(database);
+    replicationSession.database(database);
     ignored.clear();
-    changes.copying = true;
+    changes.replicating = true;
     try {
-      engine.runner().apply(copier, spec, effect, ignored);
+      engine.runner().apply(replicationSession, spec, effect, ignored);
     } finally {
-      changes.copying = false;
+      changes.replicating = false;
     }
   }
 

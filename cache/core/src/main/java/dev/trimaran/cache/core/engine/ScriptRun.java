@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class ScriptRun implements ScriptRunner, ScriptHost {
 
   /** The maximum time for loading the code of a library. */
-  private static final long LOAD_NANOS = 500_000_000;
+  private static final long LOAD_TIMEOUT_NANOS = 500_000_000;
 
   /** The maximum time that a shutdown waits for a script. */
-  private static final long LAST_NANOS = 5_000_000_000L;
+  private static final long SHUTDOWN_TIMEOUT_NANOS = 5_000_000_000L;
 
   private static final CommandException NOT_BUSY =
       new CommandException("NOTBUSY No scripts in execution right now.");
@@ -68,7 +68,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   private @Nullable Script script;
   private @Nullable Client client;
   private Arguments request = new Arguments();
-  private long beganNanos;
+  private long startNanos;
   private boolean readOnly;
   private boolean written;
   private long writtenBytes;
@@ -121,7 +121,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     script = next;
     client = engine.current();
     request = call.arguments();
-    beganNanos = context.nanoTime().getAsLong();
+    startNanos = context.nanoTime().getAsLong();
     readOnly = askedReadOnly || next.is(ScriptFlag.NO_WRITES);
     written = false;
     writtenBytes = 0;
@@ -186,7 +186,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
       CommandSpec spec = find(inner);
       check(caller, spec, inner);
       engine.runner().run(caller, spec, inner, replies, false);
-      if (replies.isSpilled()) {
+      if (replies.hasOverflowed()) {
         throw CommandErrors.OUT_OF_MEMORY;
       }
     } catch (CommandException refused) {
@@ -263,9 +263,11 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   @Override
-  public boolean goesOn() {
-    long ran = context.nanoTime().getAsLong() - beganNanos;
-    busy |= ran >= thresholdNanos || (ran >= LAST_NANOS && context.process().isEnding());
+  public boolean mayContinue() {
+    long ran = context.nanoTime().getAsLong() - startNanos;
+    busy |=
+        ran >= thresholdNanos
+            || (ran >= SHUTDOWN_TIMEOUT_NANOS && context.process().isShuttingDown());
     if (busy && !killed && !context.process().serveOthers()) {
       killed = true;
     }
@@ -274,7 +276,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
 
   @Override
   public @Nullable Running running() {
-    long ms = (context.nanoTime().getAsLong() - beganNanos) / 1_000_000;
+    long ms = (context.nanoTime().getAsLong() - startNanos) / 1_000_000;
     return script == null ? null : new Running(script, request, ms);
   }
 
@@ -297,6 +299,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   public BooleanSupplier loadTimer() {
     long began = context.nanoTime().getAsLong();
     return () ->
-        context.process().isReplaying() || context.nanoTime().getAsLong() - began < LOAD_NANOS;
+        context.process().isReplaying()
+            || context.nanoTime().getAsLong() - began < LOAD_TIMEOUT_NANOS;
   }
 }

@@ -24,7 +24,7 @@ import java.util.Set;
 /** {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH}, {@code UNWATCH}. */
 final class Transactions {
 
-  private static final Set<String> AT_ONCE =
+  private static final Set<String> NOT_QUEUED =
       Set.of("exec", "discard", "multi", "watch", "quit", "reset");
   static final Word EXEC = Word.of("EXEC");
   private static final CommandException NESTED =
@@ -47,8 +47,8 @@ final class Transactions {
   }
 
   /** Returns whether a command runs immediately, even inside a transaction. */
-  static boolean runsAtOnce(CommandSpec spec) {
-    return AT_ONCE.contains(spec.name());
+  static boolean runsImmediately(CommandSpec spec) {
+    return NOT_QUEUED.contains(spec.name());
   }
 
   static void register(CommandTable table, CacheEngine engine, Users users) {
@@ -73,7 +73,7 @@ final class Transactions {
         spec("unwatch", 1, "2.2.0", flags).does("Stops watching all keys.", "").runs(all::unwatch));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.TRANSACTIONS, since);
   }
 
@@ -92,15 +92,15 @@ final class Transactions {
       throw EXEC_WITHOUT;
     }
     boolean queueingFailed = client.queueingFailed;
-    boolean overtaken =
-        client.overtaken || Watches.anyExpired(client, engine.databases()::database);
+    boolean watchedKeyChanged =
+        client.watchedKeyChanged || Watches.anyExpired(client, engine.databases()::database);
     List<Client.Queued> queue = client.takeQueue();
     end(client);
     if (queueingFailed) {
       throw ABORTED;
     }
     Reply reply = call.reply();
-    if (overtaken) {
+    if (watchedKeyChanged) {
       reply.nilArray();
       return;
     }
@@ -142,7 +142,7 @@ final class Transactions {
   static void end(Client client, Watches watches) {
     client.queueing = false;
     client.queueingFailed = false;
-    client.overtaken = false;
+    client.watchedKeyChanged = false;
     client.takeQueue();
     watches.unwatch(client);
   }
@@ -173,7 +173,7 @@ final class Transactions {
   private void unwatch(Call call) {
     Client client = engine.current();
     engine.watches().unwatch(client);
-    client.overtaken = false;
+    client.watchedKeyChanged = false;
     call.reply().ok();
   }
 }

@@ -42,7 +42,7 @@ final class Watches {
     }
     List<Client> clients = watchers.get(DatabaseKey.of(keys.number(), array, offset, length));
     if (clients != null) {
-      clients.forEach(client -> client.overtaken = true);
+      clients.forEach(client -> client.watchedKeyChanged = true);
     }
   }
 
@@ -50,7 +50,7 @@ final class Watches {
   void emptied(Keyspace keys, Keyspace by) {
     watchers.forEach((key, clients) -> {
       if (key.database() == keys.number() && (exists(keys, key) || exists(by, key))) {
-        clients.forEach(client -> client.overtaken = true);
+        clients.forEach(client -> client.watchedKeyChanged = true);
       }
     });
   }

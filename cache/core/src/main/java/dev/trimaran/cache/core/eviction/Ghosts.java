@@ -15,9 +15,9 @@ public final class Ghosts {
   private static final int WAYS = 4;
   private static final int CHUNK = 1 << 14;
   private static final int AGES = 1 << 14;
-  private static final int SMALLEST = 1 << 10;
+  private static final int MIN_SLOTS = 1 << 10;
 
-  private static final int[] NOT_YET = new int[0];
+  private static final int[] UNALLOCATED = new int[0];
 
   private int[][] chunks = new int[0][];
   private long slots;
@@ -39,10 +39,10 @@ public final class Ghosts {
    * discards all fingerprints.
    */
   public void fit(long entries) {
-    if (slots == 0 || entries > 2 * slots || entries < slots / 4 && slots > SMALLEST) {
-      slots = Math.max(SMALLEST, (entries + WAYS - 1) / WAYS * WAYS);
+    if (slots == 0 || entries > 2 * slots || entries < slots / 4 && slots > MIN_SLOTS) {
+      slots = Math.max(MIN_SLOTS, (entries + WAYS - 1) / WAYS * WAYS);
       chunks = new int[(int) ((slots + CHUNK - 1) / CHUNK)][];
-      Arrays.fill(chunks, NOT_YET);
+      Arrays.fill(chunks, UNALLOCATED);
       evictions = 0;
       bytes = 16 + 4L * chunks.length;
     }

@@ -14,9 +14,9 @@ public enum Policy {
   VOLATILE_LRU(Ranking.RECENCY, true),
   ALLKEYS_LFU(Ranking.FREQUENCY, false),
   VOLATILE_LFU(Ranking.FREQUENCY, true),
-  ALLKEYS_RANDOM(Ranking.CHANCE, false),
-  VOLATILE_RANDOM(Ranking.CHANCE, true),
-  VOLATILE_TTL(Ranking.DEADLINE, true);
+  ALLKEYS_RANDOM(Ranking.RANDOM, false),
+  VOLATILE_RANDOM(Ranking.RANDOM, true),
+  VOLATILE_TTL(Ranking.TTL, true);
 
   /** How a policy selects the entry to evict. */
   public enum Ranking {
@@ -31,9 +31,9 @@ public enum Policy {
     /** The least frequently used entry of a sample. */
     FREQUENCY,
     /** A random entry. */
-    CHANCE,
+    RANDOM,
     /** The entry that expires first. */
-    DEADLINE
+    TTL
   }
 
   private final Ranking ranking;

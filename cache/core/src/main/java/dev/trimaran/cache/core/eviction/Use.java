@@ -3,19 +3,19 @@ package dev.trimaran.cache.core.eviction;
 /**
  * Packs the access statistics of an entry into 32 bits. The low 24 bits are the time of the last
  * access in seconds, which wraps around after 194 days. The high 8 bits are a counter. Under
- * S3-FIFO, it counts accesses up to {@value #QUEUE_MOST}. Under LFU, it works as in Redis: it grows
- * with the logarithm of the number of accesses and decreases by one for each idle minute.
+ * S3-FIFO, it counts accesses up to {@value #MAX_QUEUE_COUNTER}. Under LFU, it works as in Redis:
+ * it grows with the logarithm of the number of accesses and decreases by one for each idle minute.
  */
 public final class Use {
 
   /** The maximum value of the S3-FIFO counter. */
-  public static final int QUEUE_MOST = 3;
+  public static final int MAX_QUEUE_COUNTER = 3;
 
   /** The counter of a new entry under LFU, so that it is not the first to be evicted. */
   public static final int NEW_FREQUENCY = 5;
 
   private static final int CLOCK_MASK = (1 << 24) - 1;
-  private static final int MOST = 255;
+  private static final int MAX_COUNTER = 255;
   private static final int LOG_FACTOR = 10;
   private static final int DECAY_SECONDS = 60;
 
@@ -47,13 +47,13 @@ public final class Use {
   /**
    * Returns the statistics after one more access.
    *
-   * @param dice a random number; LFU uses 31 bits of it
+   * @param random a random number; LFU uses 31 bits of it
    */
-  public static int used(int use, Policy.Ranking ranking, int clock, int dice) {
+  public static int used(int use, Policy.Ranking ranking, int clock, int random) {
     return switch (ranking) {
-      case QUEUES -> of(Math.min(counter(use) + 1, QUEUE_MOST), clock);
-      case FREQUENCY -> of(counted(frequency(use, clock), dice), clock);
-      case NONE, RECENCY, CHANCE, DEADLINE -> use & ~CLOCK_MASK | clock;
+      case QUEUES -> of(Math.min(counter(use) + 1, MAX_QUEUE_COUNTER), clock);
+      case FREQUENCY -> of(counted(frequency(use, clock), random), clock);
+      case NONE, RECENCY, RANDOM, TTL -> use & ~CLOCK_MASK | clock;
     };
   }
 
@@ -65,7 +65,8 @@ public final class Use {
   public static int restored(int fresh, Policy.Ranking ranking, long idleSeconds, int frequency) {
     int counter = counter(fresh);
     if (frequency >= 0) {
-      counter = ranking == Policy.Ranking.QUEUES ? Math.min(frequency, QUEUE_MOST) : frequency;
+      counter =
+          ranking == Policy.Ranking.QUEUES ? Math.min(frequency, MAX_QUEUE_COUNTER) : frequency;
     }
     // Half of the clock's range, so that the oldest entries do not wrap around and look new.
     int idle = ranking == Policy.Ranking.FREQUENCY ? 0 : Math.clamp(idleSeconds, 0, CLOCK_MASK / 2);
@@ -83,11 +84,11 @@ public final class Use {
   }
 
   /** Increments the counter with a probability that decreases as the counter grows. */
-  private static int counted(int counter, int dice) {
-    if (counter >= MOST) {
-      return MOST;
+  private static int counted(int counter, int random) {
+    if (counter >= MAX_COUNTER) {
+      return MAX_COUNTER;
     }
     int odds = Math.max(0, counter - NEW_FREQUENCY) * LOG_FACTOR + 1;
-    return (dice & Integer.MAX_VALUE) % odds == 0 ? counter + 1 : counter;
+    return (random & Integer.MAX_VALUE) % odds == 0 ? counter + 1 : counter;
   }
 }

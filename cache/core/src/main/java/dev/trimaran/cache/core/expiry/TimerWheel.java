@@ -180,11 +180,11 @@ public final class TimerWheel {
   /**
    * Returns the first timer of an arbitrary occupied slot, or -1 if no timer is armed.
    *
-   * @param dice a non-negative random number that selects the slot
+   * @param random a non-negative random number that selects the slot
    */
-  public int any(int dice) {
+  public int any(int random) {
     for (int i = 0; i < heads.length; i++) {
-      int timer = heads[(dice % heads.length + i) % heads.length];
+      int timer = heads[(random % heads.length + i) % heads.length];
       if (timer != NONE) {
         return timer;
       }

@@ -25,18 +25,18 @@ import java.util.Map;
 final class FieldExpiry implements PeriodicTask {
 
   private static final byte[] HDEL = "HDEL".getBytes(StandardCharsets.US_ASCII);
-  private static final int MOST_AT_ONCE = 1024;
+  private static final int MAX_ARGUMENTS_PER_REQUEST = 1024;
 
   /**
    * A replica leaves expiry to its primary, but checks again after this interval in case of a
    * failover.
    */
-  private static final double COPY_WAIT_MS = 1000;
+  private static final double REPLICA_RECHECK_MS = 1000;
 
   private final long seed;
 
   /** The index for each database, by database number. Empty indexes are removed. */
-  private final Map<Integer, RankedMembers> notes = new HashMap<>();
+  private final Map<Integer, RankedMembers> indexes = new HashMap<>();
 
   private final View view = new View();
 
@@ -50,17 +50,17 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   /** Records {@code atMs} as the earliest expiry time of any field in the key's hash. */
-  void note(Keyspace keys, View key, long atMs) {
-    RankedMembers noted = notes.computeIfAbsent(keys.number(), _ -> new RankedMembers(seed));
-    if (noted.score(key) != atMs) {
-      noted.put(key, atMs);
+  void schedule(Keyspace keys, View key, long atMs) {
+    RankedMembers index = indexes.computeIfAbsent(keys.number(), _ -> new RankedMembers(seed));
+    if (index.score(key) != atMs) {
+      index.put(key, atMs);
     }
   }
 
-  private void forget(int database, View key) {
-    RankedMembers noted = notes.isEmpty() ? null : notes.get(database);
-    if (noted != null && noted.remove(key) && noted.size() == 0) {
-      notes.remove(database);
+  private void unschedule(int database, View key) {
+    RankedMembers index = indexes.isEmpty() ? null : indexes.get(database);
+    if (index != null && index.remove(key) && index.size() == 0) {
+      indexes.remove(database);
     }
   }
 
@@ -71,11 +71,11 @@ final class FieldExpiry implements PeriodicTask {
       case GENERIC -> {
         switch (event) {
           case "rename_to", "move_to", "copy_to", "restore" -> arrived(keys, key);
-          case "del", "rename_from", "move_from" -> forget(keys.number(), key);
+          case "del", "rename_from", "move_from" -> unschedule(keys.number(), key);
           default -> {}
         }
       }
-      default -> forget(keys.number(), key);
+      default -> unschedule(keys.number(), key);
     }
   }
 
@@ -84,14 +84,14 @@ final class FieldExpiry implements PeriodicTask {
    * fields.
    */
   private void arrived(Keyspace keys, View key) {
-    long place = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
-    if (place != Keyspace.ABSENT
-        && keys.type(place) == ValueType.HASH
-        && keys.collection(place) instanceof HashValue hash
-        && hash.hasDeadlines()) {
-      note(keys, key, hash.nextDeadline());
+    long handle = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
+    if (handle != Keyspace.ABSENT
+        && keys.type(handle) == ValueType.HASH
+        && keys.collection(handle) instanceof HashValue hash
+        && hash.hasTtls()) {
+      schedule(keys, key, hash.nextExpiryTime());
     } else {
-      forget(keys.number(), key);
+      unschedule(keys.number(), key);
     }
   }
 
@@ -100,31 +100,31 @@ final class FieldExpiry implements PeriodicTask {
     int one = keys.number();
     int other = by.number();
     if (one == other) {
-      notes.remove(one);
+      indexes.remove(one);
     } else if (one < other) { // SWAPDB calls this for both databases, so swap only once.
-      RankedMembers mine = notes.remove(one);
-      RankedMembers others = notes.remove(other);
+      RankedMembers mine = indexes.remove(one);
+      RankedMembers others = indexes.remove(other);
       if (mine != null) {
-        notes.put(other, mine);
+        indexes.put(other, mine);
       }
       if (others != null) {
-        notes.put(one, others);
+        indexes.put(one, others);
       }
     }
   }
 
   @Override
   public long nextDeadline() {
-    long next = Keyspace.NO_DEADLINE;
-    for (RankedMembers noted : notes.values()) {
-      next = PeriodicTask.sooner(next, first(noted));
+    long next = Keyspace.NO_EXPIRY;
+    for (RankedMembers index : indexes.values()) {
+      next = PeriodicTask.earlier(next, first(index));
     }
     return next;
   }
 
   /** Returns the earliest time in the index, and points {@code view} at its key. */
-  private long first(RankedMembers noted) {
-    RankedMembers.Cursor cursor = noted.ascending(0);
+  private long first(RankedMembers index) {
+    RankedMembers.Cursor cursor = index.ascending(0);
     cursor.next(view);
     return (long) cursor.score();
   }
@@ -132,19 +132,19 @@ final class FieldExpiry implements PeriodicTask {
   @Override
   public int run(Databases databases, Effects effects, int limit) {
     int removed = 0;
-    for (int number : List.copyOf(notes.keySet())) {
+    for (int number : List.copyOf(indexes.keySet())) {
       Keyspace keys = databases.database(number);
-      RankedMembers noted = notes.get(number);
-      while (noted != null && removed < limit && first(noted) <= databases.now()) {
+      RankedMembers index = indexes.get(number);
+      while (index != null && removed < limit && first(index) <= databases.now()) {
         byte[] key = view.copy();
         if (keys.owns(view.of(key))) {
-          forget(number, view);
+          unschedule(number, view);
           removed += removeExpired(databases, effects, keys, key);
         } else {
           waitForPrimary(databases, keys, key);
         }
         removed++;
-        noted = notes.get(number);
+        index = indexes.get(number);
       }
     }
     return removed;
@@ -153,9 +153,9 @@ final class FieldExpiry implements PeriodicTask {
   private void waitForPrimary(Databases databases, Keyspace keys, byte[] key) {
     View name = new View().of(key);
     arrived(keys, name);
-    RankedMembers noted = notes.get(keys.number());
-    if (noted != null && noted.score(name) <= databases.now()) {
-      noted.put(name, databases.now() + COPY_WAIT_MS);
+    RankedMembers index = indexes.get(keys.number());
+    if (index != null && index.score(name) <= databases.now()) {
+      index.put(name, databases.now() + REPLICA_RECHECK_MS);
     }
   }
 
@@ -163,35 +163,35 @@ final class FieldExpiry implements PeriodicTask {
    * Removes the expired fields of the key's hash, if it exists, and records its next expiry time.
    */
   private int removeExpired(Databases databases, Effects effects, Keyspace keys, byte[] key) {
-    long place = keys.find(key, 0, key.length, Access.PEEK);
-    if (place == Keyspace.ABSENT || keys.type(place) != ValueType.HASH) {
+    long handle = keys.find(key, 0, key.length, Access.PEEK);
+    if (handle == Keyspace.ABSENT || keys.type(handle) != ValueType.HASH) {
       return 0;
     }
-    HashValue hash = (HashValue) keys.collection(place);
-    int removed = removeExpired(databases, effects, keys, place);
-    if (hash.hasDeadlines()) {
-      note(keys, new View().of(key), hash.nextDeadline());
+    HashValue hash = (HashValue) keys.collection(handle);
+    int removed = removeExpired(databases, effects, keys, handle);
+    if (hash.hasTtls()) {
+      schedule(keys, new View().of(key), hash.nextExpiryTime());
     }
     return removed;
   }
 
   /** Removes the expired fields of a hash, and deletes the key if no fields remain. */
-  int removeExpired(Databases databases, Effects effects, Keyspace keys, long place) {
-    HashValue hash = (HashValue) keys.collection(place);
-    int from = keys.keyOffset(place);
-    byte[] key = new byte[keys.keyLength(place)];
-    System.arraycopy(keys.keyArray(place), from, key, 0, key.length);
-    if (hash.hasDeadlines() && hash.nextDeadline() <= databases.now()) {
+  int removeExpired(Databases databases, Effects effects, Keyspace keys, long handle) {
+    HashValue hash = (HashValue) keys.collection(handle);
+    int from = keys.keyOffset(handle);
+    byte[] key = new byte[keys.keyLength(handle)];
+    System.arraycopy(keys.keyArray(handle), from, key, 0, key.length);
+    if (hash.hasTtls() && hash.nextExpiryTime() <= databases.now()) {
       effects.changing(keys, key, 0, key.length);
     }
     int removed = 0;
-    while (hash.hasDeadlines() && hash.nextDeadline() <= databases.now()) {
+    while (hash.hasTtls() && hash.nextExpiryTime() <= databases.now()) {
       List<byte[]> words = new ArrayList<>();
       words.add(HDEL);
       words.add(key);
-      while (words.size() < MOST_AT_ONCE
-          && hash.hasDeadlines()
-          && hash.nextDeadline() <= databases.now()) {
+      while (words.size() < MAX_ARGUMENTS_PER_REQUEST
+          && hash.hasTtls()
+          && hash.nextExpiryTime() <= databases.now()) {
         words.add(hash.removeNext());
       }
       removed += words.size() - 2;
@@ -206,14 +206,14 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   private static void settle(Effects effects, Keyspace keys, byte[] key, HashValue hash) {
-    long place = keys.find(key, 0, key.length, Access.PEEK);
-    if (place == Keyspace.ABSENT) {
+    long handle = keys.find(key, 0, key.length, Access.PEEK);
+    if (handle == Keyspace.ABSENT) {
       return;
     }
     if (hash.size() > 0) {
-      keys.touch(place);
+      keys.touch(handle);
     } else {
-      keys.remove(place);
+      keys.remove(handle);
       effects.event(keys, KeyEvent.GENERIC, "del", new View().of(key));
     }
   }

@@ -37,7 +37,7 @@ final class FieldList {
   }
 
   /** Writes the reply for a hash that does not exist. */
-  static void answerNone(Call call, int first) {
+  static void replyNoFields(Call call, int first) {
     call.reply().array(call.count() - first);
     for (int i = first; i < call.count(); i++) {
       call.reply().integer(NO_FIELD);

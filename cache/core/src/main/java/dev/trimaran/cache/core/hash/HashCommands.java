@@ -43,12 +43,12 @@ public final class HashCommands {
     writes(table, new HashWrites(hashes, limits));
     numbers(table, new HashNumbers(hashes, limits));
     samples(table, new HashSamples(hashes));
-    deadlines(table, new FieldDeadlines(hashes));
-    times(table, new FieldDeadlineReads(hashes));
+    ttlWrites(table, new FieldTtlWrites(hashes));
+    times(table, new FieldTtlReads(hashes));
     table.add(expiry);
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.HASH, since);
   }
 
@@ -137,40 +137,40 @@ public final class HashCommands {
             .runs(samples::random));
   }
 
-  private static void deadlines(CommandTable table, FieldDeadlines deadlines) {
+  private static void ttlWrites(CommandTable table, FieldTtlWrites ttlWrites) {
     table.add(
         spec("hexpire", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does("Sets the TTL of fields in seconds.", "key seconds" + CONDITION + FIELDS)
-            .runs(deadlines::expire));
+            .runs(ttlWrites::expire));
     table.add(
         spec("hpexpire", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does(
                 "Sets the TTL of fields in milliseconds.", "key milliseconds" + CONDITION + FIELDS)
-            .runs(deadlines::expireMs));
+            .runs(ttlWrites::expireMs));
     table.add(
         spec("hexpireat", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does(
                 "Sets the expiry time of fields as a Unix time in seconds.",
                 "key unix-time-seconds" + CONDITION + FIELDS)
-            .runs(deadlines::expireAt));
+            .runs(ttlWrites::expireAt));
     table.add(
         spec("hpexpireat", -6, "7.4.0", WRITE, DENYOOM, FAST)
             .key(KeyUse.UPDATE)
             .does(
                 "Sets the expiry time of fields as a Unix time in milliseconds.",
                 "key unix-time-milliseconds" + CONDITION + FIELDS)
-            .runs(deadlines::expireAtMs));
+            .runs(ttlWrites::expireAtMs));
     table.add(
         spec("hpersist", -5, "7.4.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
             .does("Removes the TTL of fields.", "key " + FIELDS)
-            .runs(deadlines::persist));
+            .runs(ttlWrites::persist));
   }
 
-  private static void times(CommandTable table, FieldDeadlineReads times) {
+  private static void times(CommandTable table, FieldTtlReads times) {
     table.add(
         spec("httl", -5, "7.4.0", READONLY, FAST)
             .does("Returns the TTL of fields in seconds.", "key " + FIELDS)

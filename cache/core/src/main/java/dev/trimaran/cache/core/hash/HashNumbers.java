@@ -40,8 +40,8 @@ final class HashNumbers {
 
   void add(Call call) {
     long increment = call.integer(3);
-    long place = hashes.find(call, Access.WRITE);
-    HashValue hash = Hashes.atOrNew(call, place);
+    long handle = hashes.find(call, Access.WRITE);
+    HashValue hash = Hashes.atOrNew(call, handle);
     field.of(call.arguments(), 2);
     long before = 0;
     if (hash.find(field, value)) {
@@ -55,15 +55,15 @@ final class HashNumbers {
       throw CommandErrors.OVERFLOW;
     }
     hash.put(field, value.of(digits, 0, Numbers.write(after, digits, 0)), limits);
-    Hashes.store(call, place, hash, "hincrby");
+    Hashes.store(call, handle, hash, "hincrby");
     call.reply().integer(after);
   }
 
   void addFloat(Call call) {
     BigDecimal increment =
         decimal(value.of(call.arguments(), 3), CommandErrors.NOT_A_FLOAT, INFINITE);
-    long place = hashes.find(call, Access.WRITE);
-    HashValue hash = Hashes.atOrNew(call, place);
+    long handle = hashes.find(call, Access.WRITE);
+    HashValue hash = Hashes.atOrNew(call, handle);
     field.of(call.arguments(), 2);
     BigDecimal before =
         hash.find(field, value)
@@ -75,7 +75,7 @@ final class HashNumbers {
     }
     byte[] after = LongDouble.text(sum);
     hash.put(field, value.of(after), limits);
-    Hashes.store(call, place, hash, "hincrbyfloat");
+    Hashes.store(call, handle, hash, "hincrbyfloat");
     journal(call, hash, after);
     call.reply().bulk(after);
   }
@@ -88,9 +88,9 @@ final class HashNumbers {
     byte[] key = call.arguments().copy(1);
     byte[] name = call.arguments().copy(2);
     call.journal(Arguments.of(HSET, key, name, after));
-    long deadline = hash.deadline(field);
-    if (deadline != Keyspace.NO_DEADLINE) {
-      byte[] atMs = Long.toString(deadline).getBytes(StandardCharsets.US_ASCII);
+    long expiryTime = hash.expiryTime(field);
+    if (expiryTime != Keyspace.NO_EXPIRY) {
+      byte[] atMs = Long.toString(expiryTime).getBytes(StandardCharsets.US_ASCII);
       call.journal(Arguments.of(HPEXPIREAT, key, atMs, FIELDS, ONE, name));
     }
   }

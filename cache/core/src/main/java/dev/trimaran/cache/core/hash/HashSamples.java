@@ -26,7 +26,7 @@ final class HashSamples {
     long cursor = ScanRequest.cursor(call, 2);
     HashValue hash = hashes.read(call);
     if (hash == null) {
-      ScanRequest.answerNothing(call.reply());
+      ScanRequest.writeEmptyReply(call.reply());
       return;
     }
     request.read(call, 3);
@@ -40,7 +40,7 @@ final class HashSamples {
                 request.found(v);
               }
             });
-    request.answer(call.reply(), next);
+    request.writeReply(call.reply(), next);
   }
 
   void random(Call call) {

@@ -31,13 +31,13 @@ public final class HashValue implements CollectionValue, Sampleable {
   private static final int LIST_FIELDS = 64;
   private static final int LIST_BYTES = 4096;
   private static final int PAIR = 2;
-  private static final long NO_DEADLINE = -1;
+  private static final long NO_EXPIRY = -1;
 
   private final long seed;
   private PackedList list = new PackedList();
   private @Nullable PackedTable table;
   private boolean listed = true;
-  private @Nullable RankedMembers deadlines;
+  private @Nullable RankedMembers expiryTimes;
 
   /**
    * Creates an empty hash, which must be filled before it is stored.
@@ -57,12 +57,12 @@ public final class HashValue implements CollectionValue, Sampleable {
   public long bytes() {
     return OWN_BYTES
         + (table == null ? list.bytes() : table.bytes())
-        + (deadlines == null ? 0 : deadlines.bytes());
+        + (expiryTimes == null ? 0 : expiryTimes.bytes());
   }
 
   @Override
   public String encoding() {
-    return !listed ? "hashtable" : deadlines == null ? "listpack" : "listpackex";
+    return !listed ? "hashtable" : expiryTimes == null ? "listpack" : "listpackex";
   }
 
   @Override
@@ -87,10 +87,10 @@ public final class HashValue implements CollectionValue, Sampleable {
       made.table = copied;
       forEach(copied::put);
     }
-    if (deadlines != null) {
+    if (expiryTimes != null) {
       RankedMembers copied = new RankedMembers(seed);
-      deadlines.forEach(copied::put);
-      made.deadlines = copied;
+      expiryTimes.forEach(copied::put);
+      made.expiryTimes = copied;
     }
     return made;
   }
@@ -161,40 +161,40 @@ public final class HashValue implements CollectionValue, Sampleable {
 
   // Field expiry.
 
-  public boolean hasDeadlines() {
-    return deadlines != null && deadlines.size() > 0;
+  public boolean hasTtls() {
+    return expiryTimes != null && expiryTimes.size() > 0;
   }
 
   /** Returns the expiry time of a field in milliseconds since the epoch, or -1 if it has no TTL. */
-  public long deadline(View field) {
-    double found = deadlines == null ? Double.NaN : deadlines.score(field);
-    return Double.isNaN(found) ? NO_DEADLINE : (long) found;
+  public long expiryTime(View field) {
+    double found = expiryTimes == null ? Double.NaN : expiryTimes.score(field);
+    return Double.isNaN(found) ? NO_EXPIRY : (long) found;
   }
 
   /**
    * Sets the expiry time of an existing field. The time must be less than 2^53. The field stays in
    * the hash until {@link #removeNext} removes it.
    */
-  public void deadline(View field, long atMs) {
-    if (deadlines == null) {
-      deadlines = new RankedMembers(seed);
+  public void expiryTime(View field, long atMs) {
+    if (expiryTimes == null) {
+      expiryTimes = new RankedMembers(seed);
     }
-    deadlines.put(field, atMs);
+    expiryTimes.put(field, atMs);
   }
 
   /** Removes a field's TTL. Returns whether it had one. */
   public boolean persist(View field) {
-    return deadlines != null && deadlines.remove(field);
+    return expiryTimes != null && expiryTimes.remove(field);
   }
 
   /** Returns the earliest expiry time. At least one field must have a TTL. */
-  public long nextDeadline() {
+  public long nextExpiryTime() {
     return (long) earliest(new View());
   }
 
   private double earliest(View field) {
     RankedMembers.Cursor first =
-        Objects.requireNonNull(deadlines, "no field has a TTL").ascending(0);
+        Objects.requireNonNull(expiryTimes, "no field has a TTL").ascending(0);
     Checks.that(first.next(field), "at least one field has a TTL");
     return first.score();
   }

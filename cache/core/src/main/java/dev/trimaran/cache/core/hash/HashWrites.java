@@ -34,8 +34,8 @@ final class HashWrites {
     if (call.count() % 2 != 0) {
       throw CommandErrors.wrongNumberOfArguments(name);
     }
-    long place = hashes.find(call, Access.WRITE);
-    HashValue hash = Hashes.atOrNew(call, place);
+    long handle = hashes.find(call, Access.WRITE);
+    HashValue hash = Hashes.atOrNew(call, handle);
     int created = 0;
     for (int i = 2; i < call.count(); i += 2) {
       field.of(call.arguments(), i);
@@ -43,31 +43,31 @@ final class HashWrites {
       created += hash.put(field, value, limits) ? 1 : 0;
       hash.persist(field);
     }
-    Hashes.store(call, place, hash, "hset");
+    Hashes.store(call, handle, hash, "hset");
     call.dirty(call.count() / 2 - 2);
     return created;
   }
 
   void setNew(Call call) {
-    long place = hashes.find(call, Access.WRITE);
-    HashValue hash = Hashes.atOrNew(call, place);
+    long handle = hashes.find(call, Access.WRITE);
+    HashValue hash = Hashes.atOrNew(call, handle);
     field.of(call.arguments(), 2);
     if (hash.find(field, value)) {
       call.reply().integer(0);
       return;
     }
     hash.put(field, value.of(call.arguments(), 3), limits);
-    Hashes.store(call, place, hash, "hset");
+    Hashes.store(call, handle, hash, "hset");
     call.reply().integer(1);
   }
 
   void delete(Call call) {
-    long place = hashes.find(call, Access.WRITE);
-    if (place == Keyspace.ABSENT) {
+    long handle = hashes.find(call, Access.WRITE);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
-    HashValue hash = Hashes.at(call, place);
+    HashValue hash = Hashes.at(call, handle);
     int removed = 0;
     for (int i = 2; i < call.count() && hash.size() > 0; i++) {
       removed += hash.remove(field.of(call.arguments(), i)) ? 1 : 0;
@@ -75,7 +75,7 @@ final class HashWrites {
     if (removed > 0) {
       call.changed(KeyEvent.HASH, "hdel", 1);
       call.dirty(removed - 1);
-      call.settle(1, place, hash);
+      call.settle(1, handle, hash);
     }
     call.reply().integer(removed);
   }

@@ -29,22 +29,22 @@ final class Hashes {
   /** Returns the hash at argument 1 for a read-only command, or null if the key does not exist. */
   @Nullable HashValue read(Call call) {
     if (!call.keys().frozen()) {
-      long place = find(call, Access.READ);
-      return place == Keyspace.ABSENT ? null : at(call, place);
+      long handle = find(call, Access.READ);
+      return handle == Keyspace.ABSENT ? null : at(call, handle);
     }
-    long place = call.find(1, Access.READ, ValueType.HASH);
-    return place == Keyspace.ABSENT ? null : withoutExpired(at(call, place), call.now());
+    long handle = call.find(1, Access.READ, ValueType.HASH);
+    return handle == Keyspace.ABSENT ? null : withoutExpired(at(call, handle), call.now());
   }
 
   /** Frozen data must not change, so expired fields are removed from a copy. */
   private @Nullable HashValue withoutExpired(HashValue hash, long nowMs) {
-    if (!hash.hasDeadlines() || hash.nextDeadline() > nowMs) {
+    if (!hash.hasTtls() || hash.nextExpiryTime() > nowMs) {
       return hash;
     }
     HashValue copy = hash == original && filtered != null ? filtered : hash.copy();
     original = hash;
     filtered = copy;
-    while (copy.hasDeadlines() && copy.nextDeadline() <= nowMs) {
+    while (copy.hasTtls() && copy.nextExpiryTime() <= nowMs) {
       copy.removeNext();
     }
     return copy.size() == 0 ? null : copy;
@@ -54,46 +54,48 @@ final class Hashes {
   long find(Call call, Access access) {
     original = null; // The caller may change it.
     filtered = null;
-    long place = call.find(1, access, ValueType.HASH);
-    if (place == Keyspace.ABSENT) {
-      return place;
+    long handle = call.find(1, access, ValueType.HASH);
+    if (handle == Keyspace.ABSENT) {
+      return handle;
     }
-    HashValue hash = at(call, place);
-    if (!hash.hasDeadlines()) {
-      return place;
+    HashValue hash = at(call, handle);
+    if (!hash.hasTtls()) {
+      return handle;
     }
-    if (hash.nextDeadline() <= call.now()) {
-      expiry.removeExpired(call.databases(), call.effects(), call.keys(), place);
-      place = call.find(1, Access.PEEK);
+    if (hash.nextExpiryTime() <= call.now()) {
+      expiry.removeExpired(call.databases(), call.effects(), call.keys(), handle);
+      handle = call.find(1, Access.PEEK);
     }
-    if (place != Keyspace.ABSENT && hash.hasDeadlines()) {
-      note(call, hash);
+    if (handle != Keyspace.ABSENT && hash.hasTtls()) {
+      scheduleExpiry(call, hash);
     }
-    return place;
+    return handle;
   }
 
   /** Registers the next expiry time of a hash with {@link FieldExpiry}. */
-  void note(Call call, HashValue hash) {
-    expiry.note(call.keys(), key.of(call.arguments(), 1), hash.nextDeadline());
+  void scheduleExpiry(Call call, HashValue hash) {
+    expiry.schedule(call.keys(), key.of(call.arguments(), 1), hash.nextExpiryTime());
   }
 
-  static HashValue at(Call call, long place) {
-    return (HashValue) call.keys().collection(place);
+  static HashValue at(Call call, long handle) {
+    return (HashValue) call.keys().collection(handle);
   }
 
   /**
    * Returns the hash for a handle. For an absent key, returns a new hash to pass to {@link #store}.
    */
-  static HashValue atOrNew(Call call, long place) {
-    return place == Keyspace.ABSENT ? new HashValue(call.randomness().nextLong()) : at(call, place);
+  static HashValue atOrNew(Call call, long handle) {
+    return handle == Keyspace.ABSENT
+        ? new HashValue(call.randomness().nextLong())
+        : at(call, handle);
   }
 
   /** Stores a changed hash, and reports the change. */
-  static void store(Call call, long place, HashValue hash, String event) {
-    if (place == Keyspace.ABSENT) {
-      call.put(1, hash, Keyspace.NO_DEADLINE);
+  static void store(Call call, long handle, HashValue hash, String event) {
+    if (handle == Keyspace.ABSENT) {
+      call.put(1, hash, Keyspace.NO_EXPIRY);
     } else {
-      call.keys().touch(place);
+      call.keys().touch(handle);
     }
     call.changed(KeyEvent.HASH, event, 1);
   }

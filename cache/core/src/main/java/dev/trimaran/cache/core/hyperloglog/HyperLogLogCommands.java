@@ -19,7 +19,7 @@ public final class HyperLogLogCommands {
 
   private HyperLogLogCommands() {}
 
-  private static CommandSpec.Draft spec(String name, int arity, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
     return CommandSpec.named(name)
         .arity(arity)
         .flags(flags)

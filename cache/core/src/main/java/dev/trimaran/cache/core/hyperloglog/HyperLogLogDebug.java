@@ -18,35 +18,35 @@ final class HyperLogLogDebug {
   private final Sketch sketch = new Sketch();
 
   void run(Call call) {
-    long place = call.find(2, Access.WRITE, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(2, Access.WRITE, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       throw MISSING;
     }
     Keyspace keys = call.keys();
-    sketch.open(keys.array(place), keys.offset(place), keys.length(place));
+    sketch.open(keys.array(handle), keys.offset(handle), keys.length(handle));
     String asked = call.arguments().text(1);
-    keys.edit(place);
+    keys.edit(handle);
     switch (asked.toLowerCase(Locale.ROOT)) {
-      case "getreg" -> registers(call, place);
+      case "getreg" -> registers(call, handle);
       case "decode" -> decode(call);
       case "encoding" -> call.reply().simple(sketch.isDense() ? "dense" : "sparse");
-      case "todense" -> call.reply().integer(makeDense(call, place) ? 1 : 0);
+      case "todense" -> call.reply().integer(makeDense(call, handle) ? 1 : 0);
       default -> throw new CommandException("ERR Unknown PFDEBUG subcommand '" + asked + "'");
     }
   }
 
-  private boolean makeDense(Call call, long place) {
+  private boolean makeDense(Call call, long handle) {
     if (sketch.isDense()) {
       return false;
     }
     sketch.makeDense();
-    sketch.store(call.keys(), place);
+    sketch.store(call.keys(), handle);
     call.dirty(1);
     return true;
   }
 
-  private void registers(Call call, long place) {
-    makeDense(call, place);
+  private void registers(Call call, long handle) {
+    makeDense(call, handle);
     call.reply().array(Registers.COUNT);
     for (int i = 0; i < Registers.COUNT; i++) {
       call.reply().integer(Registers.get(sketch.array(), sketch.offset() + Sketch.HEADER_BYTES, i));

@@ -24,13 +24,13 @@ final class HyperLogLogs {
 
   void add(Call call) {
     Arguments all = call.arguments();
-    long place = open(call, 1, Access.WRITE);
+    long handle = open(call, 1, Access.WRITE);
     int updates = 0;
-    if (place == Keyspace.ABSENT) {
+    if (handle == Keyspace.ABSENT) {
       sketch.clear();
       updates++;
     } else {
-      call.keys().edit(place);
+      call.keys().edit(handle);
     }
     long limit = limits.sparseHyperLogLogBytes();
     for (int i = 2; i < call.count(); i++) {
@@ -39,7 +39,7 @@ final class HyperLogLogs {
       }
     }
     if (updates > 0) {
-      store(call, place);
+      store(call, handle);
       call.dirty(updates - 1);
     }
     call.reply().integer(updates > 0 ? 1 : 0);
@@ -56,14 +56,14 @@ final class HyperLogLogs {
       call.reply().integer(estimate(registers));
       return;
     }
-    long place = open(call, 1, Access.READ);
-    if (place == Keyspace.ABSENT) {
+    long handle = open(call, 1, Access.READ);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
     Keyspace keys = call.keys();
     Arguments all = call.arguments();
-    keys.edit(place);
+    keys.edit(handle);
     if (!sketch.knowsCardinality()) {
       call.effects().changing(keys, all.array(), all.offset(1), all.length(1));
       long known = sketch.estimate();
@@ -71,10 +71,10 @@ final class HyperLogLogs {
       System.arraycopy(
           sketch.array(),
           sketch.offset(),
-          keys.array(place),
-          keys.offset(place),
+          keys.array(handle),
+          keys.offset(handle),
           Sketch.HEADER_BYTES);
-      keys.touch(place);
+      keys.touch(handle);
       call.effects().modified(keys, all.array(), all.offset(1), all.length(1));
       call.dirty(1);
     }
@@ -98,8 +98,8 @@ final class HyperLogLogs {
         sketch.mergeInto(registers);
       }
     }
-    long place = open(call, 1, Access.WRITE);
-    if (place == Keyspace.ABSENT) {
+    long handle = open(call, 1, Access.WRITE);
+    if (handle == Keyspace.ABSENT) {
       sketch.clear();
     }
     if (dense && !sketch.isDense()) {
@@ -110,7 +110,7 @@ final class HyperLogLogs {
         sketch.raise(i, registers[i], limits.sparseHyperLogLogBytes());
       }
     }
-    store(call, place);
+    store(call, handle);
     call.reply().ok();
   }
 
@@ -119,24 +119,24 @@ final class HyperLogLogs {
    * Throws the error reply if the value is not a HyperLogLog.
    */
   private long open(Call call, int key, Access access) {
-    long place = call.find(key, access, ValueType.STRING);
-    if (place != Keyspace.ABSENT) {
+    long handle = call.find(key, access, ValueType.STRING);
+    if (handle != Keyspace.ABSENT) {
       Keyspace keys = call.keys();
-      sketch.open(keys.array(place), keys.offset(place), keys.length(place));
+      sketch.open(keys.array(handle), keys.offset(handle), keys.length(handle));
     }
-    return place;
+    return handle;
   }
 
   /** Stores the changed sketch as the string of key argument 1. */
-  private void store(Call call, long place) {
-    sketch.forgetCardinality();
+  private void store(Call call, long handle) {
+    sketch.invalidateCardinality();
     Keyspace keys = call.keys();
     Arguments all = call.arguments();
-    if (place == Keyspace.ABSENT) {
+    if (handle == Keyspace.ABSENT) {
       value.edited(sketch.array(), sketch.offset(), sketch.length());
-      keys.set(all.array(), all.offset(1), all.length(1), value, Keyspace.NO_DEADLINE);
+      keys.set(all.array(), all.offset(1), all.length(1), value, Keyspace.NO_EXPIRY);
     } else {
-      sketch.store(keys, place);
+      sketch.store(keys, handle);
     }
     call.changed(KeyEvent.STRING, "pfadd", 1);
   }

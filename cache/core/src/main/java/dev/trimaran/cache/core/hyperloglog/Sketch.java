@@ -81,12 +81,12 @@ final class Sketch {
   }
 
   /** Writes the sketch back to the string from which it was opened. */
-  void store(Keyspace keys, long place) {
+  void store(Keyspace keys, long handle) {
     if (array != own) {
-      keys.touch(place);
+      keys.touch(handle);
       return;
     }
-    long at = keys.resize(place, length);
+    long at = keys.resize(handle, length);
     System.arraycopy(own, 0, keys.array(at), keys.offset(at), length);
     keys.touch(at);
   }
@@ -109,7 +109,7 @@ final class Sketch {
     LittleEndian.putLong(array, offset + CARDINALITY, known);
   }
 
-  void forgetCardinality() {
+  void invalidateCardinality() {
     cardinality(cardinality() | OUT_OF_DATE);
   }
 
@@ -262,8 +262,8 @@ final class Sketch {
       return raiseDense(register, value);
     }
     replace(at, bytes - more, runs, bytes);
-    unite(before);
-    forgetCardinality();
+    mergeRuns(before);
+    invalidateCardinality();
     return true;
   }
 
@@ -294,7 +294,7 @@ final class Sketch {
   /**
    * Merges adjacent runs with the same value, examining only a few runs starting at {@code from}.
    */
-  private void unite(int from) {
+  private void mergeRuns(int from) {
     int at = from;
     for (int looked = 0; at < length && looked < LOOK_AHEAD; looked++) {
       boolean pair = Runs.isValue(array[at]) && at + 1 < length && Runs.isValue(array[at + 1]);

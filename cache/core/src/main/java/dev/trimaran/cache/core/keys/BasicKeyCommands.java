@@ -14,9 +14,9 @@ final class BasicKeyCommands {
   static void remove(Call call) {
     long removed = 0;
     for (int key = 1; key < call.count(); key++) {
-      long place = call.find(key, Access.PEEK);
-      if (place != Keyspace.ABSENT) {
-        call.keys().remove(place);
+      long handle = call.find(key, Access.PEEK);
+      if (handle != Keyspace.ABSENT) {
+        call.keys().remove(handle);
         call.changed(KeyEvent.GENERIC, "del", key);
         removed++;
       } else {
@@ -44,7 +44,7 @@ final class BasicKeyCommands {
   }
 
   static void type(Call call) {
-    long place = call.find(1, Access.GLANCE);
-    call.reply().simple(place == Keyspace.ABSENT ? "none" : call.keys().type(place).text());
+    long handle = call.find(1, Access.GLANCE);
+    call.reply().simple(handle == Keyspace.ABSENT ? "none" : call.keys().type(handle).text());
   }
 }

@@ -43,12 +43,12 @@ final class CopyCommand implements Handler {
       return false;
     }
     Arguments all = call.arguments();
-    long there = target.find(all.array(), all.offset(2), all.length(2), Access.WRITE);
-    if (there != Keyspace.ABSENT) {
+    long existing = target.find(all.array(), all.offset(2), all.length(2), Access.WRITE);
+    if (existing != Keyspace.ABSENT) {
       if (!replace) {
         return false;
       }
-      target.remove(there);
+      target.remove(existing);
     }
     copy(call.keys(), call.find(1, Access.PEEK), target, all, 2);
     call.changed(target, KeyEvent.GENERIC, "copy_to", 2);
@@ -56,21 +56,25 @@ final class CopyCommand implements Handler {
   }
 
   /** Stores a copy of an entry, including its TTL, under the key at argument {@code key}. */
-  static void copy(Keyspace source, long place, Keyspace target, Arguments all, int key) {
-    long deadline = source.deadline(place);
-    if (source.type(place) != ValueType.STRING) {
+  static void copy(Keyspace source, long handle, Keyspace target, Arguments all, int key) {
+    long expiryTime = source.expiryTime(handle);
+    if (source.type(handle) != ValueType.STRING) {
       target.put(
-          all.array(), all.offset(key), all.length(key), source.collection(place).copy(), deadline);
+          all.array(),
+          all.offset(key),
+          all.length(key),
+          source.collection(handle).copy(),
+          expiryTime);
       return;
     }
     // Copy the bytes first, because storing a new entry may move existing entries.
-    int offset = source.offset(place);
-    int length = source.length(place);
-    byte[] bytes = Arrays.copyOfRange(source.array(place), offset, offset + length);
+    int offset = source.offset(handle);
+    int length = source.length(handle);
+    byte[] bytes = Arrays.copyOfRange(source.array(handle), offset, offset + length);
     StringValue value =
-        source.edited(place)
+        source.edited(handle)
             ? new StringValue().edited(bytes, 0, length)
             : new StringValue().of(bytes, 0, length);
-    target.set(all.array(), all.offset(key), all.length(key), value, deadline);
+    target.set(all.array(), all.offset(key), all.length(key), value, expiryTime);
   }
 }

@@ -42,26 +42,26 @@ final class ExpireCommands implements Handler {
   @Override
   public void run(Call call) {
     Condition condition = Condition.read(call);
-    long deadline = deadline(call);
-    long place = call.find(1, Access.WRITE);
-    if (place == Keyspace.ABSENT || !condition.holds(call.keys().deadline(place), deadline)) {
+    long expiryTime = expiryTime(call);
+    long handle = call.find(1, Access.WRITE);
+    if (handle == Keyspace.ABSENT || !condition.holds(call.keys().expiryTime(handle), expiryTime)) {
       call.reply().integer(0);
       return;
     }
     byte[] key = call.arguments().copy(1);
-    if (deadline <= call.now()) {
-      call.keys().remove(place);
+    if (expiryTime <= call.now()) {
+      call.keys().remove(handle);
       call.changed(KeyEvent.GENERIC, "del", 1);
       call.journal(Arguments.of(DEL, key));
     } else {
-      call.keys().deadline(place, deadline);
+      call.keys().expiryTime(handle, expiryTime);
       call.changed(KeyEvent.GENERIC, "expire", 1);
-      call.journal(Arguments.of(PEXPIREAT, key, Long.toString(deadline).getBytes(US_ASCII)));
+      call.journal(Arguments.of(PEXPIREAT, key, Long.toString(expiryTime).getBytes(US_ASCII)));
     }
     call.reply().integer(1);
   }
 
-  private long deadline(Call call) {
+  private long expiryTime(Call call) {
     long given = call.integer(2);
     if (given > Long.MAX_VALUE / unitMs || given < Long.MIN_VALUE / unitMs) {
       throw invalid;
@@ -74,12 +74,12 @@ final class ExpireCommands implements Handler {
   }
 
   static void persist(Call call) {
-    long place = call.find(1, Access.WRITE);
-    if (place == Keyspace.ABSENT || call.keys().deadline(place) == Keyspace.NO_DEADLINE) {
+    long handle = call.find(1, Access.WRITE);
+    if (handle == Keyspace.ABSENT || call.keys().expiryTime(handle) == Keyspace.NO_EXPIRY) {
       call.reply().integer(0);
       return;
     }
-    call.keys().deadline(place, Keyspace.NO_DEADLINE);
+    call.keys().expiryTime(handle, Keyspace.NO_EXPIRY);
     call.changed(KeyEvent.GENERIC, "persist", 1);
     call.reply().integer(1);
   }
@@ -89,17 +89,17 @@ final class ExpireCommands implements Handler {
    * does not exist.
    */
   static void reply(Call call, long unitMs, boolean left) {
-    long place = call.find(1, Access.GLANCE);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.GLANCE);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(-2);
       return;
     }
-    long deadline = call.keys().deadline(place);
-    if (deadline == Keyspace.NO_DEADLINE) {
+    long expiryTime = call.keys().expiryTime(handle);
+    if (expiryTime == Keyspace.NO_EXPIRY) {
       call.reply().integer(-1);
       return;
     }
-    long ms = left ? Math.max(0, deadline - call.now()) : deadline;
+    long ms = left ? Math.max(0, expiryTime - call.now()) : expiryTime;
     call.reply().integer(unitMs == 1 ? ms : (ms + unitMs / 2) / unitMs);
   }
 
@@ -134,7 +134,7 @@ final class ExpireCommands implements Handler {
     }
 
     boolean holds(long current, long next) {
-      boolean none = current == Keyspace.NO_DEADLINE;
+      boolean none = current == Keyspace.NO_EXPIRY;
       return !(nx && !none
           || xx && none
           || gt && (none || next <= current)

@@ -31,8 +31,8 @@ final class Iteration {
           keys.scan(
               cursor,
               STEP,
-              place -> {
-                key.of(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+              handle -> {
+                key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
                 if (all || Pattern.matches(pattern, key)) {
                   found.bulk(key.array(), key.offset(), key.length());
                   count++;
@@ -52,22 +52,22 @@ final class Iteration {
         keys.scan(
             cursor,
             steps,
-            place -> {
-              key.of(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
-              if (request.accepts(keys.type(place)) && request.accepts(key)) {
+            handle -> {
+              key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
+              if (request.accepts(keys.type(handle)) && request.accepts(key)) {
                 request.found(key);
               }
             });
-    request.answer(call.reply(), next);
+    request.writeReply(call.reply(), next);
   }
 
   void random(Call call) {
     Keyspace keys = call.keys();
-    long place = keys.randomPlace();
-    if (place == Keyspace.ABSENT) {
+    long handle = keys.randomHandle();
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().bulk(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+      call.reply().bulk(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
     }
   }
 }

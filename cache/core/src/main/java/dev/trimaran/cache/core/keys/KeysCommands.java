@@ -15,20 +15,20 @@ import dev.trimaran.cache.core.command.KeyUse;
 /** Registers the commands that apply to keys of any type. */
 public final class KeysCommands {
 
-  private static final String DEADLINE_OPTIONS = " [NX|XX|GT|LT]";
+  private static final String EXPIRY_OPTIONS = " [NX|XX|GT|LT]";
 
   private KeysCommands() {}
 
   public static void register(CommandTable table) {
     existence(table);
-    deadlines(table);
+    expiry(table);
     iteration(table, new Iteration());
     names(table);
     table.add(ObjectCommand.spec());
     table.add(MemoryCommand.spec());
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.GENERIC, since);
   }
 
@@ -61,30 +61,30 @@ public final class KeysCommands {
             .runs(BasicKeyCommands::type));
   }
 
-  private static void deadlines(CommandTable table) {
+  private static void expiry(CommandTable table) {
     table.add(
         spec("expire", -3, "1.0.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Sets the TTL of a key in seconds.", "key seconds" + DEADLINE_OPTIONS)
+            .does("Sets the TTL of a key in seconds.", "key seconds" + EXPIRY_OPTIONS)
             .runs(new ExpireCommands("expire", 1000, true)));
     table.add(
         spec("pexpire", -3, "2.6.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
-            .does("Sets the TTL of a key in milliseconds.", "key milliseconds" + DEADLINE_OPTIONS)
+            .does("Sets the TTL of a key in milliseconds.", "key milliseconds" + EXPIRY_OPTIONS)
             .runs(new ExpireCommands("pexpire", 1, true)));
     table.add(
         spec("expireat", -3, "1.2.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
             .does(
                 "Sets the expiry time of a key as a Unix time in seconds.",
-                "key unix-time-seconds" + DEADLINE_OPTIONS)
+                "key unix-time-seconds" + EXPIRY_OPTIONS)
             .runs(new ExpireCommands("expireat", 1000, false)));
     table.add(
         spec("pexpireat", -3, "2.6.0", WRITE, FAST)
             .key(KeyUse.UPDATE)
             .does(
                 "Sets the expiry time of a key as a Unix time in milliseconds.",
-                "key unix-time-milliseconds" + DEADLINE_OPTIONS)
+                "key unix-time-milliseconds" + EXPIRY_OPTIONS)
             .runs(new ExpireCommands("pexpireat", 1, false)));
     table.add(
         spec("persist", 2, "2.2.0", WRITE, FAST)

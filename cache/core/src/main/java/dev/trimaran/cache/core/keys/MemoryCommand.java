@@ -46,7 +46,7 @@ final class MemoryCommand {
         .contains();
   }
 
-  private static CommandSpec.Draft sub(String name, String summary) {
+  private static CommandSpec.Builder sub(String name, String summary) {
     return CommandSpec.named("memory|" + name)
         .arity(2)
         .group(Group.SERVER, "4.0.0")
@@ -63,11 +63,11 @@ final class MemoryCommand {
         throw CommandErrors.SYNTAX;
       }
     }
-    long place = call.find(2, Access.PEEK);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(2, Access.PEEK);
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().integer(call.keys().bytes(place));
+      call.reply().integer(call.keys().bytes(handle));
     }
   }
 }

@@ -70,16 +70,16 @@ final class MemoryReport {
 
   static void doctor(Call call) {
     long used = call.databases().usedBytes();
-    long most = call.databases().maxBytes();
+    long max = call.databases().maxBytes();
     String finding;
-    if (most > 0 && used > most * FULL) {
+    if (max > 0 && used > max * FULL) {
       finding =
           String.format(
                   Locale.ROOT,
                   "The entries use %d of %d bytes. Writes that need more memory evict other keys or"
                       + " are",
                   used,
-                  most)
+                  max)
               + " rejected. Raise maxmemory, or check evicted_keys in INFO stats.\n";
     } else if (used < SMALL_BYTES) {
       finding = "The cache is nearly empty, so there is nothing to analyze.\n";

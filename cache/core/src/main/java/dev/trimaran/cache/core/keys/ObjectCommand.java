@@ -72,15 +72,15 @@ public final class ObjectCommand {
   }
 
   /** Returns the name that Redis uses for the value's encoding. */
-  public static String encoding(Keyspace keys, long place) {
-    if (keys.type(place) != ValueType.STRING) {
-      return keys.collection(place).encoding();
+  public static String encoding(Keyspace keys, long handle) {
+    if (keys.type(handle) != ValueType.STRING) {
+      return keys.collection(handle).encoding();
     }
-    if (keys.edited(place)) {
+    if (keys.edited(handle)) {
       return "raw";
     }
-    int length = keys.length(place);
-    if (Numbers.isInteger(keys.array(place), keys.offset(place), length)) {
+    int length = keys.length(handle);
+    if (Numbers.isInteger(keys.array(handle), keys.offset(handle), length)) {
       return "int";
     }
     return length <= LONGEST_EMBEDDED ? "embstr" : "raw";

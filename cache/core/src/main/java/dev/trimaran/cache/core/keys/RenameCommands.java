@@ -59,22 +59,22 @@ final class RenameCommands {
     if (target == source) {
       throw SAME;
     }
-    long place = call.find(1, Access.WRITE);
+    long handle = call.find(1, Access.WRITE);
     Arguments all = call.arguments();
-    if (place == Keyspace.ABSENT
+    if (handle == Keyspace.ABSENT
         || target.find(all.array(), all.offset(1), all.length(1), Access.WRITE)
             != Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
-    if (source.type(place) == ValueType.STRING) {
-      CopyCommand.copy(source, place, target, all, 1);
+    if (source.type(handle) == ValueType.STRING) {
+      CopyCommand.copy(source, handle, target, all, 1);
       source.remove(call.find(1, Access.PEEK));
     } else { // Move the collection without copying it, because it may be large.
-      CollectionValue collection = source.collection(place);
-      long deadline = source.deadline(place);
-      source.remove(place);
-      target.put(all.array(), all.offset(1), all.length(1), collection, deadline);
+      CollectionValue collection = source.collection(handle);
+      long expiryTime = source.expiryTime(handle);
+      source.remove(handle);
+      target.put(all.array(), all.offset(1), all.length(1), collection, expiryTime);
     }
     call.changed(source, KeyEvent.GENERIC, "move_from", 1);
     call.changed(target, KeyEvent.GENERIC, "move_to", 1);

@@ -83,7 +83,7 @@ public interface Databases {
   int expire(int limit);
 
   /**
-   * Returns the time at which {@link #expire} next has work to do, or {@link Keyspace#NO_DEADLINE}.
+   * Returns the time at which {@link #expire} next has work to do, or {@link Keyspace#NO_EXPIRY}.
    */
   long nextDeadline();
 
@@ -91,10 +91,10 @@ public interface Databases {
    * Enables or disables active expiry by {@link #expire}. Lookups never return an expired entry in
    * either case.
    */
-  default void expiresByItself(boolean is) {}
+  default void activeExpiry(boolean enabled) {}
 
   /** Sets whether lookups and writes update the access statistics of entries. Enabled initially. */
-  default void countsUses(boolean is) {}
+  default void countsUses(boolean enabled) {}
 
   /** Sets the memory limit in bytes. 0 means no limit. */
   default void maxBytes(long bytes) {}

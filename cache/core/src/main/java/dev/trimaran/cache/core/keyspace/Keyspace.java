@@ -23,7 +23,7 @@ public interface Keyspace {
   long ABSENT = -1;
 
   /** The expiry time of a key without a TTL. */
-  long NO_DEADLINE = -1;
+  long NO_EXPIRY = -1;
 
   /** Returns the database number, as used by {@code SELECT}. */
   int number();
@@ -46,82 +46,83 @@ public interface Keyspace {
   /** Prefetches the given members of the collection stored at the first argument of {@code key}. */
   default void prefetchMembers(Arguments key, Arguments members) {}
 
-  ValueType type(long place);
+  ValueType type(long handle);
 
-  /** Returns the expiry time in milliseconds since the epoch, or {@link #NO_DEADLINE}. */
-  long deadline(long place);
+  /** Returns the expiry time in milliseconds since the epoch, or {@link #NO_EXPIRY}. */
+  long expiryTime(long handle);
 
-  /** Sets the expiry time, which may be in the past. {@link #NO_DEADLINE} removes the TTL. */
-  void deadline(long place, long atMs);
+  /** Sets the expiry time, which may be in the past. {@link #NO_EXPIRY} removes the TTL. */
+  void expiryTime(long handle, long atMs);
 
   /**
    * Returns the soft TTLs, after which strings are stale. {@code GET} still returns a stale string.
    */
-  default SoftDeadlines soft() {
-    return SoftDeadlines.NONE;
+  default SoftTtls soft() {
+    return SoftTtls.NONE;
   }
 
   /** Returns the version of the entry's last change. */
-  long version(long place);
+  long version(long handle);
 
   // An entry's key is in one of the store's arrays. It is read-only, and valid as long as the
   // handle.
 
-  byte[] keyArray(long place);
+  byte[] keyArray(long handle);
 
-  int keyOffset(long place);
+  int keyOffset(long handle);
 
-  int keyLength(long place);
+  int keyLength(long handle);
 
   // Strings.
 
   /** Stores a string, replacing any previous value of any type. Returns the entry's handle. */
-  long set(byte[] key, int offset, int length, StringValue value, long deadlineMs);
+  long set(byte[] key, int offset, int length, StringValue value, long expiryMs);
 
   /**
    * Returns the array that contains the entry's string. The string's bytes may be modified in
    * place.
    */
-  byte[] array(long place);
+  byte[] array(long handle);
 
-  int offset(long place);
+  int offset(long handle);
 
-  int length(long place);
+  int length(long handle);
 
   /**
    * Returns whether the string has been edited in place, which {@code OBJECT ENCODING} reports as
    * {@code raw}.
    */
-  boolean edited(long place);
+  boolean edited(long handle);
 
   /** Marks the string as edited in place. See also {@link #touch}. */
-  void edit(long place);
+  void edit(long handle);
 
   /**
    * Changes a string's length and marks it as edited. New bytes are zero. Returns the entry's
    * handle, which may have changed.
    */
-  long resize(long place, int length);
+  long resize(long handle, int length);
 
   // All other types.
 
   /** Returns the value of an entry that is not a string. */
-  CollectionValue collection(long place);
+  CollectionValue collection(long handle);
 
   /** Stores a collection, replacing any previous value of any type. Returns the entry's handle. */
-  long put(byte[] key, int offset, int length, CollectionValue collection, long deadlineMs);
+  long put(byte[] key, int offset, int length, CollectionValue collection, long expiryMs);
 
   /**
    * Updates the memory accounting and the version of an entry after its value was modified in
-   * place. {@link #set}, {@link #resize}, {@link #put} and {@link #deadline} do this automatically.
+   * place. {@link #set}, {@link #resize}, {@link #put} and {@link #expiryTime} do this
+   * automatically.
    */
-  void touch(long place);
+  void touch(long handle);
 
   /** Removes an entry. */
-  void remove(long place);
+  void remove(long handle);
 
   /** Moves an entry, with its value and TTL, to a key that must not exist yet. */
-  long rename(long place, byte[] key, int offset, int length);
+  long rename(long handle, byte[] key, int offset, int length);
 
   // Operations on the whole database.
 
@@ -165,25 +166,25 @@ public interface Keyspace {
   }
 
   /** Returns the handle of a uniformly random unexpired entry, or {@link #ABSENT}. */
-  long randomPlace();
+  long randomHandle();
 
   /** Returns an entry's logarithmic access counter, from 0 to 255 ({@code OBJECT FREQ}). */
-  int frequency(long place);
+  int frequency(long handle);
 
   /** Returns the number of seconds since an entry was last accessed ({@code OBJECT IDLETIME}). */
-  long idleSeconds(long place);
+  long idleSeconds(long handle);
 
   /**
    * Gives a new entry the idle time or the frequency that it had on another server ({@code
    * RESTORE}); a negative value means unknown.
    */
-  default void restoreUse(long place, long idleSeconds, int frequency) {}
+  default void restoreUse(long handle, long idleSeconds, int frequency) {}
 
   /**
    * Returns the memory used by an entry in bytes: its record, its share of the index, and its value
    * ({@code MEMORY USAGE}).
    */
-  long bytes(long place);
+  long bytes(long handle);
 
   /** Removes all entries. */
   void clear();
@@ -191,6 +192,6 @@ public interface Keyspace {
   /** Receives the entries visited by {@link #scan}. */
   @FunctionalInterface
   interface Visitor {
-    void visit(long place);
+    void visit(long handle);
   }
 }

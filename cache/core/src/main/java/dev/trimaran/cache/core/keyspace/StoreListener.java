@@ -14,13 +14,13 @@ public interface StoreListener {
   void evicted(Keyspace keys, byte[] key, int offset, int length);
 
   /** Called after a key has been created. */
-  default void created(Keyspace keys, long place) {}
+  default void created(Keyspace keys, long handle) {}
 
   /**
    * Called when a new or growing entry reaches the size set by {@link Databases#reportFrom}, and
    * again each time it has grown by another eighth.
    */
-  default void grew(Keyspace keys, long place) {}
+  default void grew(Keyspace keys, long handle) {}
 
   /** Called when a command tries to read a key that does not exist. */
   default void absent(Keyspace keys, byte[] key, int offset, int length) {}

@@ -55,11 +55,11 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
    * (Vattani, Chierichetti and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB
    * 2015).
    */
-  boolean comesEarly(Call call, long endMs) {
+  boolean refreshesEarly(Call call, long endMs) {
     if (earlyMs == 0) {
       return false;
     }
-    double even = 1 - call.randomness().nextDouble(); // Uniform in (0, 1].
-    return call.now() - earlyMs * Math.log(even) >= endMs;
+    double uniform = 1 - call.randomness().nextDouble(); // Uniform in (0, 1].
+    return call.now() - earlyMs * Math.log(uniform) >= endMs;
   }
 }

@@ -65,7 +65,7 @@ public final class LeaseCommands {
   }
 
   /** The "since" version is Trimaran's, because Redis does not have these commands. */
-  private static CommandSpec.Draft spec(String name, int arity, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.STRING, "0.1.0");
   }
 }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaseRequests {
 
-  static final long LONGEST_MS = 3_600_000;
+  static final long MAX_LEASE_MS = 3_600_000;
 
   private static final CommandException LENGTH =
       new CommandException(
-          "ERR the lease duration must be between 1 and " + LONGEST_MS + " milliseconds");
+          "ERR the lease duration must be between 1 and " + MAX_LEASE_MS + " milliseconds");
 
   /** A separate instance, because a blocked request that throws the shared error stays blocked. */
   private static final CommandException WRONG_TYPE =
@@ -41,22 +41,22 @@ final class LeaseRequests {
 
   void get(Call call) {
     long lengthMs = call.integer(2);
-    if (lengthMs < 1 || lengthMs > LONGEST_MS) {
+    if (lengthMs < 1 || lengthMs > MAX_LEASE_MS) {
       throw LENGTH;
     }
-    GetLeaseOptions asking = GetLeaseOptions.read(call, 3);
-    long place = call.find(1, Access.READ);
-    if (place != Keyspace.ABSENT) {
-      if (call.keys().type(place) != ValueType.STRING) {
+    GetLeaseOptions options = GetLeaseOptions.read(call, 3);
+    long handle = call.find(1, Access.READ);
+    if (handle != Keyspace.ABSENT) {
+      if (call.keys().type(handle) != ValueType.STRING) {
         throw WRONG_TYPE;
       }
-      replyValue(call, place, lengthMs, asking);
+      replyValue(call, handle, lengthMs, options);
     } else if (lease(call) == null) {
-      reply(call, "miss", place, grant(call, lengthMs));
-    } else if (asking.waits() && call.mayBlock()) {
-      call.block(asking.untilMs(), late -> reply(late, "miss", Keyspace.ABSENT, null));
+      reply(call, "miss", handle, grant(call, lengthMs));
+    } else if (options.waits() && call.mayBlock()) {
+      call.block(options.untilMs(), late -> reply(late, "miss", Keyspace.ABSENT, null));
     } else {
-      reply(call, "miss", place, null);
+      reply(call, "miss", handle, null);
     }
   }
 
@@ -64,14 +64,14 @@ final class LeaseRequests {
    * Replies with the value. If the value is stale or due for an early refresh, one client is also
    * granted a lease to reload it.
    */
-  private void replyValue(Call call, long place, long lengthMs, GetLeaseOptions asking) {
-    long soft = call.keys().soft().get(place);
-    boolean stale = soft != Keyspace.NO_DEADLINE && soft <= call.now();
-    long end = soft == Keyspace.NO_DEADLINE ? call.keys().deadline(place) : soft;
-    boolean refresh = stale || end != Keyspace.NO_DEADLINE && asking.comesEarly(call, end);
+  private void replyValue(Call call, long handle, long lengthMs, GetLeaseOptions options) {
+    long soft = call.keys().soft().get(handle);
+    boolean stale = soft != Keyspace.NO_EXPIRY && soft <= call.now();
+    long end = soft == Keyspace.NO_EXPIRY ? call.keys().expiryTime(handle) : soft;
+    boolean refresh = stale || end != Keyspace.NO_EXPIRY && options.refreshesEarly(call, end);
     Lease granted =
         refresh && lease(call) == null && !leases.isFull() ? grant(call, lengthMs) : null;
-    reply(call, stale ? "stale" : "hit", place, granted);
+    reply(call, stale ? "stale" : "hit", handle, granted);
   }
 
   private @Nullable Lease lease(Call call) {
@@ -84,14 +84,14 @@ final class LeaseRequests {
     return leases.grant(key, call.now() + lengthMs, call.randomness());
   }
 
-  private static void reply(Call call, String state, long place, @Nullable Lease granted) {
+  private static void reply(Call call, String state, long handle, @Nullable Lease granted) {
     Keyspace keys = call.keys();
     call.reply().array(3);
     call.reply().bulk(state);
-    if (place == Keyspace.ABSENT) {
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().bulk(keys.array(place), keys.offset(place), keys.length(place));
+      call.reply().bulk(keys.array(handle), keys.offset(handle), keys.length(handle));
     }
     if (granted == null) {
       call.reply().nil();
@@ -114,25 +114,25 @@ final class LeaseRequests {
     SetLeaseOptions lifetime = SetLeaseOptions.read(call, 4);
     Lease lease = own(call);
     if (lease == null) {
-      leases.refuse();
+      leases.countRejected();
       call.reply().integer(0);
       return;
     }
     leases.fill(lease);
-    long place = call.set(1, 3, lifetime.deadlineMs());
-    if (lifetime.softMs() != Keyspace.NO_DEADLINE) {
-      call.keys().soft().set(place, lifetime.softMs());
+    long handle = call.set(1, 3, lifetime.expiryMs());
+    if (lifetime.softMs() != Keyspace.NO_EXPIRY) {
+      call.keys().soft().set(handle, lifetime.softMs());
     }
     call.changed(KeyEvent.STRING, "set", 1);
     Arguments all = call.arguments();
-    if (lifetime.deadlineMs() == Keyspace.NO_DEADLINE) {
+    if (lifetime.expiryMs() == Keyspace.NO_EXPIRY) {
       call.journal(Arguments.of(SET, all.copy(1), all.copy(3)));
     } else {
       call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
-      byte[] at = Long.toString(lifetime.deadlineMs()).getBytes(US_ASCII);
+      byte[] at = Long.toString(lifetime.expiryMs()).getBytes(US_ASCII);
       call.journal(Arguments.of(SET, all.copy(1), all.copy(3), PXAT, at));
     }
-    if (lifetime.softMs() != Keyspace.NO_DEADLINE) {
+    if (lifetime.softMs() != Keyspace.NO_EXPIRY) {
       call.journal(SoftExpireCommands.repeated(all.copy(1), lifetime.softMs()));
     }
     call.reply().integer(1);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Leases implements PeriodicTask {
 
   /** The default maximum number of leases ({@code lease-max-keys}). */
-  public static final int USUAL_LIMIT = 100_000;
+  public static final int DEFAULT_LIMIT = 100_000;
 
   private static final Comparator<Lease> BY_END =
       Comparator.comparingLong(Lease::endMs).thenComparingLong(Lease::token);
@@ -29,7 +29,7 @@ public final class Leases implements PeriodicTask {
   private final Map<DatabaseKey, Lease> byKey = new HashMap<>();
   private final TreeSet<Lease> byEnd = new TreeSet<>(BY_END);
   private final LeaseCounts counts = new LeaseCounts();
-  private int limit = USUAL_LIMIT;
+  private int limit = DEFAULT_LIMIT;
 
   /** Returns the maximum number of leases. */
   public int limit() {
@@ -39,8 +39,8 @@ public final class Leases implements PeriodicTask {
   /**
    * Sets the maximum number of leases. Existing leases above the limit stay valid until they end.
    */
-  public void limit(int most) {
-    limit = most;
+  public void limit(int max) {
+    limit = max;
   }
 
   /** Returns the current number of leases. */
@@ -100,7 +100,7 @@ public final class Leases implements PeriodicTask {
   }
 
   /** Counts a value that was rejected because its lease was no longer valid. */
-  void refuse() {
+  void countRejected() {
     counts.refused++;
   }
 
@@ -113,7 +113,7 @@ public final class Leases implements PeriodicTask {
    * Invalidates the lease on a key that was changed or deleted, because the value being loaded is
    * now out of date.
    */
-  public void overtake(Keyspace keys, byte[] array, int offset, int length) {
+  public void invalidate(Keyspace keys, byte[] array, int offset, int length) {
     if (byKey.isEmpty()) {
       return;
     }
@@ -125,7 +125,7 @@ public final class Leases implements PeriodicTask {
   }
 
   /** Invalidates all leases of a database that was flushed or swapped. */
-  public void overtakeAll(int database) {
+  public void invalidateAll(int database) {
     for (Lease lease : byEnd.toArray(Lease[]::new)) {
       if (lease.key().database() == database) {
         remove(lease);
@@ -135,9 +135,9 @@ public final class Leases implements PeriodicTask {
   }
 
   @Override
-  public int run(Databases databases, Effects effects, int most) {
+  public int run(Databases databases, Effects effects, int max) {
     int ended = 0;
-    while (ended < most && !byEnd.isEmpty() && byEnd.first().endMs() <= databases.now()) {
+    while (ended < max && !byEnd.isEmpty() && byEnd.first().endMs() <= databases.now()) {
       Lease lease = byEnd.first();
       remove(lease);
       counts.expired++;
@@ -150,6 +150,6 @@ public final class Leases implements PeriodicTask {
 
   @Override
   public long nextDeadline() {
-    return byEnd.isEmpty() ? Keyspace.NO_DEADLINE : byEnd.first().endMs();
+    return byEnd.isEmpty() ? Keyspace.NO_EXPIRY : byEnd.first().endMs();
   }
 }

@@ -8,12 +8,12 @@ import dev.trimaran.cache.core.model.Word;
 
 /**
  * The expiry options of {@code SETLEASE}. Times are in milliseconds since the epoch, or {@link
- * Keyspace#NO_DEADLINE}.
+ * Keyspace#NO_EXPIRY}.
  *
- * @param deadlineMs the time at which the value expires
+ * @param expiryMs the time at which the value expires
  * @param softMs the time at which the value becomes stale
  */
-record SetLeaseOptions(long deadlineMs, long softMs) {
+record SetLeaseOptions(long expiryMs, long softMs) {
 
   private static final Word EX = Word.of("EX");
   private static final Word PX = Word.of("PX");
@@ -22,8 +22,8 @@ record SetLeaseOptions(long deadlineMs, long softMs) {
   private static final Word SOFT = Word.of("SOFT");
 
   static SetLeaseOptions read(Call call, int first) {
-    long deadlineMs = Keyspace.NO_DEADLINE;
-    long softMs = Keyspace.NO_DEADLINE;
+    long expiryMs = Keyspace.NO_EXPIRY;
+    long softMs = Keyspace.NO_EXPIRY;
     Arguments all = call.arguments();
     for (int i = first; i < call.count(); i += 2) {
       if (i + 1 == call.count()) {
@@ -31,15 +31,15 @@ record SetLeaseOptions(long deadlineMs, long softMs) {
       }
       boolean seconds = all.is(i, EX) || all.is(i, EXAT);
       boolean relative = all.is(i, EX) || all.is(i, PX);
-      if (softMs == Keyspace.NO_DEADLINE && all.is(i, SOFT)) {
+      if (softMs == Keyspace.NO_EXPIRY && all.is(i, SOFT)) {
         softMs = time(call, i + 1, 1, call.now());
-      } else if (deadlineMs == Keyspace.NO_DEADLINE && (seconds || relative || all.is(i, PXAT))) {
-        deadlineMs = time(call, i + 1, seconds ? 1000 : 1, relative ? call.now() : 0);
+      } else if (expiryMs == Keyspace.NO_EXPIRY && (seconds || relative || all.is(i, PXAT))) {
+        expiryMs = time(call, i + 1, seconds ? 1000 : 1, relative ? call.now() : 0);
       } else {
         throw CommandErrors.SYNTAX;
       }
     }
-    return new SetLeaseOptions(deadlineMs, softMs);
+    return new SetLeaseOptions(expiryMs, softMs);
   }
 
   private static long time(Call call, int argument, long unitMs, long since) {

@@ -32,13 +32,13 @@ final class SoftExpireCommands {
     if (given > Long.MAX_VALUE - since) {
       throw CommandErrors.invalidExpireTime(relative ? "softexpire" : "softexpireat");
     }
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
     long atMs = Math.max(0, since + given);
-    call.keys().soft().set(place, atMs);
+    call.keys().soft().set(handle, atMs);
     call.changed(KeyEvent.GENERIC, "softexpire", 1);
     call.journal(repeated(call.arguments().copy(1), atMs));
     call.reply().integer(1);
@@ -49,12 +49,12 @@ final class SoftExpireCommands {
    * no soft TTL, and -2 if the key does not exist.
    */
   static void reply(Call call) {
-    long place = call.find(1, Access.PEEK, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.PEEK, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(-2);
       return;
     }
-    long soft = call.keys().soft().get(place);
-    call.reply().integer(soft == Keyspace.NO_DEADLINE ? -1 : Math.max(0, soft - call.now()));
+    long soft = call.keys().soft().get(handle);
+    call.reply().integer(soft == Keyspace.NO_EXPIRY ? -1 : Math.max(0, soft - call.now()));
   }
 }

@@ -39,13 +39,13 @@ final class BlockingListCommands {
         return;
       }
     }
-    waitOrAnswerNothing(call, deadline, true);
+    blockOrReplyNil(call, deadline, true);
   }
 
   void move(Call call, boolean fromLeft, boolean toLeft) {
     long deadline = Timeout.deadlineMs(call, call.count() - 1);
     if (Lists.find(call, 1, Access.WRITE) == null) {
-      waitOrAnswerNothing(call, deadline, false);
+      blockOrReplyNil(call, deadline, false);
       return;
     }
     ends.move(call, fromLeft, toLeft);
@@ -96,13 +96,13 @@ final class BlockingListCommands {
       }
     }
     if (waits) {
-      waitOrAnswerNothing(call, deadline, true);
+      blockOrReplyNil(call, deadline, true);
     } else {
       call.reply().nilArray();
     }
   }
 
-  private static void waitOrAnswerNothing(Call call, long deadline, boolean array) {
+  private static void blockOrReplyNil(Call call, long deadline, boolean array) {
     if (call.mayBlock()) {
       call.block(deadline, late -> late.reply().nilArray());
     } else if (array) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class Chunk {
 
   /** The maximum size of a chunk when adding elements. A single element may be larger. */
-  static final int MOST_BYTES = 8192;
+  static final int MAX_BYTES = 8192;
 
   private static final int OWN_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
   private static final int FIRST_BYTES = 48;
@@ -67,7 +67,7 @@ final class Chunk {
   }
 
   boolean hasRoom(int length) {
-    return count == 0 || used() + size(length) <= MOST_BYTES;
+    return count == 0 || used() + size(length) <= MAX_BYTES;
   }
 
   void addFirst(View element) {
@@ -97,12 +97,12 @@ final class Chunk {
     if (data.length - tail < size) {
       rebase(size, false);
     }
-    int place = head + fromHead;
-    System.arraycopy(data, place, data, place + size, tail - place);
+    int position = head + fromHead;
+    System.arraycopy(data, position, data, position + size, tail - position);
     tail += size;
-    write(place, element);
+    write(position, element);
     count++;
-    return place;
+    return position;
   }
 
   /**
@@ -215,7 +215,7 @@ final class Chunk {
   private void rebase(int more, boolean atHead) {
     int used = used();
     int wanted = used + more;
-    int comfortable = Math.min(MOST_BYTES, Math.addExact(wanted, Math.min(wanted, MOST_BYTES) / 2));
+    int comfortable = Math.min(MAX_BYTES, Math.addExact(wanted, Math.min(wanted, MAX_BYTES) / 2));
     int room = Math.max(data.length, Math.max(wanted, comfortable));
     byte[] into = room == data.length ? data : new byte[room];
     int free = room - wanted;

@@ -28,7 +28,7 @@ public final class ListCommands {
     waits(table, new BlockingListCommands(ends));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.LIST, since);
   }
 
@@ -47,7 +47,7 @@ public final class ListCommands {
               .does(
                   "Adds elements on the " + where + " of a list that exists.",
                   "key element [element ...]")
-              .runs(call -> ends.pushWhereThereIsOne(call, left)));
+              .runs(call -> ends.pushIfExists(call, left)));
       table.add(
           spec(side + "pop", -2, "1.0.0", WRITE, FAST)
               .key(KeyUse.READ_AND_DELETE)

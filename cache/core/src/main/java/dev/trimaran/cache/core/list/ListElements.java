@@ -96,10 +96,10 @@ final class ListElements {
     }
     wanted.of(call.arguments(), 3);
     boolean right = asked >= 0;
-    long most = asked == 0 || asked == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(asked);
+    long max = asked == 0 || asked == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(asked);
     ListValue.Cursor cursor = list.cursor(right ? 0 : list.size() - 1, right);
     int removed = 0;
-    while (cursor.isValid() && removed < most) {
+    while (cursor.isValid() && removed < max) {
       if (cursor.is(wanted)) {
         cursor.remove();
         removed++;
@@ -159,7 +159,7 @@ final class ListElements {
   void positions(Call call) {
     long rank = 1;
     long count = -1;
-    long mostCompared = 0;
+    long maxCompared = 0;
     for (int i = 3; i < call.count(); i += 2) {
       if (i + 1 >= call.count()) {
         throw CommandErrors.SYNTAX;
@@ -171,13 +171,13 @@ final class ListElements {
       } else if (call.arguments().is(i, COUNT)) {
         count = Lists.atLeast(call, i + 1, 0, COUNT_NEGATIVE);
       } else if (call.arguments().is(i, MAXLEN)) {
-        mostCompared = Lists.atLeast(call, i + 1, 0, MAXLEN_NEGATIVE);
+        maxCompared = Lists.atLeast(call, i + 1, 0, MAXLEN_NEGATIVE);
       } else {
         throw CommandErrors.SYNTAX;
       }
     }
     ListValue list = Lists.find(call, 1, Access.READ);
-    int matches = list == null ? 0 : search(call, list, rank, count, mostCompared);
+    int matches = list == null ? 0 : search(call, list, rank, count, maxCompared);
     if (count >= 0) {
       call.reply().array(matches);
       call.reply().append(found);
@@ -190,17 +190,17 @@ final class ListElements {
   }
 
   /** Writes the indexes of the requested matches to {@code found}, and returns their number. */
-  private int search(Call call, ListValue list, long rank, long count, long mostCompared) {
+  private int search(Call call, ListValue list, long rank, long count, long maxCompared) {
     wanted.of(call.arguments(), 2);
     boolean right = rank > 0;
     // Long.MIN_VALUE cannot be negated. Redis treats it as the last match.
     long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1;
-    long most = count < 0 ? 1 : count == 0 ? Long.MAX_VALUE : count;
+    long max = count < 0 ? 1 : count == 0 ? Long.MAX_VALUE : count;
     int index = right ? 0 : list.size() - 1;
     int matches = 0;
     long compared = 0;
     ListValue.Cursor cursor = list.cursor(index, right);
-    while (cursor.isValid() && matches < most && (mostCompared == 0 || compared < mostCompared)) {
+    while (cursor.isValid() && matches < max && (maxCompared == 0 || compared < maxCompared)) {
       if (cursor.is(wanted)) {
         if (skip == 0) {
           found.integer(index);

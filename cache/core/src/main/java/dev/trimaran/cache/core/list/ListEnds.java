@@ -14,30 +14,30 @@ final class ListEnds {
   private final View element = new View();
 
   void push(Call call, boolean left) {
-    long place = call.find(1, Access.WRITE, ValueType.LIST);
-    if (place == Keyspace.ABSENT) {
-      place = call.put(1, new ListValue(), Keyspace.NO_DEADLINE);
+    long handle = call.find(1, Access.WRITE, ValueType.LIST);
+    if (handle == Keyspace.ABSENT) {
+      handle = call.put(1, new ListValue(), Keyspace.NO_EXPIRY);
     }
-    push(call, left, place);
+    push(call, left, handle);
   }
 
-  void pushWhereThereIsOne(Call call, boolean left) {
-    long place = call.find(1, Access.WRITE, ValueType.LIST);
-    if (place == Keyspace.ABSENT) {
+  void pushIfExists(Call call, boolean left) {
+    long handle = call.find(1, Access.WRITE, ValueType.LIST);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
     } else {
-      push(call, left, place);
+      push(call, left, handle);
     }
   }
 
-  private void push(Call call, boolean left, long place) {
-    ListValue list = (ListValue) call.keys().collection(place);
+  private void push(Call call, boolean left, long handle) {
+    ListValue list = (ListValue) call.keys().collection(handle);
     for (int i = 2; i < call.count(); i++) {
       list.push(left, element.of(call.arguments(), i));
     }
     call.dirty(call.count() - 3L);
     call.changed(KeyEvent.LIST, Lists.pushEvent(left), 1);
-    call.settle(1, place, list);
+    call.settle(1, handle, list);
     call.reply().integer(list.size());
   }
 
@@ -89,7 +89,7 @@ final class ListEnds {
     ListValue target = Lists.target(call, 2);
     View moved = new View().of(source.pop(fromLeft, element).copy());
     if (target == null) {
-      target = Lists.findOrMake(call, 2);
+      target = Lists.findOrCreate(call, 2);
     }
     target.push(toLeft, moved);
     Lists.changed(call, 2, Lists.pushEvent(toLeft), target);

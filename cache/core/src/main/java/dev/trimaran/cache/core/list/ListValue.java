@@ -55,7 +55,7 @@ public final class ListValue implements CollectionValue {
   /** Adds an element at the left or right end. */
   public void push(boolean left, View element) {
     if (chunks == 0 || !chunk(left ? 0 : chunks - 1).hasRoom(element.length())) {
-      int room = chunks == 0 ? 0 : Chunk.MOST_BYTES;
+      int room = chunks == 0 ? 0 : Chunk.MAX_BYTES;
       insertChunk(left ? 0 : chunks, new Chunk(Math.max(room, Chunk.size(element.length())), left));
     }
     Chunk end = chunk(left ? 0 : chunks - 1);
@@ -237,13 +237,13 @@ public final class ListValue implements CollectionValue {
      */
     public void insert(boolean before, View element) {
       Chunk here = chunk(chunk);
-      int place = before ? at : here.next(at);
+      int position = before ? at : here.next(at);
       chunkBytes -= here.bytes();
-      place = here.insert(place, element);
+      position = here.insert(position, element);
       chunkBytes += here.bytes();
       size++;
-      if (here.used() > 2 * Chunk.MOST_BYTES && here.count() > 1) {
-        split(chunk, Math.max(place, here.next(here.head())));
+      if (here.used() > 2 * Chunk.MAX_BYTES && here.count() > 1) {
+        split(chunk, Math.max(position, here.next(here.head())));
       }
     }
 

@@ -21,8 +21,8 @@ final class Lists {
 
   /** Returns the list at a key, or null. Throws the error reply if the key has a different type. */
   static @Nullable ListValue find(Call call, int key, Access access) {
-    long place = call.find(key, access, ValueType.LIST);
-    return place == Keyspace.ABSENT ? null : (ListValue) call.keys().collection(place);
+    long handle = call.find(key, access, ValueType.LIST);
+    return handle == Keyspace.ABSENT ? null : (ListValue) call.keys().collection(handle);
   }
 
   /**
@@ -31,21 +31,21 @@ final class Lists {
    * request stays blocked instead.
    */
   static @Nullable ListValue target(Call call, int key) {
-    long place = call.find(key, Access.WRITE);
-    if (place != Keyspace.ABSENT && call.keys().type(place) != ValueType.LIST) {
+    long handle = call.find(key, Access.WRITE);
+    if (handle != Keyspace.ABSENT && call.keys().type(handle) != ValueType.LIST) {
       throw CommandErrors.WRONG_TARGET_TYPE;
     }
-    return place == Keyspace.ABSENT ? null : (ListValue) call.keys().collection(place);
+    return handle == Keyspace.ABSENT ? null : (ListValue) call.keys().collection(handle);
   }
 
   /** Returns the list at a key, creating it if necessary. */
-  static ListValue findOrMake(Call call, int key) {
+  static ListValue findOrCreate(Call call, int key) {
     ListValue found = find(call, key, Access.WRITE);
     if (found != null) {
       return found;
     }
     ListValue made = new ListValue();
-    call.put(key, made, Keyspace.NO_DEADLINE);
+    call.put(key, made, Keyspace.NO_EXPIRY);
     return made;
   }
 
@@ -80,11 +80,11 @@ final class Lists {
 
   /**
    * Parses an integer argument. Throws {@code otherwise} if it is malformed or less than {@code
-   * least}.
+   * min}.
    */
-  static long atLeast(Call call, int argument, long least, CommandException otherwise) {
+  static long atLeast(Call call, int argument, long min, CommandException otherwise) {
     long value = call.integer(argument, otherwise);
-    if (value < least) {
+    if (value < min) {
       throw otherwise;
     }
     return value;

@@ -26,18 +26,18 @@ public final class KeyChanges {
   }
 
   /** Sets the listener, or removes it if the argument is null. */
-  public void listener(@Nullable KeyListener who) {
-    listener = who;
+  public void listener(@Nullable KeyListener newListener) {
+    listener = newListener;
     created = null;
   }
 
   /** Called when the store has created an entry for a new key. */
-  public void created(Keyspace keys, long place) {
+  public void created(Keyspace keys, long handle) {
     if (listener == null) {
       return;
     }
-    int from = keys.keyOffset(place);
-    created = Arrays.copyOfRange(keys.keyArray(place), from, from + keys.keyLength(place));
+    int from = keys.keyOffset(handle);
+    created = Arrays.copyOfRange(keys.keyArray(handle), from, from + keys.keyLength(handle));
     createdIn = keys.number();
   }
 
@@ -53,7 +53,7 @@ public final class KeyChanges {
         created = null;
         change = KeyChange.CREATED;
       }
-      if (!isDeadline(event) || change == KeyChange.CREATED) {
+      if (!isTtlEvent(event) || change == KeyChange.CREATED) {
         receiver.changed(keys.number(), change, key.copy(), value(keys, key));
       }
     } else {
@@ -80,7 +80,7 @@ public final class KeyChanges {
     };
   }
 
-  private static boolean isDeadline(String event) {
+  private static boolean isTtlEvent(String event) {
     return event.equals("expire") || event.equals("persist") || event.equals("softexpire");
   }
 
@@ -93,11 +93,11 @@ public final class KeyChanges {
   }
 
   private static byte @Nullable [] value(Keyspace keys, View key) {
-    long place = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
-    if (place == Keyspace.ABSENT || keys.type(place) != ValueType.STRING) {
+    long handle = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
+    if (handle == Keyspace.ABSENT || keys.type(handle) != ValueType.STRING) {
       return null;
     }
-    int from = keys.offset(place);
-    return Arrays.copyOfRange(keys.array(place), from, from + keys.length(place));
+    int from = keys.offset(handle);
+    return Arrays.copyOfRange(keys.array(handle), from, from + keys.length(handle));
   }
 }

@@ -27,10 +27,10 @@ public final class KeyspaceEvents {
   }
 
   /** Publishes the {@code new} event for a newly created key. */
-  public void created(Keyspace keys, long place) {
+  public void created(Keyspace keys, long handle) {
     if (classes.publishes(KeyEvent.NEW)) {
       View key = new View();
-      key.of(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+      key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
       happened(keys.number(), KeyEvent.NEW, "new", key);
     }
   }

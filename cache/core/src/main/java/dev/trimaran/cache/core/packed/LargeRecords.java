@@ -18,8 +18,8 @@ final class LargeRecords {
   /** The lowest index that may be free. All lower indexes are in use. */
   private int mayBeFree;
 
-  byte[] get(int place) {
-    return records[place];
+  byte[] get(int index) {
+    return records[index];
   }
 
   /** Stores a copy of a record and returns its index. */
@@ -46,10 +46,10 @@ final class LargeRecords {
     return free;
   }
 
-  void drop(int place) {
-    recordBytes -= Bytes.ARRAY + records[place].length;
-    records[place] = NONE;
-    mayBeFree = Math.min(mayBeFree, place);
+  void drop(int index) {
+    recordBytes -= Bytes.ARRAY + records[index].length;
+    records[index] = NONE;
+    mayBeFree = Math.min(mayBeFree, index);
   }
 
   long bytes() {

@@ -22,7 +22,7 @@ public final class PackedTable {
   }
 
   private static final int OWN_BYTES = Bytes.OBJECT + 48 + 2 * Bytes.ARRAY;
-  private static final int MOST_DEPTH = 22;
+  private static final int MAX_DEPTH = 22;
   private static final int FEW = 64;
 
   private final long seed;
@@ -146,10 +146,10 @@ public final class PackedTable {
   /** Points the views at a uniformly random record. The table must not be empty. */
   public void random(Randomness randomness, View key, View value) {
     Checks.that(size > 0, "a random record is requested only from a non-empty table");
-    int most = segments == 1 ? all[0].slots() : Segment.MOST_SLOTS;
+    int max = segments == 1 ? all[0].slots() : Segment.MAX_SLOTS;
     while (true) {
       Segment segment = all[randomness.nextInt(segments)];
-      int slot = randomness.nextInt(Math.max(most, segment.slots()));
+      int slot = randomness.nextInt(Math.max(max, segment.slots()));
       if (slot < segment.slots() && segment.isUsed(slot)) {
         segment.key(slot, key);
         segment.value(slot, value);
@@ -165,19 +165,19 @@ public final class PackedTable {
    * and segments are ordered by hash.
    */
   public long scan(long cursor, long count, Visitor visitor) {
-    int[] met = new int[1];
+    int[] visited = new int[1];
     View key = new View();
     View value = new View();
     Visitor counting =
         (k, v) -> {
-          met[0]++;
+          visited[0]++;
           visitor.visit(k, v);
         };
     long at = cursor & 0xFFFFFFFFL;
     do {
-      int wanted = (int) Math.min(Segment.MOST_SLOTS, Math.max(1, count - met[0]));
+      int wanted = (int) Math.min(Segment.MAX_SLOTS, Math.max(1, count - visited[0]));
       at = segment((int) at).scan(at, wanted, counting, key, value);
-    } while (met[0] < count && at < 1L << 32);
+    } while (visited[0] < count && at < 1L << 32);
     return at < 1L << 32 ? at : 0;
   }
 
@@ -225,9 +225,9 @@ public final class PackedTable {
   // Growth.
 
   private void makeRoom(Segment segment, int hash) {
-    if (!segment.canSplit() || segment.depth == MOST_DEPTH) {
+    if (!segment.canSplit() || segment.depth == MAX_DEPTH) {
       long before = segment.bytes();
-      segment.widen();
+      segment.doubleSlots();
       segmentBytes += segment.bytes() - before;
       return;
     }
@@ -259,7 +259,7 @@ public final class PackedTable {
   }
 
   private Segment half(Segment segment, int bit) {
-    Segment made = new Segment(seed, segment.depth + 1, Segment.MOST_SLOTS);
+    Segment made = new Segment(seed, segment.depth + 1, Segment.MAX_SLOTS);
     segment.copyInto(made, bit);
     return made;
   }
@@ -273,15 +273,15 @@ public final class PackedTable {
 
   private void merge(Segment segment, int hash) {
     int bit = 1 << (depth - segment.depth);
-    int place = hash >>> (32 - depth);
-    Segment buddy = directory[place ^ bit];
+    int position = hash >>> (32 - depth);
+    Segment buddy = directory[position ^ bit];
     if (buddy.depth != segment.depth || segment.count() + buddy.count() > 2 * FEW) {
       return;
     }
-    Segment both = new Segment(seed, segment.depth - 1, Segment.MOST_SLOTS);
+    Segment both = new Segment(seed, segment.depth - 1, Segment.MAX_SLOTS);
     segment.copyInto(both, -1);
     buddy.copyInto(both, -1);
-    int first = place & -(2 * bit);
+    int first = position & -(2 * bit);
     Arrays.fill(directory, first, first + 2 * bit, both);
     replace(segment.index, both);
     Segment last = all[--segments];

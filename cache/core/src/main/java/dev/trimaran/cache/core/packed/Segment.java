@@ -18,12 +18,12 @@ import dev.trimaran.cache.core.model.LittleEndian;
  */
 final class Segment {
 
-  static final int MOST_SLOTS = 512;
+  static final int MAX_SLOTS = 512;
   private static final int FIRST_SLOTS = 16;
   private static final int FIRST_BYTES = 64;
 
   /** The size of a CPU cache line. */
-  private static final int LINE = 64;
+  private static final int CACHE_LINE_BYTES = 64;
 
   private static final int OFFSET_MASK = 0xFFFFFF;
   private static final int OWN_BYTES = Bytes.OBJECT + 32 + 2 * Bytes.ARRAY;
@@ -55,7 +55,7 @@ final class Segment {
     this.seed = seed;
     this.depth = depth;
     int size = FIRST_SLOTS;
-    while (size < MOST_SLOTS && isFull(elements, size)) {
+    while (size < MAX_SLOTS && isFull(elements, size)) {
       size *= 2;
     }
     slots = new int[size];
@@ -83,7 +83,7 @@ final class Segment {
   }
 
   boolean canSplit() {
-    return slots.length >= MOST_SLOTS;
+    return slots.length >= MAX_SLOTS;
   }
 
   // Reading.
@@ -124,7 +124,7 @@ final class Segment {
   int warmRecord(int hash) {
     int slot = tagged(hash, home(hash));
     int at = slot < 0 ? 0 : record(slot);
-    return slot < 0 ? 0 : data[at] + data[Math.min(at + LINE, data.length - 1)];
+    return slot < 0 ? 0 : data[at] + data[Math.min(at + CACHE_LINE_BYTES, data.length - 1)];
   }
 
   boolean isUsed(int slot) {
@@ -183,7 +183,7 @@ final class Segment {
 
   void add(int hash, View key, View value) {
     int at = append(key, value);
-    place(hash, at);
+    insertSlot(hash, at);
     count++;
   }
 
@@ -219,14 +219,14 @@ final class Segment {
   }
 
   /** Doubles the number of slots. */
-  void widen() {
+  void doubleSlots() {
     int[] old = slots;
     slots = new int[2 * old.length];
     View key = new View();
     for (int entry : old) {
       if (entry != 0) {
         int at = (entry & OFFSET_MASK) - 1;
-        place(hash(showKey(at, key)), at);
+        insertSlot(hash(showKey(at, key)), at);
       }
     }
   }
@@ -254,7 +254,7 @@ final class Segment {
     int size = from.size(record);
     int at = room(size);
     copy(at, from, record, size);
-    place(hash, at);
+    insertSlot(hash, at);
     count++;
   }
 
@@ -270,7 +270,7 @@ final class Segment {
     return (hash << depth) >>> (32 - Integer.numberOfTrailingZeros(slots.length));
   }
 
-  private void place(int hash, int at) {
+  private void insertSlot(int hash, int at) {
     int mask = slots.length - 1;
     int slot = home(hash);
     while (slots[slot] != 0) {

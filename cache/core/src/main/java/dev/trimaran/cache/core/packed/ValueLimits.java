@@ -12,12 +12,12 @@ import java.util.function.LongPredicate;
 public final class ValueLimits {
 
   /** The hard limit on string length, even if the setting is higher. */
-  private static final long MOST_STRING_BYTES = 512L << 20;
+  private static final long MAX_STRING_BYTES = 512L << 20;
 
   /** Growth up to this size is not checked. */
   private static final long LARGE_BYTES = 256 << 10;
 
-  private long stringBytes = MOST_STRING_BYTES;
+  private long stringBytes = MAX_STRING_BYTES;
   private long queryBytes = 1L << 30;
   private long shareBytes = Long.MAX_VALUE;
   private LongPredicate hasRoom = _ -> true;
@@ -38,7 +38,7 @@ public final class ValueLimits {
   }
 
   public void stringBytes(long bytes) {
-    stringBytes = Math.min(bytes, MOST_STRING_BYTES);
+    stringBytes = Math.min(bytes, MAX_STRING_BYTES);
   }
 
   /**

@@ -29,7 +29,7 @@ public final class PubSub {
     CHANNEL,
     /**
      * The subscribers of a keyspace event's channel and of matching patterns. An event from another
-     * node is delivered only if {@link Subscriber#hearsOtherNodes} is true.
+     * node is delivered only if {@link Subscriber#receivesRemoteEvents} is true.
      */
     EVENT,
     /** The subscribers of the shard channel. */
@@ -127,7 +127,7 @@ public final class PubSub {
    * Cancels all of a client's subscriptions without replying, after it has disconnected or reset
    * its connection.
    */
-  public void forget(Subscriber listener) {
+  public void removeSubscriber(Subscriber listener) {
     for (SubscriptionKind kind : SubscriptionKind.values()) {
       List<Name> names = new ArrayList<>(kind.of(listener.subscriptions()));
       names.forEach(name -> remove(kind, listener, name));
@@ -168,16 +168,16 @@ public final class PubSub {
   public void deliver(Audience audience, byte[] channel, byte[] message) {
     switch (audience) {
       case CHANNEL -> toChannel(channel, message, _ -> true);
-      case EVENT -> toChannel(channel, message, Subscriber::hearsOtherNodes);
+      case EVENT -> toChannel(channel, message, Subscriber::receivesRemoteEvents);
       case SHARD -> toShard(channel, message);
     }
   }
 
-  private int toChannel(byte[] channel, byte[] message, Predicate<Subscriber> hears) {
+  private int toChannel(byte[] channel, byte[] message, Predicate<Subscriber> filter) {
     int reached = 0;
     for (Subscriber listener :
         of(SubscriptionKind.CHANNEL).getOrDefault(new Name(channel), Set.of())) {
-      if (hears.test(listener)) {
+      if (filter.test(listener)) {
         send(listener, MESSAGE, channel, message);
         reached++;
       }
@@ -186,7 +186,7 @@ public final class PubSub {
       byte[] pattern = entry.getKey().bytes();
       if (Pattern.matches(new View().of(pattern), new View().of(channel))) {
         for (Subscriber listener : entry.getValue()) {
-          if (!hears.test(listener)) {
+          if (!filter.test(listener)) {
             continue;
           }
           Reply reply = listener.reply();

@@ -127,7 +127,7 @@ public final class PubSubCommands {
         .runs(handler);
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.PUBSUB, since);
   }
 

@@ -14,7 +14,7 @@ public interface Subscriber {
   Subscriptions subscriptions();
 
   /** Returns whether the client also receives keyspace events from other nodes. */
-  default boolean hearsOtherNodes() {
+  default boolean receivesRemoteEvents() {
     return true;
   }
 }

@@ -73,13 +73,14 @@ public final class Bound {
   }
 
   /** Returns whether this bound is after the given element. */
-  public boolean isAfter(double itsScore, View itsMember) {
+  public boolean isAfter(double elementScore, View elementMember) {
     return switch (kind) {
-      case SCORE -> itsScore < score;
-      case AFTER_SCORE -> itsScore <= score;
-      case ELEMENT -> itsScore < score || itsScore == score && Bytes.compare(itsMember, member) < 0;
-      case MEMBER -> Bytes.compare(itsMember, member) < 0;
-      case AFTER_MEMBER -> Bytes.compare(itsMember, member) <= 0;
+      case SCORE -> elementScore < score;
+      case AFTER_SCORE -> elementScore <= score;
+      case ELEMENT ->
+          elementScore < score || elementScore == score && Bytes.compare(elementMember, member) < 0;
+      case MEMBER -> Bytes.compare(elementMember, member) < 0;
+      case AFTER_MEMBER -> Bytes.compare(elementMember, member) <= 0;
       case FIRST -> false;
       case LAST -> true;
     };
@@ -98,7 +99,7 @@ public final class Bound {
   }
 
   /** Returns whether this bound is defined by exactly the given element. */
-  boolean isOf(double itsScore, View itsMember) {
-    return kind == Kind.ELEMENT && itsScore == score && itsMember.same(member);
+  boolean isOf(double elementScore, View elementMember) {
+    return kind == Kind.ELEMENT && elementScore == score && elementMember.same(member);
   }
 }

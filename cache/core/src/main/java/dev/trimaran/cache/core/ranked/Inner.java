@@ -12,9 +12,9 @@ import java.util.Arrays;
  */
 final class Inner extends Node {
 
-  private static final int MOST_CHILDREN = 64;
+  private static final int MAX_CHILDREN = 64;
   private static final int FEW_CHILDREN = 32;
-  private static final int ROOM = MOST_CHILDREN + 1;
+  private static final int ROOM = MAX_CHILDREN + 1;
   private static final int OWN_BYTES = Bytes.OBJECT + 24 + 4 * Bytes.ARRAY + ROOM * (4 + 8 + 4 + 4);
   private static final byte[] NONE = new byte[0];
 
@@ -161,7 +161,7 @@ final class Inner extends Node {
 
   @Override
   boolean isFull() {
-    return count > MOST_CHILDREN;
+    return count > MAX_CHILDREN;
   }
 
   @Override

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leaf extends Node {
 
-  static final int MOST_ELEMENTS = 128;
-  private static final int MOST_BYTES = 4096;
+  static final int MAX_ELEMENTS = 128;
+  private static final int MAX_BYTES = 4096;
   private static final int FEW_ELEMENTS = 64;
   private static final int OWN_BYTES = Bytes.OBJECT + 24 + Bytes.ARRAY;
   private static final double[] NONE = new double[0];
@@ -131,14 +131,14 @@ final class Leaf extends Node {
 
   @Override
   boolean isFull() {
-    return size() > MOST_ELEMENTS || size() > 1 && members.end() > MOST_BYTES;
+    return size() > MAX_ELEMENTS || size() > 1 && members.end() > MAX_BYTES;
   }
 
   @Override
   boolean fitsWith(Node other) {
     return other instanceof Leaf leaf
         && size() + leaf.size() <= FEW_ELEMENTS
-        && (long) members.end() + leaf.members.end() <= MOST_BYTES / 2;
+        && (long) members.end() + leaf.members.end() <= MAX_BYTES / 2;
   }
 
   @Override

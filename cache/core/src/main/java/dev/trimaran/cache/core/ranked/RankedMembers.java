@@ -152,8 +152,8 @@ public final class RankedMembers {
   /**
    * Returns the number of members before a bound, which is the rank of the first member after it.
    */
-  public int countBefore(Bound place) {
-    return root.countBefore(place);
+  public int countBefore(Bound position) {
+    return root.countBefore(position);
   }
 
   /** Returns the rank of a member that has the given score. */
@@ -179,7 +179,7 @@ public final class RankedMembers {
     private final boolean reverse;
     private @Nullable Leaf leaf;
     private int index;
-    private int[] offsets = new int[Leaf.MOST_ELEMENTS];
+    private int[] offsets = new int[Leaf.MAX_ELEMENTS];
     private double score;
 
     private Cursor(int rank, boolean reverse) {

@@ -24,11 +24,11 @@ public final class Crc64 {
   }
 
   static long of(byte[] array, int offset, int length) {
-    return more(0, array, offset, length);
+    return update(0, array, offset, length);
   }
 
   /** Extends the checksum {@code before} with more bytes. */
-  public static long more(long before, byte[] array, int offset, int length) {
+  public static long update(long before, byte[] array, int offset, int length) {
     long sum = before;
     for (int i = offset; i < offset + length; i++) {
       sum = TABLE[(int) (sum ^ array[i]) & 0xFF] ^ (sum >>> 8);

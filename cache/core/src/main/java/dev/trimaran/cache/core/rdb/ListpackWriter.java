@@ -11,7 +11,7 @@ import java.util.Arrays;
 public final class ListpackWriter {
 
   /** The maximum size of an element, excluding the bytes of its string. */
-  private static final int MOST_OVERHEAD = 10;
+  private static final int MAX_OVERHEAD = 10;
 
   /**
    * Spare capacity, so that appending short elements after a long one does not copy the array
@@ -55,7 +55,7 @@ public final class ListpackWriter {
 
   /** Frees the spare capacity. */
   public void shrink() {
-    if (array.length - length > SPARE_BYTES + MOST_OVERHEAD) {
+    if (array.length - length > SPARE_BYTES + MAX_OVERHEAD) {
       array = Arrays.copyOf(array, length);
     }
   }
@@ -129,7 +129,7 @@ public final class ListpackWriter {
   }
 
   private int begin(int stringBytes) {
-    int needed = length + stringBytes + MOST_OVERHEAD;
+    int needed = length + stringBytes + MAX_OVERHEAD;
     if (needed > array.length) {
       array = Arrays.copyOf(array, Math.max(needed + SPARE_BYTES, array.length + array.length / 2));
     }

@@ -24,7 +24,7 @@ public final class RdbInput {
   }
 
   /** Returns whether the footer has a supported version and the correct checksum. */
-  public static boolean isSound(byte[] array, int offset, int length) {
+  public static boolean hasValidFooter(byte[] array, int offset, int length) {
     if (length < FOOTER) {
       return false;
     }

@@ -29,7 +29,7 @@ public final class RdbType {
   public static final int STREAM_WITH_ACTIVE_TIMES = 21;
 
   /** A hash with field TTLs, as written by Redis 7.4. */
-  public static final int HASH_WITH_DEADLINES = 24;
+  public static final int HASH_WITH_TTLS = 24;
 
   private RdbType() {}
 }

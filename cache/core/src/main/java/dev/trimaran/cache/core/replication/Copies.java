@@ -263,7 +263,7 @@ public final class Copies implements Link.Listener {
     });
     toAcknowledge.clear();
     if (excess > 0) {
-      store.giveUp((long) ((double) excess * store.ownedCount() / keys));
+      store.evictBytes((long) ((double) excess * store.ownedCount() / keys));
     }
   }
 

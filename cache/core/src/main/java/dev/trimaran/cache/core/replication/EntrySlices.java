@@ -67,7 +67,7 @@ final class EntrySlices {
         Slicer slicer = new Slicer("SADD", 1, keys, place);
         set.forEach((member, _) -> slicer.add(member, null));
       }
-      case HashValue hash when !hash.hasDeadlines() ->
+      case HashValue hash when !hash.hasTtls() ->
           hash.forEach(new Slicer("HSET", 2, keys, place)::add);
       case SortedSetValue set -> {
         Slicer slicer = new Slicer("ZADD", 2, keys, place);
@@ -122,9 +122,9 @@ final class EntrySlices {
         out.bytes(second.array(), second.offset(), second.length());
       }
       leftInSlice--;
-      if (--left == 0 && keys.deadline(place) != Keyspace.NO_DEADLINE) {
+      if (--left == 0 && keys.expiryTime(place) != Keyspace.NO_EXPIRY) {
         EntryRequests.begin(PEXPIREAT, 3, keys, place, out);
-        out.bytes(EntryRequests.decimal(keys.deadline(place)));
+        out.bytes(EntryRequests.decimal(keys.expiryTime(place)));
       }
       if (leftInSlice == 0) {
         link.end();

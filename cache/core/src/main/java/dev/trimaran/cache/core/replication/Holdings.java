@@ -169,7 +169,7 @@ public final class Holdings {
   private void effects(WireReader in, int vnode, long version, long timeMs) {
     stamp = version;
     store.scope(vnode, false);
-    long now = store.pretend(timeMs);
+    long now = store.overrideTime(timeMs);
     applying = true;
     try {
       while (in.hasMore()) {
@@ -177,7 +177,7 @@ public final class Holdings {
       }
     } finally {
       applying = false;
-      store.pretend(now);
+      store.overrideTime(now);
       store.scope(VNodeStore.OWNED, false);
     }
   }

@@ -322,7 +322,7 @@ public final class Primaries {
 
   /** A copy never evicts, so its primaries do that for it; where they cannot, they are full. */
   private void relieve(PeerStream stream, long excess) {
-    boolean full = excess > 0 && !holdings.store.giveUp(excess);
+    boolean full = excess > 0 && !holdings.store.evictBytes(excess);
     if (full != stream.full) {
       stream.full = full;
       stream.followers.values().forEach(follower -> follower.full = full);

@@ -74,7 +74,7 @@ final class RangeSums {
         (keys, place) ->
             sum[0] +=
                 mix(
-                    mix(ofVersion(store, keys, place) + keys.deadline(place))
+                    mix(ofVersion(store, keys, place) + keys.expiryTime(place))
                         + ofValue(keys, place)));
     return sum[0];
   }

@@ -14,14 +14,14 @@ import java.util.function.LongPredicate;
  *
  * <p>A command that has modified data must not fail while writing its reply. If the output exceeds
  * the limit, the buffer therefore does not throw, but discards its contents and all further output.
- * The code that sends the replies detects this overflow with {@link #isSpilled}.
+ * The code that sends the replies detects this overflow with {@link #hasOverflowed}.
  */
 public final class Reply {
 
   private static final int FIRST_BYTES = 1024;
   private static final int KEPT_BYTES = 256 * 1024;
   private static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
-  private static final double MOST_WHOLE = 1e17;
+  private static final double MAX_PLAIN_INTEGER = 1e17;
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] QUEUED = ascii("+QUEUED\r\n");
   private static final byte[] NULL = ascii("_\r\n");
@@ -30,11 +30,11 @@ public final class Reply {
   private static final byte[] TRUE = ascii("#t\r\n");
   private static final byte[] FALSE = ascii("#f\r\n");
 
-  private final int mostBytes;
+  private final int maxBytes;
   private final LongPredicate hasRoom;
   private byte[] array = new byte[FIRST_BYTES];
   private int length;
-  private boolean spilled;
+  private boolean overflowed;
   private int longest;
   private boolean resp3;
 
@@ -44,19 +44,19 @@ public final class Reply {
   }
 
   /** Creates a buffer that overflows beyond the given size. */
-  public Reply(long mostBytes) {
-    this(mostBytes, _ -> true);
+  public Reply(long maxBytes) {
+    this(maxBytes, _ -> true);
   }
 
   /**
    * Creates a buffer that overflows beyond the given size, or when memory is short.
    *
-   * @param mostBytes the maximum size of the buffer
+   * @param maxBytes the maximum size of the buffer
    * @param hasRoom tests whether there is enough memory for an array of the given size; called only
    *     for large arrays
    */
-  public Reply(long mostBytes, LongPredicate hasRoom) {
-    this.mostBytes = (int) Math.min(mostBytes, LARGEST_ARRAY);
+  public Reply(long maxBytes, LongPredicate hasRoom) {
+    this.maxBytes = (int) Math.min(maxBytes, LARGEST_ARRAY);
     this.hasRoom = hasRoom;
   }
 
@@ -87,15 +87,15 @@ public final class Reply {
   /**
    * Returns whether the buffer has overflowed. If so, all output is discarded until {@link #clear}.
    */
-  public boolean isSpilled() {
-    return spilled;
+  public boolean hasOverflowed() {
+    return overflowed;
   }
 
   /** Removes all replies, and frees the array if it has grown large. */
   public void clear() {
     longest = Math.max(longest, length);
     length = 0;
-    spilled = false;
+    overflowed = false;
     if (array.length > KEPT_BYTES) {
       array = new byte[FIRST_BYTES];
     }
@@ -111,7 +111,7 @@ public final class Reply {
 
   /** Discards everything written after {@code mark}, an earlier value of {@link #length}. */
   public void rewind(int mark) {
-    length = spilled ? 0 : mark;
+    length = overflowed ? 0 : mark;
   }
 
   public void ok() {
@@ -177,7 +177,7 @@ public final class Reply {
 
   /** Writes a double with 17 significant digits, like Redis 7.0. In RESP2 it is a bulk string. */
   public void number(double value) {
-    if (!resp3 && value == (long) value && value != 0 && Math.abs(value) < MOST_WHOLE) {
+    if (!resp3 && value == (long) value && value != 0 && Math.abs(value) < MAX_PLAIN_INTEGER) {
       bulkInteger((long) value);
       return;
     }
@@ -239,7 +239,7 @@ public final class Reply {
   }
 
   private void moveHead(int mark, int headAt) {
-    if (!spilled) {
+    if (!overflowed) {
       byte[] head = Arrays.copyOfRange(array, headAt, length);
       System.arraycopy(array, mark, array, mark + head.length, headAt - mark);
       System.arraycopy(head, 0, array, mark, head.length);
@@ -272,8 +272,8 @@ public final class Reply {
    * Appends the contents of another buffer. If that buffer has overflowed, this one overflows too.
    */
   public void append(Reply other) {
-    if (other.spilled) {
-      spill();
+    if (other.overflowed) {
+      overflow();
     }
     raw(other.array, 0, other.length);
   }
@@ -309,15 +309,15 @@ public final class Reply {
 
   /** Makes room for {@code more} bytes. Returns false if the buffer has overflowed. */
   private boolean fits(int more) {
-    if (spilled || more > mostBytes - length) {
-      spill();
+    if (overflowed || more > maxBytes - length) {
+      overflow();
       return false;
     }
     if (array.length - length < more) {
       long wanted = Math.max(2L * array.length, (long) length + more);
-      int size = (int) Math.min(wanted, mostBytes);
+      int size = (int) Math.min(wanted, maxBytes);
       if (size > KEPT_BYTES && !hasRoom.test(size)) {
-        spill();
+        overflow();
         return false;
       }
       array = Arrays.copyOf(array, size);
@@ -325,9 +325,9 @@ public final class Reply {
     return true;
   }
 
-  private void spill() {
-    if (!spilled) {
-      spilled = true;
+  private void overflow() {
+    if (!overflowed) {
+      overflowed = true;
       length = 0;
       array = new byte[FIRST_BYTES];
     }

@@ -11,9 +11,9 @@ import dev.trimaran.cache.core.model.LittleEndian;
  */
 public final class Lookahead {
 
-  private static final int MOST = 32;
-  private static final int MOST_DIGITS = 6;
-  private static final int LONGEST = 256;
+  private static final int MAX_REQUESTS = 32;
+  private static final int MAX_DIGITS = 6;
+  private static final int MAX_KEY_BYTES = 256;
   private static final int LOWER = 0x20;
   private static final char SORTED_SET = 'z';
 
@@ -42,16 +42,16 @@ public final class Lookahead {
    *
    * @return the number of requests to run before scanning again, at least 1
    */
-  public int glance(Input input) {
+  public int scan(Input input) {
     array = input.array();
     at = input.start();
     end = input.end();
     keys.begin(array);
     members.begin(array);
-    while (keys.count() < MOST && request()) {
+    while (keys.count() < MAX_REQUESTS && request()) {
       if (keys.count() == 2 && repeats(1) && !namesMembers()) {
         keys.begin(array);
-        return MOST;
+        return MAX_REQUESTS;
       }
     }
     int requests = Math.max(1, keys.count());
@@ -87,22 +87,22 @@ public final class Lookahead {
       return false;
     }
     kind = array[at] | LOWER;
-    if (!pass(name)) {
+    if (!skip(name)) {
       return false;
     }
     int length = number('$');
     int key = at;
-    if (length > LONGEST || !pass(length)) {
+    if (length > MAX_KEY_BYTES || !skip(length)) {
       return false;
     }
     int member = kind == SORTED_SET ? count - 1 : 2;
     for (int i = 2; i < count; i++) {
       int size = number('$');
       int from = at;
-      if (!pass(size)) {
+      if (!skip(size)) {
         return false;
       }
-      if (i == member && size <= LONGEST) {
+      if (i == member && size <= MAX_KEY_BYTES) {
         members.add(from, size);
       }
     }
@@ -114,7 +114,7 @@ public final class Lookahead {
    * Skips a bulk string of the given length. Returns false if the length is invalid or the string
    * is incomplete.
    */
-  private boolean pass(int length) {
+  private boolean skip(int length) {
     if (length < 0 || end - at < length + 2) {
       return false;
     }
@@ -130,9 +130,9 @@ public final class Lookahead {
       return -1;
     }
     int to = at + 1;
-    int most = Math.min(end, to + MOST_DIGITS);
+    int max = Math.min(end, to + MAX_DIGITS);
     int number = 0;
-    while (to < most && array[to] >= '0' && array[to] <= '9') {
+    while (to < max && array[to] >= '0' && array[to] <= '9') {
       number = number * 10 + array[to++] - '0';
     }
     if (to == at + 1 || to >= end || array[to] != '\r') {

@@ -64,7 +64,7 @@ public final class RequestParser {
   }
 
   /** Returns whether a request has been partially received. */
-  public boolean halfway(Input input) {
+  public boolean hasPartialRequest(Input input) {
     return missing > 0 || !input.isEmpty();
   }
 
@@ -163,7 +163,7 @@ public final class RequestParser {
     int end = input.end();
     while (missing > 0) {
       if (bulk == UNKNOWN) {
-        bulk = bulkLengthAtOnce(array, start + position, end);
+        bulk = shortBulkLength(array, start + position, end);
       }
       if (bulk == UNKNOWN) {
         int lineEnd = lineEnd(input, position);
@@ -196,7 +196,7 @@ public final class RequestParser {
    * The fast path for the header line of a bulk string of up to 9,999 bytes. If the line is
    * complete, consumes it and returns the length.
    */
-  private int bulkLengthAtOnce(byte[] array, int at, int end) {
+  private int shortBulkLength(byte[] array, int at, int end) {
     int length = shortNumber(array, at, end, '$');
     if (length == UNKNOWN || unauthenticated || length > limits.bulkBytes()) {
       return UNKNOWN;

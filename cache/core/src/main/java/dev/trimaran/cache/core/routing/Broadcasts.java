@@ -188,23 +188,23 @@ final class Broadcasts implements OtherNodes, PubSub.Relay {
   }
 
   @Override
-  public boolean isSpread() {
+  public boolean isSharded() {
     return router.slots.isSpread();
   }
 
   @Override
-  public Consistency usualConsistency() {
+  public Consistency defaultConsistency() {
     return router.usual;
   }
 
   @Override
   public void checkInScript(Arguments script, CommandSpec spec, Arguments request) {
     Route route = Route.of(spec, request);
-    if (route == Route.REFUSED || (route == Route.DATABASE && isSpread())) {
+    if (route == Route.REFUSED || (route == Route.DATABASE && isSharded())) {
       throw ClusterErrors.NOT_IN_A_CLUSTER;
     }
     int slot =
-        isSpread() && route != Route.SHARD ? RequestSlots.of(spec, request) : RequestSlots.NONE;
+        isSharded() && route != Route.SHARD ? RequestSlots.of(spec, request) : RequestSlots.NONE;
     if (slot != RequestSlots.NONE
         && (script.text(2).equals("0") || slot != RequestSlots.of(script, 3))) {
       throw ClusterErrors.FOREIGN_KEY;

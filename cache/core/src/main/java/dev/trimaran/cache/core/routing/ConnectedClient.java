@@ -257,7 +257,7 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   private boolean enqueue(CommandSpec spec, Arguments request, Route route) {
-    if (router.routed.runsAtOnce(spec)) {
+    if (router.routed.runsImmediately(spec)) {
       return local(spec, request, Route.LOCAL);
     }
     boolean isRefused =
@@ -293,7 +293,7 @@ public final class ConnectedClient extends RoutedClient {
     int slot = transaction.slot;
     if (transaction.watches > 0
         && peers.table().row(router.slots.vnode(slot)).epoch() != transaction.epoch) {
-      router.routed.overtake(client);
+      router.routed.invalidateWatch(client);
     }
     return slot == RequestSlots.NONE || router.routed.isDoomed(client)
         ? local(spec, request, Route.LOCAL)

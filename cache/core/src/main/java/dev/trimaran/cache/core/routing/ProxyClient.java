@@ -76,7 +76,7 @@ final class ProxyClient extends RoutedClient {
             .text(session.identity().name())
             .text(session.outbox().remoteAddress())
             .text(session.name());
-    out.number(session.database()).flag(resp3).flag(session.noTouch()).flag(session.copies());
+    out.number(session.database()).flag(resp3).flag(session.noTouch()).flag(session.wantsExport());
     return out.number(levels.write().ordinal())
         .number(levels.read().ordinal())
         .number(transaction)
@@ -174,7 +174,7 @@ final class ProxyClient extends RoutedClient {
     }
     Arguments last = next.requests().getLast();
     if (next.watches() > watches) {
-      router.routed.overtake(client);
+      router.routed.invalidateWatch(client);
     }
     for (Arguments earlier : next.requests().subList(0, next.requests().size() - 1)) {
       router.run(this, earlier);
@@ -227,7 +227,7 @@ final class ProxyClient extends RoutedClient {
       session.database(in.small());
       staged.resp3(in.flag());
       session.noTouch(in.flag());
-      session.copies(in.flag());
+      session.wantsExport(in.flag());
       session.consistency(
           new Consistency(
               Consistency.Level.values()[in.small()], Consistency.Level.values()[in.small()]));
@@ -251,7 +251,7 @@ final class ProxyClient extends RoutedClient {
 
   @Override
   void deliverStaged() {
-    if (staged.isSpilled()) {
+    if (staged.hasOverflowed()) {
       staged.clear();
       staged.refused(CommandErrors.OUT_OF_MEMORY);
     }

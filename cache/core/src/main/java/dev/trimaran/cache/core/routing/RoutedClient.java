@@ -108,7 +108,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   final byte[] takeStaged() {
     byte[] bytes =
-        staged.isSpilled()
+        staged.hasOverflowed()
             ? ClusterErrors.bytes(CommandErrors.OUT_OF_MEMORY)
             : Arrays.copyOf(staged.array(), staged.length());
     staged.clear();
@@ -247,7 +247,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
       return false;
     }
     reviewBlocked();
-    if (staged.length() > 0 || staged.isSpilled()) {
+    if (staged.length() > 0 || staged.hasOverflowed()) {
       pushed();
     }
     while (!queue.isEmpty() && isDone(queue.getFirst())) {

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.packed.View;
 public final class Sample {
 
   /** The maximum estimated size in bytes of a reply that samples with replacement. */
-  private static final long MOST_BYTES = 1L << 30;
+  private static final long MAX_BYTES = 1L << 30;
 
   private static final CommandException OUT_OF_RANGE =
       new CommandException("ERR value is out of range");
@@ -47,7 +47,7 @@ public final class Sample {
    */
   public static int draws(long count, CollectionValue collection) {
     long each = collection.bytes() / collection.size() + 1;
-    if (-count > MOST_BYTES / each) {
+    if (-count > MAX_BYTES / each) {
       throw OUT_OF_RANGE;
     }
     return (int) -count;

@@ -110,7 +110,7 @@ public final class ScanRequest {
   }
 
   /** Writes the reply: the next cursor and the collected elements. */
-  public void answer(Reply reply, long cursor) {
+  public void writeReply(Reply reply, long cursor) {
     reply.array(2);
     reply.bulk(Long.toUnsignedString(cursor));
     reply.array(elements);
@@ -118,7 +118,7 @@ public final class ScanRequest {
   }
 
   /** Writes the reply for a key that does not exist. */
-  public static void answerNothing(Reply reply) {
+  public static void writeEmptyReply(Reply reply) {
     reply.array(2);
     reply.bulk("0");
     reply.array(0);

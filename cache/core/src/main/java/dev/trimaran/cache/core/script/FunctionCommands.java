@@ -80,7 +80,7 @@ final class FunctionCommands {
         .contains();
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
     return ScriptCommands.spec("function|" + name, arity, "7.0.0", NOSCRIPT).flags(flags);
   }
 
@@ -121,8 +121,8 @@ final class FunctionCommands {
     call.reply().ok();
   }
 
-  private static void checkCount(Call call, int most) {
-    if (call.count() > most) {
+  private static void checkCount(Call call, int max) {
+    if (call.count() > max) {
       throw new CommandException(
           "ERR unknown subcommand or wrong number of arguments for '%s'. Try FUNCTION HELP."
               .formatted(call.arguments().text(1)));

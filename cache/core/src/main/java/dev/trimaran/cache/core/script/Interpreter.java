@@ -18,7 +18,7 @@ public interface Interpreter {
         }
 
         @Override
-        public List<Script> load(byte[] code, BooleanSupplier goesOn) {
+        public List<Script> load(byte[] code, BooleanSupplier mayContinue) {
           throw new CommandException("ERR scripting is not available in this cache");
         }
       };
@@ -45,9 +45,9 @@ public interface Interpreter {
   /**
    * Runs the code of a library, without its shebang, and returns the functions that it registers.
    *
-   * @param goesOn polled periodically; if it returns false, loading fails with an error
+   * @param mayContinue polled periodically; if it returns false, loading fails with an error
    */
-  List<Script> load(byte[] code, BooleanSupplier goesOn);
+  List<Script> load(byte[] code, BooleanSupplier mayContinue);
 
   /** Returns the memory used by the code and values of scripts, in bytes. */
   default long scriptBytes() {

@@ -46,9 +46,10 @@ public record Library(String name, byte[] code, List<Script> functions) {
   }
 
   /** Runs the code, which registers the functions. */
-  static Library load(byte[] code, Interpreter interpreter, BooleanSupplier goesOn) {
+  static Library load(byte[] code, Interpreter interpreter, BooleanSupplier mayContinue) {
     String name = nameOf(code);
-    List<Script> functions = interpreter.load(Shebang.of(code, INVALID, INVALID).rest(), goesOn);
+    List<Script> functions =
+        interpreter.load(Shebang.of(code, INVALID, INVALID).rest(), mayContinue);
     if (functions.isEmpty()) {
       throw new CommandException("ERR No functions registered");
     }

@@ -18,7 +18,7 @@ public final class LibraryPayload {
    * @throws CommandException if the payload is corrupt or contains anything but libraries
    */
   public static List<byte[]> codes(byte[] payload) {
-    if (!RdbInput.isSound(payload, 0, payload.length)) {
+    if (!RdbInput.hasValidFooter(payload, 0, payload.length)) {
       throw new CommandException("ERR DUMP payload version or checksum are wrong");
     }
     List<byte[]> codes = new ArrayList<>();

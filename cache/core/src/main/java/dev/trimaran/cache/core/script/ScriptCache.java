@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScriptCache {
 
   /** The maximum number of cached scripts that were not added by {@code SCRIPT LOAD}. */
-  public static final int MOST_EVALUATED = 10_000;
+  public static final int MAX_EVALUATED = 10_000;
 
   private static final String FLAGS = "flags=";
 
@@ -49,7 +49,7 @@ public final class ScriptCache {
     String name = sha1.hex(request.array(), request.offset(index), request.length(index));
     Script script = find(name);
     if (script == null) {
-      if (evaluated.size() == MOST_EVALUATED) {
+      if (evaluated.size() == MAX_EVALUATED) {
         requireNonNull(evaluated.pollFirstEntry()).getValue().routine().close();
       }
       script = compile(name, request.copy(index));

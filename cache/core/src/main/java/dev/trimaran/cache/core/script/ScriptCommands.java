@@ -85,15 +85,15 @@ public final class ScriptCommands {
     return script != null && script.is(ScriptFlag.NO_WRITES);
   }
 
-  private static CommandSpec.Draft running(String name, String since, boolean readOnly) {
-    CommandSpec.Draft draft =
+  private static CommandSpec.Builder running(String name, String since, boolean readOnly) {
+    CommandSpec.Builder draft =
         spec(readOnly ? name + "_ro" : name, -3, readOnly ? "7.0.0" : since)
             .flags(NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, MOVABLEKEYS)
             .keys(KeySpec.counted(2, readOnly ? KeyUse.READ : KeyUse.READ_AND_UPDATE));
     return readOnly ? draft.flags(READONLY) : draft;
   }
 
-  static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.SCRIPTING, since);
   }
 

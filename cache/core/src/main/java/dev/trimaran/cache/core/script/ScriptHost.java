@@ -26,5 +26,5 @@ public interface ScriptHost {
    * calls this about once per millisecond. If the script has run too long, this call also serves
    * other clients.
    */
-  boolean goesOn();
+  boolean mayContinue();
 }

@@ -73,7 +73,7 @@ final class CommandCommands {
             }));
   }
 
-  private static CommandSpec.Draft sub(String name, int arity) {
+  private static CommandSpec.Builder sub(String name, int arity) {
     return ServerCommands.spec("command|" + name, arity, "2.8.13", LOADING, STALE);
   }
 

@@ -55,7 +55,7 @@ final class ConfigCommands {
             .contains());
   }
 
-  private static CommandSpec.Draft spec(String name, int arity) {
+  private static CommandSpec.Builder spec(String name, int arity) {
     return CommandSpec.named("config|" + name)
         .arity(arity)
         .flags(ADMIN, NOSCRIPT, LOADING, STALE)

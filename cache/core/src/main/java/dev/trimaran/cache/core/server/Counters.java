@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** Statistics of the engine since its start, or since {@code CONFIG RESETSTAT}. */
 public final class Counters {
 
-  private static final int MOST_ERRORS = 128;
+  private static final int MAX_ERRORS = 128;
 
   private final Map<String, Long> errors = new TreeMap<>();
   private final ExpiryLagHistogram lags = new ExpiryLagHistogram();
@@ -30,7 +30,7 @@ public final class Counters {
     errorCount++;
     int end = text.indexOf(' ');
     String prefix = end < 0 ? text : text.substring(0, end);
-    if (errors.size() < MOST_ERRORS || errors.containsKey(prefix)) {
+    if (errors.size() < MAX_ERRORS || errors.containsKey(prefix)) {
       errors.merge(prefix, 1L, Long::sum);
     }
   }

@@ -26,16 +26,16 @@ import java.util.Locale;
 final class DebugCommand {
 
   /** The limit for {@code DEBUG SLEEP}, which blocks the whole server. */
-  private static final double MOST_SECONDS = 60;
+  private static final double MAX_SECONDS = 60;
 
-  private static final long MOST_PACKED = 1L << 32;
+  private static final long MAX_PACKED = 1L << 32;
   private static final CommandException FORBIDDEN =
       new CommandException(
           "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\","
               + " you can run it from a local connection, otherwise you need to set this option in"
               + " the configuration file, and then restart the server.");
   private static final CommandException NO_SUCH_KEY = new CommandException("ERR no such key");
-  private static final CommandException INSIDE =
+  private static final CommandException NOT_IN_TRANSACTION =
       new CommandException("ERR DEBUG LOADAOF is not allowed in transactions");
   private static final CommandException BAD_THRESHOLD =
       new CommandException(
@@ -107,7 +107,7 @@ final class DebugCommand {
       case "OBJECT 1" -> object(call);
       case "ERROR 1" -> throw new CommandException(call.arguments().text(2));
       case "SET-ACTIVE-EXPIRE 1" -> {
-        call.databases().expiresByItself(!call.arguments().text(2).strip().matches("[-+]?0*\\D*"));
+        call.databases().activeExpiry(!call.arguments().text(2).strip().matches("[-+]?0*\\D*"));
         call.reply().ok();
       }
       case "QUICKLIST-PACKED-THRESHOLD 1" -> threshold(call);
@@ -125,7 +125,7 @@ final class DebugCommand {
    */
   private void load(Call call) {
     if (!call.mayBlock()) {
-      throw INSIDE;
+      throw NOT_IN_TRANSACTION;
     }
     Reload.from(server.process().loadLog(), call, server.table());
   }
@@ -147,7 +147,7 @@ final class DebugCommand {
     } catch (NumberFormatException e) {
       seconds = 0;
     }
-    double kept = Math.min(MOST_SECONDS, Math.max(0, seconds));
+    double kept = Math.min(MAX_SECONDS, Math.max(0, seconds));
     server.process().sleep((long) (kept * 1e6));
     call.reply().ok();
   }
@@ -155,31 +155,31 @@ final class DebugCommand {
   private static void digestValues(Call call) {
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
-      long place = call.find(i, Access.PEEK);
+      long handle = call.find(i, Access.PEEK);
       Digest digest = new Digest();
-      if (place != Keyspace.ABSENT) {
-        digest.value(call.keys(), place);
+      if (handle != Keyspace.ABSENT) {
+        digest.value(call.keys(), handle);
       }
       call.reply().simple(digest.toString());
     }
   }
 
   private static void object(Call call) {
-    long place = call.find(2, Access.PEEK);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(2, Access.PEEK);
+    if (handle == Keyspace.ABSENT) {
       throw NO_SUCH_KEY;
     }
     Keyspace keys = call.keys();
-    long idle = keys.idleSeconds(place);
+    long idle = keys.idleSeconds(handle);
     call.reply()
         .simple(
             String.format(
                 Locale.ROOT,
                 "Value at:0x%x refcount:1 encoding:%s serializedlength:%d lru:%d"
                     + " lru_seconds_idle:%d",
-                place,
-                ObjectCommand.encoding(keys, place),
-                keys.bytes(place),
+                handle,
+                ObjectCommand.encoding(keys, handle),
+                keys.bytes(handle),
                 call.now() / 1000 - idle & 0xFFFFFF,
                 idle));
   }
@@ -187,7 +187,7 @@ final class DebugCommand {
   private static void threshold(Call call) {
     try {
       long bytes = MemorySize.parse(call.arguments().text(2));
-      if (bytes < 1 || bytes >= MOST_PACKED) {
+      if (bytes < 1 || bytes >= MAX_PACKED) {
         throw BAD_THRESHOLD;
       }
     } catch (IllegalArgumentException e) {

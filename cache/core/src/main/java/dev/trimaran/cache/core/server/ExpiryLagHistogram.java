@@ -12,18 +12,18 @@ final class ExpiryLagHistogram {
   private static final int SUB_BITS = 3;
   private static final int SUBS = 1 << SUB_BITS;
 
-  private final long[] classes = new long[(Long.SIZE - SUB_BITS) * SUBS];
+  private final long[] buckets = new long[(Long.SIZE - SUB_BITS) * SUBS];
   private long count;
   private long longest;
 
   void add(long lateMs) {
     long lag = Math.max(0, lateMs);
-    classes[classOf(lag)]++;
+    buckets[bucketOf(lag)]++;
     count++;
     longest = Math.max(longest, lag);
   }
 
-  private static int classOf(long lag) {
+  private static int bucketOf(long lag) {
     int exponent = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(lag) - SUB_BITS - 1);
     return exponent * SUBS + (int) (lag >>> exponent);
   }
@@ -38,8 +38,8 @@ final class ExpiryLagHistogram {
   long percentile(double percent) {
     long wanted = Math.max(1, (long) Math.ceil(count * percent / 100));
     long seen = 0;
-    for (int i = 0; i < classes.length; i++) {
-      seen += classes[i];
+    for (int i = 0; i < buckets.length; i++) {
+      seen += buckets[i];
       if (seen >= wanted) {
         return Math.min(last(i), longest);
       }
@@ -52,7 +52,7 @@ final class ExpiryLagHistogram {
   }
 
   void clear() {
-    Arrays.fill(classes, 0);
+    Arrays.fill(buckets, 0);
     count = 0;
     longest = 0;
   }

@@ -34,7 +34,7 @@ final class Export {
           "ERR the data set is too large for one reply; run BGSAVE and copy the snapshot instead");
   private static final byte[] HEAD = "REDIS0010".getBytes(US_ASCII);
   private static final int DATABASE = 0xFE;
-  private static final int DEADLINE = 0xFC;
+  private static final int EXPIRY_TIME = 0xFC;
   private static final int END = 0xFF;
 
   /**
@@ -43,7 +43,7 @@ final class Export {
    */
   private static final int FOOTER = 10;
 
-  private static final int AT_ONCE = 1024;
+  private static final int SCAN_BATCH = 1024;
 
   /**
    * The file may use at most 1/{@value} of the memory for entries, because two copies of it exist
@@ -74,17 +74,17 @@ final class Export {
     if (call.count() != 3 || !call.arguments().is(1, FILE_ONLY)) {
       throw NO_REPLICAS;
     }
-    call.session().copies(call.integer(2) == 1);
+    call.session().wantsExport(call.integer(2) == 1);
     call.reply().ok();
   }
 
   private static void sync(Call call, Libraries libraries) {
-    if (!call.session().copies()) {
+    if (!call.session().wantsExport()) {
       throw NO_REPLICAS;
     }
     Reply file = new Reply(call.databases().memory() / PARTS);
     new Export(file).write(call.databases(), libraries);
-    if (file.isSpilled()) {
+    if (file.hasOverflowed()) {
       throw TOO_LARGE;
     }
     call.reply().raw(("$" + file.length() + "\r\n").getBytes(US_ASCII));
@@ -100,25 +100,25 @@ final class Export {
         put(out.type(DATABASE).length(number));
         long cursor = 0;
         do {
-          cursor = keys.scan(cursor, AT_ONCE, place -> entry(keys, place));
-        } while (cursor != 0 && !file.isSpilled());
+          cursor = keys.scan(cursor, SCAN_BATCH, handle -> entry(keys, handle));
+        } while (cursor != 0 && !file.hasOverflowed());
       }
     }
     put(out.type(END));
-    long sum = Crc64.more(0, file.array(), 0, file.length());
+    long sum = Crc64.update(0, file.array(), 0, file.length());
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       file.raw(new byte[] {(byte) (sum >>> shift)});
     }
   }
 
-  private void entry(Keyspace keys, long place) {
-    if (keys.deadline(place) != Keyspace.NO_DEADLINE) {
-      put(out.type(DEADLINE).time(keys.deadline(place)));
+  private void entry(Keyspace keys, long handle) {
+    if (keys.expiryTime(handle) != Keyspace.NO_EXPIRY) {
+      put(out.type(EXPIRY_TIME).time(keys.expiryTime(handle)));
     }
-    byte[] value = serializer.serialize(keys, place);
+    byte[] value = serializer.serialize(keys, handle);
     put(
         out.type(value[0])
-            .string(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place)));
+            .string(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle)));
     file.raw(value, 1, value.length - 1 - FOOTER);
   }
 

@@ -66,7 +66,7 @@ public interface HostProcess {
   default void scriptEnded() {}
 
   /** Returns whether the process is shutting down. */
-  default boolean isEnding() {
+  default boolean isShuttingDown() {
     return false;
   }
 

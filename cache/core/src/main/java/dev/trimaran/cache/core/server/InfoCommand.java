@@ -13,7 +13,7 @@ import java.util.Set;
 /** The {@code INFO} command, which selects the sections to write. */
 final class InfoCommand {
 
-  private static final List<String> USUAL =
+  private static final List<String> DEFAULT =
       List.of(
           "server",
           "clients",
@@ -72,12 +72,12 @@ final class InfoCommand {
       String name = call.arguments().text(i).toLowerCase(Locale.ROOT);
       switch (name) {
         case "all", "everything" -> chosen.addAll(ALL);
-        case "default" -> chosen.addAll(USUAL);
+        case "default" -> chosen.addAll(DEFAULT);
         default -> chosen.add(name);
       }
     }
     if (call.count() == 1) {
-      chosen.addAll(USUAL);
+      chosen.addAll(DEFAULT);
     }
     Set<String> ordered = new LinkedHashSet<>(ALL);
     ordered.retainAll(chosen);

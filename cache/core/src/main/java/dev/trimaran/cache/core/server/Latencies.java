@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 public final class Latencies {
 
-  private static final int MOST_SAMPLES = 160;
+  private static final int MAX_SAMPLES = 160;
 
   /** One latency spike: its time in seconds since the epoch, and its duration in milliseconds. */
   record Sample(long atSeconds, long ms) {}
@@ -30,12 +30,12 @@ public final class Latencies {
     thresholdMs = ms;
   }
 
-  boolean watches() {
+  boolean isEnabled() {
     return thresholdMs > 0;
   }
 
   /** Records a duration if it reaches the threshold. */
-  public void note(String event, long micros, long nowMs) {
+  public void addSample(String event, long micros, long nowMs) {
     long ms = micros / 1000;
     if (thresholdMs == 0 || ms < thresholdMs) {
       return;
@@ -50,7 +50,7 @@ public final class Latencies {
     } else {
       history.samples.addLast(new Sample(second, ms));
     }
-    if (history.samples.size() > MOST_SAMPLES) {
+    if (history.samples.size() > MAX_SAMPLES) {
       history.samples.removeFirst();
     }
   }

@@ -19,7 +19,7 @@ public final class Monitors {
   private final LongUnaryOperator micros;
   private final Set<Session> sessions = new LinkedHashSet<>();
   private final List<String> own = new ArrayList<>();
-  private @Nullable Session asking;
+  private @Nullable Session requester;
 
   /**
    * Creates an empty set of monitors.
@@ -60,7 +60,7 @@ public final class Monitors {
     if (sessions.isEmpty()) {
       return;
     }
-    long now = micros.applyAsLong(from.heardMs());
+    long now = micros.applyAsLong(from.lastRequestMs());
     StringBuilder line = new StringBuilder();
     line.append(
         String.format(
@@ -78,7 +78,7 @@ public final class Monitors {
         continue; // The client has received its final reply.
       }
       if (session == from) {
-        asking = from;
+        requester = from;
         own.add(line.toString());
       } else {
         send(session, line.toString());
@@ -96,9 +96,9 @@ public final class Monitors {
    * reply.
    */
   public void answered() {
-    Session session = asking;
+    Session session = requester;
     if (session != null) {
-      asking = null;
+      requester = null;
       own.forEach(line -> send(session, line));
       own.clear();
     }

@@ -18,7 +18,7 @@ import java.util.Locale;
 /** {@code SLOWLOG}, {@code LATENCY} and {@code MONITOR}. */
 public final class ObservationCommands {
 
-  private static final CommandException NOT_INSIDE =
+  private static final CommandException NOT_IN_TRANSACTION =
       new CommandException("ERR MONITOR isn't allowed for DENY BLOCKING client");
   private static final CommandException BAD_COUNT =
       new CommandException("ERR count should be greater than or equal to -1");
@@ -42,7 +42,7 @@ public final class ObservationCommands {
             .does("Streams the requests that the server processes to this client.", "")
             .runs(call -> {
               if (!call.mayBlock()) {
-                throw NOT_INSIDE;
+                throw NOT_IN_TRANSACTION;
               }
               if (!call.session().monitor()) { // Like Redis, do not reply to a repeated MONITOR.
                 monitors.add(call.session());
@@ -52,7 +52,7 @@ public final class ObservationCommands {
             }));
   }
 
-  private static CommandSpec.Draft sub(String name, int arity) {
+  private static CommandSpec.Builder sub(String name, int arity) {
     return ServerCommands.spec(name, arity, "2.2.12", ADMIN, LOADING, STALE);
   }
 
@@ -167,7 +167,7 @@ public final class ObservationCommands {
   }
 
   private void doctor(Call call) {
-    if (!latencies.watches()) {
+    if (!latencies.isEnabled()) {
       call.reply()
           .verbatim(
               "Latency monitoring is disabled. Use \"CONFIG SET latency-monitor-threshold"
@@ -200,9 +200,9 @@ public final class ObservationCommands {
     reply.map(seen.size());
     for (CommandSpec spec : seen) {
       CommandStats stats = spec.stats();
-      int classes = 0;
-      while (stats.atMost(classes) < stats.calls()) {
-        classes++;
+      int lastBucket = 0;
+      while (stats.atMost(lastBucket) < stats.calls()) {
+        lastBucket++;
       }
       reply.bulk(spec.name());
       reply.map(2);
@@ -213,8 +213,8 @@ public final class ObservationCommands {
       while (stats.atMost(first) == 0) {
         first++;
       }
-      reply.map(classes - first + 1);
-      for (int i = first; i <= classes; i++) {
+      reply.map(lastBucket - first + 1);
+      for (int i = first; i <= lastBucket; i++) {
         reply.integer(1L << i);
         reply.integer(stats.atMost(i));
       }

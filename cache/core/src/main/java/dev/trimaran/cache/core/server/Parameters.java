@@ -117,7 +117,7 @@ public final class Parameters {
     kept(
         outputs,
         ParameterType.special(text -> OutputLimits.merge(settings.text(outputs), text)),
-        OutputLimits.USUAL);
+        OutputLimits.DEFAULT);
   }
 
   private void files() {

@@ -31,11 +31,11 @@ import java.util.Set;
  */
 final class Reload {
 
-  private static final int KEYS_AT_ONCE = 1024;
+  private static final int SCAN_BATCH = 1024;
   private static final byte[] RESTORE = "RESTORE".getBytes(US_ASCII);
   private static final byte[] REPLACE = "REPLACE".getBytes(US_ASCII);
   private static final byte[] ABSTTL = "ABSTTL".getBytes(US_ASCII);
-  private static final Set<String> WITHOUT_MEANING = Set.of("MERGE", "NOFLUSH");
+  private static final Set<String> IGNORED_OPTIONS = Set.of("MERGE", "NOFLUSH");
   private static final CommandException BAD_OPTION =
       new CommandException("ERR DEBUG RELOAD only supports the MERGE and NOFLUSH options.");
 
@@ -45,8 +45,8 @@ final class Reload {
   private final Call call;
   private final Handler restore;
 
-  private Reload(Call asking, CommandTable table) {
-    call = new Call(asking.databases(), asking.randomness(), new Silence(table));
+  private Reload(Call original, CommandTable table) {
+    call = new Call(original.databases(), original.randomness(), new Silence(table));
     CommandSpec spec = table.find(RESTORE, 0, RESTORE.length);
     restore =
         Objects.requireNonNull(spec == null ? null : spec.handler(), "RESTORE is not registered");
@@ -58,7 +58,7 @@ final class Reload {
    */
   static void run(Call call, CommandTable table) {
     for (int i = 2; i < call.count(); i++) {
-      if (!WITHOUT_MEANING.contains(call.arguments().text(i).toUpperCase(Locale.ROOT))) {
+      if (!IGNORED_OPTIONS.contains(call.arguments().text(i).toUpperCase(Locale.ROOT))) {
         throw BAD_OPTION;
       }
     }
@@ -86,35 +86,35 @@ final class Reload {
 
   private void database(Keyspace source, Keyspace keys) {
     session.database(keys.number());
-    List<byte[]> met = new ArrayList<>();
+    List<byte[]> batch = new ArrayList<>();
     long cursor = 0;
     do {
-      met.clear();
+      batch.clear();
       cursor =
           source.scan(
               cursor,
-              KEYS_AT_ONCE,
-              place -> {
-                int from = source.keyOffset(place);
-                met.add(
-                    new View().of(source.keyArray(place), from, source.keyLength(place)).copy());
+              SCAN_BATCH,
+              handle -> {
+                int from = source.keyOffset(handle);
+                batch.add(
+                    new View().of(source.keyArray(handle), from, source.keyLength(handle)).copy());
               });
-      met.forEach(key -> entry(source, keys, key));
+      batch.forEach(key -> entry(source, keys, key));
     } while (cursor != 0);
   }
 
   private void entry(Keyspace source, Keyspace keys, byte[] key) {
-    long place = source.find(key, 0, key.length, Access.PEEK);
-    if (place == Keyspace.ABSENT) {
+    long handle = source.find(key, 0, key.length, Access.PEEK);
+    if (handle == Keyspace.ABSENT) {
       return; // The key has expired.
     }
-    long soft = source.soft().get(place);
-    byte[] deadline = Long.toString(Math.max(0, source.deadline(place))).getBytes(US_ASCII);
-    byte[] payload = serializer.serialize(source, place);
-    Arguments request = Arguments.of(RESTORE, key, deadline, payload, REPLACE, ABSTTL);
+    long soft = source.soft().get(handle);
+    byte[] expiryTime = Long.toString(Math.max(0, source.expiryTime(handle))).getBytes(US_ASCII);
+    byte[] payload = serializer.serialize(source, handle);
+    Arguments request = Arguments.of(RESTORE, key, expiryTime, payload, REPLACE, ABSTTL);
     restore.run(call.begin(session, request, ignored, false));
     ignored.clear();
-    if (soft != Keyspace.NO_DEADLINE) {
+    if (soft != Keyspace.NO_EXPIRY) {
       keys.soft().set(keys.find(key, 0, key.length, Access.PEEK), soft);
     }
   }

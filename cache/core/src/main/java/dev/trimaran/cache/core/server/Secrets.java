@@ -31,13 +31,13 @@ public final class Secrets {
   /**
    * Returns a redacted copy of the request, or the request itself if its command has no secrets.
    */
-  public static Arguments hidden(CommandSpec spec, Arguments request) {
+  public static Arguments redacted(CommandSpec spec, Arguments request) {
     BitSet secret = new BitSet();
     switch (spec.name()) {
       case "auth" -> secret.set(1, request.count());
       case "acl|setuser" -> secret.set(2, request.count());
       case "config|set" -> parameters(request, secret);
-      case "hello" -> greeting(request, secret);
+      case "hello" -> hello(request, secret);
       default -> {
         return request;
       }
@@ -57,7 +57,7 @@ public final class Secrets {
     }
   }
 
-  private static void greeting(Arguments request, BitSet secret) {
+  private static void hello(Arguments request, BitSet secret) {
     for (int i = 2; i < request.count(); i++) {
       if (request.is(i, AUTH)) {
         secret.set(i + 1, i + 3);

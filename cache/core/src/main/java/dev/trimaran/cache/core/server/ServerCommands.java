@@ -51,7 +51,7 @@ public final class ServerCommands {
 
   public static void register(CommandTable table, ServerContext server) {
     ServerCommands all = new ServerCommands(server);
-    all.wholes(table);
+    all.databaseCommands(table);
     all.replication(table);
     all.process(table);
     ConfigCommands.register(table, server);
@@ -61,11 +61,11 @@ public final class ServerCommands {
     CommandCommands.register(table, server);
   }
 
-  static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.SERVER, since);
   }
 
-  private void wholes(CommandTable table) {
+  private void databaseCommands(CommandTable table) {
     table.add(
         spec("dbsize", 1, "1.0.0", READONLY, FAST)
             .does("Counts the keys of the database.", "")
@@ -220,9 +220,9 @@ public final class ServerCommands {
       call.reply().ok();
       return;
     }
-    String obstacle = server.process().shutdown(Shutdown.of(call.arguments()));
-    if (!obstacle.isEmpty()) {
-      throw new CommandException(obstacle);
+    String error = server.process().shutdown(Shutdown.of(call.arguments()));
+    if (!error.isEmpty()) {
+      throw new CommandException(error);
     }
   }
 }

@@ -26,7 +26,7 @@ public record ServerFigures(
   public static final ServerFigures NONE = new ServerFigures(Map.of(), List.of(), List.of());
 
   /** The fields that only the host process can supply. */
-  private static final List<String> OF_PROCESS =
+  private static final List<String> PROCESS_FIELDS =
       List.of(
           "uptime_in_seconds",
           "rejected_connections",
@@ -89,7 +89,7 @@ public record ServerFigures(
     fields.put("pubsub_channels", (long) server.pubSub().channels());
     fields.put("pubsub_patterns", (long) server.pubSub().patterns());
     fields.put("aof_enabled", server.settings().text("appendonly").equals("yes") ? 1L : 0);
-    for (String field : OF_PROCESS) {
+    for (String field : PROCESS_FIELDS) {
       switch (server.process().info(field)) {
         case null -> {}
         case "ok" -> fields.put(field, 1L);

@@ -24,7 +24,7 @@ public record Shutdown(Save save, boolean force) {
   }
 
   /** The options for a shutdown triggered by a signal. */
-  public static final Shutdown USUAL = new Shutdown(Save.IF_DUE, false);
+  public static final Shutdown DEFAULT = new Shutdown(Save.IF_DUE, false);
 
   private static final Word SAVE = Word.of("SAVE");
   private static final Word NOSAVE = Word.of("NOSAVE");

@@ -12,8 +12,8 @@ import java.util.Locale;
 /** The log of recent slow requests ({@code SLOWLOG}), newest first. */
 public final class Slowlog {
 
-  private static final int MOST_ARGUMENTS = 32;
-  private static final int MOST_BYTES = 128;
+  private static final int MAX_ARGUMENTS = 32;
+  private static final int MAX_BYTES = 128;
 
   private record Entry(
       long id, long atSeconds, long micros, byte[][] arguments, String address, String name) {}
@@ -21,7 +21,7 @@ public final class Slowlog {
   private final Deque<Entry> entries = new ArrayDeque<>();
   private long nextId;
   private long thresholdMicros = 10_000;
-  private int most = 128;
+  private int max = 128;
 
   /**
    * Sets the minimum duration of a logged request, in microseconds. A negative value disables the
@@ -32,31 +32,31 @@ public final class Slowlog {
   }
 
   /** Sets the maximum number of entries. */
-  public void length(int kept) {
-    most = kept;
+  public void length(int maxEntries) {
+    max = maxEntries;
     trim();
   }
 
   /** Returns whether a request with this duration should be logged. */
-  public boolean takes(long micros) {
-    return thresholdMicros >= 0 && micros >= thresholdMicros && most > 0;
+  public boolean shouldLog(long micros) {
+    return thresholdMicros >= 0 && micros >= thresholdMicros && max > 0;
   }
 
   /** Adds a request, whose {@link Secrets} must already be redacted. */
   public void add(Session session, Arguments request, long micros) {
-    int count = Math.min(request.count(), MOST_ARGUMENTS);
+    int count = Math.min(request.count(), MAX_ARGUMENTS);
     byte[][] arguments = new byte[count][];
     for (int i = 0; i < count; i++) {
       int length = request.length(i);
-      if (i == MOST_ARGUMENTS - 1 && request.count() > MOST_ARGUMENTS) {
+      if (i == MAX_ARGUMENTS - 1 && request.count() > MAX_ARGUMENTS) {
         arguments[i] =
             utf8(
                 String.format(
-                    Locale.ROOT, "... (%d more arguments)", request.count() - MOST_ARGUMENTS + 1));
-      } else if (length > MOST_BYTES) {
-        byte[] more = utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MOST_BYTES));
-        byte[] shown = Arrays.copyOf(request.copy(i), MOST_BYTES + more.length);
-        System.arraycopy(more, 0, shown, MOST_BYTES, more.length);
+                    Locale.ROOT, "... (%d more arguments)", request.count() - MAX_ARGUMENTS + 1));
+      } else if (length > MAX_BYTES) {
+        byte[] more = utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_BYTES));
+        byte[] shown = Arrays.copyOf(request.copy(i), MAX_BYTES + more.length);
+        System.arraycopy(more, 0, shown, MAX_BYTES, more.length);
         arguments[i] = shown;
       } else {
         arguments[i] = request.copy(i);
@@ -64,7 +64,8 @@ public final class Slowlog {
     }
     String address = session.outbox().remoteAddress();
     entries.addFirst(
-        new Entry(nextId++, session.heardMs() / 1000, micros, arguments, address, session.name()));
+        new Entry(
+            nextId++, session.lastRequestMs() / 1000, micros, arguments, address, session.name()));
     trim();
   }
 
@@ -73,7 +74,7 @@ public final class Slowlog {
   }
 
   private void trim() {
-    while (entries.size() > most) {
+    while (entries.size() > max) {
       entries.removeLast();
     }
   }

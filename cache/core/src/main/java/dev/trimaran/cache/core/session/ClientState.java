@@ -35,7 +35,7 @@ public interface ClientState {
   }
 
   /** Returns whether a watched key has changed, so that the transaction will fail. */
-  default boolean overtaken() {
+  default boolean watchedKeyChanged() {
     return false;
   }
 

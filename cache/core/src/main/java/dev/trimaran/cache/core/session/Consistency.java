@@ -24,7 +24,7 @@ public record Consistency(Level write, Level read) {
    * The default levels. An acknowledged write survives the failure of one node, and the primary
    * serves reads without contacting replicas.
    */
-  public static final Consistency USUAL = new Consistency(Level.QUORUM, Level.ONE);
+  public static final Consistency DEFAULT = new Consistency(Level.QUORUM, Level.ONE);
 
   public Consistency {
     Checks.argument(read != Level.ALL, "the read consistency level must be ONE or QUORUM");

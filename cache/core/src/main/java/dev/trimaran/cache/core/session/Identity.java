@@ -4,7 +4,7 @@ package dev.trimaran.cache.core.session;
 public interface Identity {
 
   /** The default user of a server without passwords, who has all permissions. */
-  Identity ANYBODY =
+  Identity UNRESTRICTED =
       new Identity() {
         @Override
         public String name() {

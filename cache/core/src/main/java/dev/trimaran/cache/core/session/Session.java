@@ -12,7 +12,7 @@ public final class Session {
   /** The kind of TCP port that a client connected to. */
   public enum Port {
     /** The port of a standalone node. */
-    ALONE,
+    STANDALONE,
     /** The port on which a cluster behaves like a single server. */
     PLAIN,
     /** The port for Redis Cluster clients. */
@@ -26,19 +26,19 @@ public final class Session {
   private String name = "";
   private String library = "";
   private String libraryVersion = "";
-  private boolean copies;
-  private Identity identity = Identity.ANYBODY;
+  private boolean wantsExport;
+  private Identity identity = Identity.UNRESTRICTED;
   private boolean authenticated = true;
   private ReplyMode replyMode = ReplyMode.ON;
   private boolean noEvict;
-  private Port port = Port.ALONE;
+  private Port port = Port.STANDALONE;
   private @Nullable Consistency consistency;
   private boolean noTouch;
   private boolean inScript;
   private boolean monitor;
   private boolean closing;
   private long sinceMs;
-  private long heardMs;
+  private long lastRequestMs;
   private String lastCommand = "NULL";
 
   /** Creates a session without a client. Messages to it are discarded. */
@@ -71,7 +71,7 @@ public final class Session {
   }
 
   /** Returns whether the session is subscribed to any channel, pattern or shard channel. */
-  public boolean listens() {
+  public boolean isSubscribed() {
     return clientState.channels() + clientState.patterns() + clientState.shards() > 0;
   }
 
@@ -92,12 +92,12 @@ public final class Session {
   }
 
   /** Returns whether the client has requested an RDB export ({@code REPLCONF RDB-ONLY}). */
-  public boolean copies() {
-    return copies;
+  public boolean wantsExport() {
+    return wantsExport;
   }
 
-  public void copies(boolean is) {
-    copies = is;
+  public void wantsExport(boolean is) {
+    wantsExport = is;
   }
 
   /** Returns the name of the client library ({@code CLIENT SETINFO}), or an empty string. */
@@ -220,12 +220,12 @@ public final class Session {
 
   public void since(long nowMs) {
     sinceMs = nowMs;
-    heardMs = nowMs;
+    lastRequestMs = nowMs;
   }
 
   /** Returns the time of the client's last request. */
-  public long heardMs() {
-    return heardMs;
+  public long lastRequestMs() {
+    return lastRequestMs;
   }
 
   /** Returns the name of the current or last command, as shown by {@code CLIENT LIST}. */
@@ -233,8 +233,8 @@ public final class Session {
     return lastCommand;
   }
 
-  public void heard(long nowMs, String command) {
-    heardMs = nowMs;
+  public void recordRequest(long nowMs, String command) {
+    lastRequestMs = nowMs;
     lastCommand = command;
   }
 

@@ -30,15 +30,15 @@ final class SetAlgebra {
   }
 
   void intersect(Call call) {
-    SetMembers.answer(call.reply(), intersection(call, sets(call, 1, call.count())));
+    SetMembers.writeReply(call.reply(), intersection(call, sets(call, 1, call.count())));
   }
 
   void unite(Call call) {
-    SetMembers.answer(call.reply(), union(call, sets(call, 1, call.count())));
+    SetMembers.writeReply(call.reply(), union(call, sets(call, 1, call.count())));
   }
 
   void subtract(Call call) {
-    SetMembers.answer(call.reply(), difference(call, sets(call, 1, call.count())));
+    SetMembers.writeReply(call.reply(), difference(call, sets(call, 1, call.count())));
   }
 
   void storeIntersection(Call call) {
@@ -169,13 +169,13 @@ final class SetAlgebra {
   private static void store(Call call, SetValue result, String event) {
     Reply reply = call.reply();
     reply.integer(result.size());
-    long place = call.find(1, Access.WRITE);
+    long handle = call.find(1, Access.WRITE);
     if (result.size() > 0) {
-      call.put(1, result, Keyspace.NO_DEADLINE);
+      call.put(1, result, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.SET, event, 1);
-    } else if (place != Keyspace.ABSENT) {
+    } else if (handle != Keyspace.ABSENT) {
       call.changed(KeyEvent.GENERIC, "del", 1);
-      call.keys().remove(place);
+      call.keys().remove(handle);
     }
   }
 }

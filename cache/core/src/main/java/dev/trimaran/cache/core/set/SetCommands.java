@@ -31,7 +31,7 @@ public final class SetCommands {
     algebra(table, new SetAlgebra(limits));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.SET, since);
   }
 

@@ -22,43 +22,43 @@ final class SetMembers {
 
   /** Returns the set at a key, or null if the key does not exist. */
   static @Nullable SetValue set(Call call, int key, Access access) {
-    long place = call.find(key, access, ValueType.SET);
-    return place == Keyspace.ABSENT ? null : (SetValue) call.keys().collection(place);
+    long handle = call.find(key, access, ValueType.SET);
+    return handle == Keyspace.ABSENT ? null : (SetValue) call.keys().collection(handle);
   }
 
   void add(Call call) {
-    long place = call.find(1, Access.WRITE, ValueType.SET);
+    long handle = call.find(1, Access.WRITE, ValueType.SET);
     SetValue set =
-        place == Keyspace.ABSENT
+        handle == Keyspace.ABSENT
             ? new SetValue(call.randomness().nextLong())
-            : (SetValue) call.keys().collection(place);
+            : (SetValue) call.keys().collection(handle);
     int added = 0;
     for (int i = 2; i < call.count(); i++) {
       added += set.add(member.of(call.arguments(), i), limits) ? 1 : 0;
     }
     if (added > 0) {
-      stored(call, 1, place, set);
+      stored(call, 1, handle, set);
       call.changed(KeyEvent.SET, "sadd", 1);
       call.dirty(added - 1);
     }
     call.reply().integer(added);
   }
 
-  private static void stored(Call call, int key, long place, SetValue set) {
-    if (place == Keyspace.ABSENT) {
-      call.put(key, set, Keyspace.NO_DEADLINE);
+  private static void stored(Call call, int key, long handle, SetValue set) {
+    if (handle == Keyspace.ABSENT) {
+      call.put(key, set, Keyspace.NO_EXPIRY);
     } else {
-      call.keys().touch(place);
+      call.keys().touch(handle);
     }
   }
 
   void remove(Call call) {
-    long place = call.find(1, Access.WRITE, ValueType.SET);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.WRITE, ValueType.SET);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
-    SetValue set = (SetValue) call.keys().collection(place);
+    SetValue set = (SetValue) call.keys().collection(handle);
     int removed = 0;
     for (int i = 2; i < call.count() && set.size() > 0; i++) {
       removed += set.remove(member.of(call.arguments(), i)) ? 1 : 0;
@@ -66,7 +66,7 @@ final class SetMembers {
     if (removed > 0) {
       call.changed(KeyEvent.SET, "srem", 1);
       call.dirty(removed - 1);
-      call.settle(1, place, set);
+      call.settle(1, handle, set);
     }
     call.reply().integer(removed);
   }
@@ -129,12 +129,12 @@ final class SetMembers {
     if (set == null) {
       call.reply().set(0);
     } else {
-      answer(call.reply(), set);
+      writeReply(call.reply(), set);
     }
   }
 
   /** Writes all members as a set reply. */
-  static void answer(Reply reply, SetValue set) {
+  static void writeReply(Reply reply, SetValue set) {
     reply.set(set.size());
     set.forEach((member, none) -> reply.bulk(member.array(), member.offset(), member.length()));
   }

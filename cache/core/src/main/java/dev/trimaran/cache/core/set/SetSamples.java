@@ -29,7 +29,7 @@ final class SetSamples {
     long cursor = ScanRequest.cursor(call, 2);
     SetValue set = SetMembers.set(call, 1, Access.READ);
     if (set == null) {
-      ScanRequest.answerNothing(call.reply());
+      ScanRequest.writeEmptyReply(call.reply());
       return;
     }
     request.read(call, 3);
@@ -42,7 +42,7 @@ final class SetSamples {
                 request.found(found);
               }
             });
-    request.answer(call.reply(), next);
+    request.writeReply(call.reply(), next);
   }
 
   void random(Call call) {
@@ -86,18 +86,18 @@ final class SetSamples {
       popMany(call);
       return;
     }
-    long place = call.find(1, Access.WRITE, ValueType.SET);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.WRITE, ValueType.SET);
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
       return;
     }
-    SetValue set = (SetValue) call.keys().collection(place);
+    SetValue set = (SetValue) call.keys().collection(handle);
     set.random(call.randomness(), member);
     byte[] popped = member.copy();
     set.remove(member.of(popped));
     call.journal(Arguments.of(SREM, call.arguments().copy(1), popped));
     call.changed(KeyEvent.SET, "spop", 1);
-    call.settle(1, place, set);
+    call.settle(1, handle, set);
     call.reply().bulk(popped);
   }
 
@@ -106,14 +106,14 @@ final class SetSamples {
     if (count < 0) {
       throw CommandErrors.OUT_OF_RANGE;
     }
-    long place = call.find(1, Access.WRITE, ValueType.SET);
-    if (place == Keyspace.ABSENT || count == 0) {
+    long handle = call.find(1, Access.WRITE, ValueType.SET);
+    if (handle == Keyspace.ABSENT || count == 0) {
       call.reply().set(0);
       return;
     }
-    SetValue set = (SetValue) call.keys().collection(place);
+    SetValue set = (SetValue) call.keys().collection(handle);
     if (count >= set.size()) {
-      popAll(call, place, set);
+      popAll(call, handle, set);
       return;
     }
     Reply reply = call.reply();
@@ -127,15 +127,15 @@ final class SetSamples {
     journalRemoval(call, popped);
     call.changed(KeyEvent.SET, "spop", 1);
     call.dirty(popped.size() - 1);
-    call.settle(1, place, set);
+    call.settle(1, handle, set);
   }
 
-  private static void popAll(Call call, long place, SetValue set) {
-    SetMembers.answer(call.reply(), set);
+  private static void popAll(Call call, long handle, SetValue set) {
+    SetMembers.writeReply(call.reply(), set);
     call.dirty(set.size() - 1);
     call.journal(Arguments.of(DEL, call.arguments().copy(1)));
     call.changed(KeyEvent.SET, "spop", 1);
-    call.keys().remove(place);
+    call.keys().remove(handle);
     call.event(call.keys(), KeyEvent.GENERIC, "del", 1);
   }
 

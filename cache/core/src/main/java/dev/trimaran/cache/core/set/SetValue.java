@@ -25,7 +25,7 @@ public final class SetValue implements CollectionValue, Sampleable {
   private static final int OWN_BYTES = Bytes.OBJECT + 24;
   private static final int LIST_MEMBERS = 64;
   private static final int LIST_BYTES = 2048;
-  private static final long MOST_INTEGERS = 1L << 27;
+  private static final long MAX_INTEGERS = 1L << 27;
   private static final View NOTHING = new View();
 
   private final long seed;
@@ -109,7 +109,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     if (numbers != null) {
       if (member.isInteger()) {
         boolean added = numbers.add(member.integer());
-        if (added && numbers.size() > Math.min(MOST_INTEGERS, limits.setIntegers())) {
+        if (added && numbers.size() > Math.min(MAX_INTEGERS, limits.setIntegers())) {
           makeStrings(numbers);
         }
         return added;

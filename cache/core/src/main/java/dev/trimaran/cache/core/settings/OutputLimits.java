@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutputLimits {
 
   /** Redis's default value. */
-  public static final String USUAL =
+  public static final String DEFAULT =
       "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60";
 
   private static final Map<String, String> CLASSES =

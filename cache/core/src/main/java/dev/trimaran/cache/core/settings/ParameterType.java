@@ -34,28 +34,28 @@ public interface ParameterType {
     };
   }
 
-  /** Accepts an integer from {@code least} to {@code most}, inclusive. */
-  static ParameterType integer(long least, long most) {
+  /** Accepts an integer from {@code min} to {@code max}, inclusive. */
+  static ParameterType integer(long min, long max) {
     return text -> {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       if (!Numbers.isInteger(bytes, 0, bytes.length)) {
         throw new IllegalArgumentException("argument couldn't be parsed into an integer");
       }
-      return within(Numbers.parse(bytes, 0, bytes.length), least, most);
+      return within(Numbers.parse(bytes, 0, bytes.length), min, max);
     };
   }
 
-  private static String within(long value, long least, long most) {
-    if (value < least || value > most) {
+  private static String within(long value, long min, long max) {
+    if (value < min || value > max) {
       throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "argument must be between %d and %d inclusive", least, most));
+          String.format(Locale.ROOT, "argument must be between %d and %d inclusive", min, max));
     }
     return Long.toString(value);
   }
 
   /** Accepts a size in bytes with an optional unit, such as {@code 100mb}. */
-  static ParameterType memory(long least) {
-    return text -> within(MemorySize.parse(text), least, Long.MAX_VALUE);
+  static ParameterType memory(long min) {
+    return text -> within(MemorySize.parse(text), min, Long.MAX_VALUE);
   }
 
   /** Accepts a size as for {@link #memory}, or a percentage such as {@code 5%}. */

@@ -35,11 +35,11 @@ final class Lookup {
     System.arraycopy(pattern, 0, key, 0, star);
     System.arraycopy(element, 0, key, star, element.length);
     System.arraycopy(pattern, star + 1, key, star + element.length, end - star - 1);
-    long place = keys.find(key, 0, key.length, Access.READ);
-    if (place == Keyspace.ABSENT) {
+    long handle = keys.find(key, 0, key.length, Access.READ);
+    if (handle == Keyspace.ABSENT) {
       return null;
     }
-    return arrow < 0 ? string(place) : field(place, pattern, arrow + 2);
+    return arrow < 0 ? string(handle) : field(handle, pattern, arrow + 2);
   }
 
   /**
@@ -55,20 +55,20 @@ final class Lookup {
     return -1;
   }
 
-  private byte @Nullable [] string(long place) {
-    if (keys.type(place) != ValueType.STRING) {
+  private byte @Nullable [] string(long handle) {
+    if (keys.type(handle) != ValueType.STRING) {
       return null;
     }
-    int offset = keys.offset(place);
-    return Arrays.copyOfRange(keys.array(place), offset, offset + keys.length(place));
+    int offset = keys.offset(handle);
+    return Arrays.copyOfRange(keys.array(handle), offset, offset + keys.length(handle));
   }
 
-  private byte @Nullable [] field(long place, byte[] pattern, int from) {
-    if (keys.type(place) != ValueType.HASH) {
+  private byte @Nullable [] field(long handle, byte[] pattern, int from) {
+    if (keys.type(handle) != ValueType.HASH) {
       return null;
     }
     View value = new View();
     View field = new View().of(pattern, from, pattern.length - from);
-    return ((HashValue) keys.collection(place)).find(field, value) ? value.copy() : null;
+    return ((HashValue) keys.collection(handle)).find(field, value) ? value.copy() : null;
   }
 }

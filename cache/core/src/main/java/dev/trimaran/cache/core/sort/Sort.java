@@ -44,9 +44,9 @@ final class Sort {
   }
 
   private void run() {
-    long place = call.find(1, Access.READ);
-    ValueType type = place == Keyspace.ABSENT ? ValueType.LIST : call.keys().type(place);
-    List<byte[]> elements = place == Keyspace.ABSENT ? new ArrayList<>() : elements(place, type);
+    long handle = call.find(1, Access.READ);
+    ValueType type = handle == Keyspace.ABSENT ? ValueType.LIST : call.keys().type(handle);
+    List<byte[]> elements = handle == Keyspace.ABSENT ? new ArrayList<>() : elements(handle, type);
     // Sets are unordered, so sort before storing to get the same list on every replica.
     boolean bytesOfSet = request.unsorted() && type == ValueType.SET && request.storeArgument() > 0;
     if (bytesOfSet) {
@@ -64,16 +64,16 @@ final class Sort {
     }
   }
 
-  private List<byte[]> elements(long place, ValueType type) {
+  private List<byte[]> elements(long handle, ValueType type) {
     List<byte[]> elements = new ArrayList<>();
     switch (type) {
       case LIST ->
-          ((ListValue) call.keys().collection(place)).forEach(each -> elements.add(each.copy()));
+          ((ListValue) call.keys().collection(handle)).forEach(each -> elements.add(each.copy()));
       case SET ->
-          ((SetValue) call.keys().collection(place))
+          ((SetValue) call.keys().collection(handle))
               .forEach((each, _) -> elements.add(each.copy()));
       case SORTED_SET ->
-          ((SortedSetValue) call.keys().collection(place))
+          ((SortedSetValue) call.keys().collection(handle))
               .members()
               .forEach((each, _) -> elements.add(each.copy()));
       case STRING, HASH, STREAM -> throw CommandErrors.WRONG_TYPE;
@@ -127,9 +127,9 @@ final class Sort {
   private void store(List<byte @Nullable []> results) {
     int key = request.storeArgument();
     if (results.isEmpty()) {
-      long there = call.find(key, Access.WRITE);
-      if (there != Keyspace.ABSENT) {
-        call.keys().remove(there);
+      long existing = call.find(key, Access.WRITE);
+      if (existing != Keyspace.ABSENT) {
+        call.keys().remove(existing);
         call.changed(KeyEvent.GENERIC, "del", key);
         call.journal(Arguments.of(DEL, call.arguments().copy(key)));
       }
@@ -137,7 +137,7 @@ final class Sort {
       ListValue list = new ListValue();
       View element = new View();
       results.forEach(each -> list.push(false, element.of(each == null ? NOTHING : each)));
-      call.put(key, list, Keyspace.NO_DEADLINE);
+      call.put(key, list, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.LIST, "sortstore", key);
       if (request.by() != null || !request.get().isEmpty()) {
         journal(results, call.arguments().copy(key));

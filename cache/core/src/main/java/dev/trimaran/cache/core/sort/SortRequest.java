@@ -92,18 +92,18 @@ record SortRequest(
         return 2;
       } else if (all.is(at, BY) && left >= 1) {
         by = all.copy(at + 1);
-        mayFollow(indexOf(by, (byte) '*') >= 0, "BY");
+        checkPatternAllowed(indexOf(by, (byte) '*') >= 0, "BY");
         return 2;
       } else if (all.is(at, GET) && left >= 1) {
         get.add(all.copy(at + 1));
-        mayFollow(true, "GET");
+        checkPatternAllowed(true, "GET");
         return 2;
       }
       throw CommandErrors.SYNTAX;
     }
 
     /** A pattern can read any key, so it requires permission to read all keys. */
-    private void mayFollow(boolean pattern, String option) {
+    private void checkPatternAllowed(boolean pattern, String option) {
       if (pattern && !call.session().identity().readsAllKeys(mayStore ? "sort" : "sort_ro")) {
         throw new CommandException(
             "ERR " + option + " option of SORT denied due to insufficient ACL permissions.");

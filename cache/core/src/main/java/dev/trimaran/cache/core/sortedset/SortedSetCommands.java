@@ -39,7 +39,7 @@ public final class SortedSetCommands {
     algebraStores(table, algebra);
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.SORTED_SET, since);
   }
 

@@ -44,22 +44,22 @@ final class SortedSetPops {
     if (count < 0) {
       throw CommandErrors.OUT_OF_RANGE;
     }
-    long place = call.find(1, Access.WRITE, ValueType.SORTED_SET);
-    if (place == Keyspace.ABSENT || count == 0) {
+    long handle = call.find(1, Access.WRITE, ValueType.SORTED_SET);
+    if (handle == Keyspace.ABSENT || count == 0) {
       call.reply().array(0);
       return;
     }
-    SortedSetValue set = (SortedSetValue) call.keys().collection(place);
+    SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     int taken = (int) Math.min(count, set.size());
     boolean nested = counted && call.reply().resp3();
     call.reply().array(nested ? taken : 2 * taken);
-    take(call, new Taking(1, highest, taken, nested), place, set);
+    take(call, new Pop(1, highest, taken, nested), handle, set);
   }
 
   /** Describes which members to pop from the sorted set at a key, and the shape of the reply. */
-  private record Taking(int key, boolean highest, int members, boolean nested) {}
+  private record Pop(int key, boolean highest, int members, boolean nested) {}
 
-  private void take(Call call, Taking what, long place, SortedSetValue set) {
+  private void take(Call call, Pop what, long handle, SortedSetValue set) {
     Reply reply = call.reply();
     call.changed(KeyEvent.SORTED_SET, what.highest ? "zpopmax" : "zpopmin", what.key);
     for (int i = 0; i < what.members; i++) {
@@ -76,7 +76,7 @@ final class SortedSetPops {
       set.remove(member.of(copy));
     }
     call.dirty(what.members - 1);
-    call.settle(what.key, place, set);
+    call.settle(what.key, handle, set);
   }
 
   // Commands that pop from the first non-empty key, optionally blocking.
@@ -118,7 +118,7 @@ final class SortedSetPops {
         throw CommandErrors.SYNTAX;
       }
     }
-    long deadline = waits ? Timeout.deadlineMs(call, 1) : Keyspace.NO_DEADLINE;
+    long deadline = waits ? Timeout.deadlineMs(call, 1) : Keyspace.NO_EXPIRY;
     int key = firstPresent(call, numkeys + 1, end);
     if (key > 0) {
       popFrom(call, key, highest, count);
@@ -128,8 +128,8 @@ final class SortedSetPops {
   }
 
   private void popFrom(Call call, int key, boolean highest, long count) {
-    long place = call.find(key, Access.PEEK);
-    SortedSetValue set = (SortedSetValue) call.keys().collection(place);
+    long handle = call.find(key, Access.PEEK);
+    SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     int taken = (int) Math.min(count, set.size());
     Reply reply = call.reply();
     reply.array(2);
@@ -137,7 +137,7 @@ final class SortedSetPops {
     reply.array(taken);
     byte[] many = Long.toString(count).getBytes(StandardCharsets.US_ASCII);
     call.journal(Arguments.of(highest ? ZPOPMAX : ZPOPMIN, call.arguments().copy(key), many));
-    take(call, new Taking(key, highest, taken, true), place, set);
+    take(call, new Pop(key, highest, taken, true), handle, set);
   }
 
   void awaitMin(Call call) {
@@ -155,12 +155,12 @@ final class SortedSetPops {
       await(call, deadline);
       return;
     }
-    long place = call.find(key, Access.PEEK);
-    SortedSetValue set = (SortedSetValue) call.keys().collection(place);
+    long handle = call.find(key, Access.PEEK);
+    SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     call.reply().array(3);
     bulk(call.reply(), call.arguments(), key);
     call.journal(Arguments.of(highest ? ZPOPMAX : ZPOPMIN, call.arguments().copy(key)));
-    take(call, new Taking(key, highest, 1, false), place, set);
+    take(call, new Pop(key, highest, 1, false), handle, set);
   }
 
   /**
@@ -177,7 +177,7 @@ final class SortedSetPops {
   }
 
   private static void await(Call call, long deadline) {
-    if (deadline != Keyspace.NO_DEADLINE && call.mayBlock()) {
+    if (deadline != Keyspace.NO_EXPIRY && call.mayBlock()) {
       call.block(deadline, late -> late.reply().nilArray());
     } else {
       call.reply().nilArray();

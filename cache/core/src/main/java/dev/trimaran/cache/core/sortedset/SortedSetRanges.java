@@ -192,12 +192,12 @@ final class SortedSetRanges {
   }
 
   private void remove(Call call, Range range, String event) {
-    long place = call.find(1, Access.WRITE, ValueType.SORTED_SET);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.WRITE, ValueType.SORTED_SET);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
-    SortedSetValue set = (SortedSetValue) call.keys().collection(place);
+    SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     Span span = range.in(set.members(), false);
     if (span.size() > 0) {
       List<byte[]> removed = new ArrayList<>(span.size());
@@ -208,7 +208,7 @@ final class SortedSetRanges {
       removed.forEach(each -> set.remove(member.of(each)));
       call.changed(KeyEvent.SORTED_SET, event, 1);
       call.dirty(removed.size() - 1);
-      call.settle(1, place, set);
+      call.settle(1, handle, set);
     }
     call.reply().integer(span.size());
   }

@@ -13,7 +13,7 @@ import dev.trimaran.cache.core.text.Numbers;
 /** The commands that return scores, ranks, counts and random members. */
 final class SortedSetReads {
 
-  private static final double MOST_WHOLE = Long.MAX_VALUE / 2;
+  private static final double MAX_PLAIN_INTEGER = Long.MAX_VALUE / 2;
   private static final Word WITHSCORES = Word.of("WITHSCORES");
 
   private final ScanRequest request = new ScanRequest();
@@ -82,7 +82,7 @@ final class SortedSetReads {
     long cursor = ScanRequest.cursor(call, 2);
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
     if (set == null) {
-      ScanRequest.answerNothing(call.reply());
+      ScanRequest.writeEmptyReply(call.reply());
       return;
     }
     request.read(call, 3);
@@ -97,7 +97,7 @@ final class SortedSetReads {
                     request.found(scanned(set, score));
                   }
                 });
-    request.answer(call.reply(), next);
+    request.writeReply(call.reply(), next);
   }
 
   /**
@@ -105,7 +105,7 @@ final class SortedSetReads {
    * reported encoding is listpack.
    */
   private View scanned(SortedSetValue set, double score) {
-    boolean whole = score == (long) score && Math.abs(score) < MOST_WHOLE;
+    boolean whole = score == (long) score && Math.abs(score) < MAX_PLAIN_INTEGER;
     return whole && set.isListed() ? text.ofInteger((long) score) : text.of(Numbers.format(score));
   }
 

@@ -56,8 +56,8 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   }
 
   @Override
-  public int warm(Arguments those) {
-    return members.warm(those);
+  public int warm(Arguments wanted) {
+    return members.warm(wanted);
   }
 
   @Override

@@ -95,15 +95,15 @@ final class SortedSetWrites {
     }
     check(pairs);
     readScores(call, first, pairs);
-    long place = call.find(1, Access.WRITE, ValueType.SORTED_SET);
-    if (place == Keyspace.ABSENT && xx) {
-      answer(call, Double.NaN);
+    long handle = call.find(1, Access.WRITE, ValueType.SORTED_SET);
+    if (handle == Keyspace.ABSENT && xx) {
+      writeReply(call, Double.NaN);
       return;
     }
     SortedSetValue set =
-        place == Keyspace.ABSENT
+        handle == Keyspace.ABSENT
             ? SortedSets.empty(call)
-            : (SortedSetValue) call.keys().collection(place);
+            : (SortedSetValue) call.keys().collection(handle);
     added = 0;
     updated = 0;
     double last = Double.NaN;
@@ -111,9 +111,9 @@ final class SortedSetWrites {
       last = put(set, member.of(call.arguments(), first + 2 * i + 1), scores[i]);
     }
     if (added + updated > 0) {
-      store(call, place, set);
+      store(call, handle, set);
     }
-    answer(call, last);
+    writeReply(call, last);
     if (scores.length > FEW_SCORES) {
       scores = new double[FEW_SCORES];
     }
@@ -175,17 +175,17 @@ final class SortedSetWrites {
     return score;
   }
 
-  private void store(Call call, long place, SortedSetValue set) {
-    if (place == Keyspace.ABSENT) {
-      call.put(1, set, Keyspace.NO_DEADLINE);
+  private void store(Call call, long handle, SortedSetValue set) {
+    if (handle == Keyspace.ABSENT) {
+      call.put(1, set, Keyspace.NO_EXPIRY);
     } else {
-      call.keys().touch(place);
+      call.keys().touch(handle);
     }
     call.changed(KeyEvent.SORTED_SET, incr ? "zincr" : "zadd", 1);
     call.dirty(added + updated - 1);
   }
 
-  private void answer(Call call, double score) {
+  private void writeReply(Call call, double score) {
     if (!incr) {
       call.reply().integer(ch ? added + updated : added);
     } else if (Double.isNaN(score)) {
@@ -196,12 +196,12 @@ final class SortedSetWrites {
   }
 
   void remove(Call call) {
-    long place = call.find(1, Access.WRITE, ValueType.SORTED_SET);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.WRITE, ValueType.SORTED_SET);
+    if (handle == Keyspace.ABSENT) {
       call.reply().integer(0);
       return;
     }
-    SortedSetValue set = (SortedSetValue) call.keys().collection(place);
+    SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     int removed = 0;
     for (int i = 2; i < call.count() && set.size() > 0; i++) {
       removed += set.remove(member.of(call.arguments(), i)) ? 1 : 0;
@@ -209,7 +209,7 @@ final class SortedSetWrites {
     if (removed > 0) {
       call.changed(KeyEvent.SORTED_SET, "zrem", 1);
       call.dirty(removed - 1);
-      call.settle(1, place, set);
+      call.settle(1, handle, set);
     }
     call.reply().integer(removed);
   }

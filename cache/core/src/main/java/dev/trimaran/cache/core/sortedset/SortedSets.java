@@ -16,8 +16,8 @@ final class SortedSets {
 
   /** Returns the sorted set at a key, or null if the key does not exist. */
   static @Nullable SortedSetValue find(Call call, int key, Access access) {
-    long place = call.find(key, access, ValueType.SORTED_SET);
-    return place == Keyspace.ABSENT ? null : (SortedSetValue) call.keys().collection(place);
+    long handle = call.find(key, access, ValueType.SORTED_SET);
+    return handle == Keyspace.ABSENT ? null : (SortedSetValue) call.keys().collection(handle);
   }
 
   static SortedSetValue empty(Call call) {
@@ -26,13 +26,13 @@ final class SortedSets {
 
   /** Replaces the value of a key with the result, or deletes the key if the result is empty. */
   static void replace(Call call, int key, SortedSetValue result, String event) {
-    long place = call.find(key, Access.WRITE);
+    long handle = call.find(key, Access.WRITE);
     if (result.size() > 0) {
-      call.put(key, result, Keyspace.NO_DEADLINE);
+      call.put(key, result, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.SORTED_SET, event, key);
-    } else if (place != Keyspace.ABSENT) {
+    } else if (handle != Keyspace.ABSENT) {
       call.changed(KeyEvent.GENERIC, "del", key);
-      call.keys().remove(place);
+      call.keys().remove(handle);
     }
   }
 

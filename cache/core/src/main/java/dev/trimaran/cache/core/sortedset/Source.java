@@ -31,15 +31,15 @@ final class Source {
    * set.
    */
   static Source of(Call call, int key) {
-    long place = call.find(key, Access.READ);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(key, Access.READ);
+    if (handle == Keyspace.ABSENT) {
       return new Source(null);
     }
-    ValueType type = call.keys().type(place);
+    ValueType type = call.keys().type(handle);
     if (type != ValueType.SORTED_SET && type != ValueType.SET) {
       throw CommandErrors.WRONG_TYPE;
     }
-    return new Source(call.keys().collection(place));
+    return new Source(call.keys().collection(handle));
   }
 
   void weight(double weight) {

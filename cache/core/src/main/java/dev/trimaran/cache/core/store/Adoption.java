@@ -42,7 +42,8 @@ final class Adoption {
       if (of != null) {
         Entries entries = of.entries();
         cursor =
-            entries.indexes[vnode].scan(cursor, Index.END, ENTRIES, place -> adopt(entries, place));
+            entries.indexes[vnode].scan(
+                cursor, Index.END, ENTRIES, handle -> adopt(entries, handle));
         if (cursor != 0) {
           return true;
         }
@@ -54,12 +55,12 @@ final class Adoption {
     return true;
   }
 
-  private void adopt(Entries entries, long place) {
-    long deadline = Records.deadline(entries.records.meta(place));
-    if (state.slabs.of(place).log == entries.copies) {
-      entries.move(place, Records.size(entries.records.shape(place)), entries.main);
-    } else if (deadline >= 0) {
-      state.armTimer(place, deadline);
+  private void adopt(Entries entries, long handle) {
+    long expiryTime = Records.expiryTime(entries.records.meta(handle));
+    if (state.slabs.of(handle).log == entries.replicas) {
+      entries.move(handle, Records.size(entries.records.shape(handle)), entries.main);
+    } else if (expiryTime >= 0) {
+      state.armTimer(handle, expiryTime);
     }
   }
 }

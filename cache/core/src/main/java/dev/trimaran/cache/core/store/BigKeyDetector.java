@@ -23,31 +23,31 @@ final class BigKeyDetector {
    * Called after an overflow value was modified in place. Updates its memory accounting and clears
    * its soft TTL.
    */
-  void changed(long place, OverflowTable overflowTable) {
-    OverflowValue overflow = records.overflow(place);
+  void changed(long handle, OverflowTable overflowTable) {
+    OverflowValue overflow = records.overflow(handle);
     overflowTable.account(overflow);
     overflow.softMs = -1;
-    check(place);
+    check(handle);
   }
 
   /** Reports a new or modified entry if it is large, and returns its handle. */
-  long check(long place) {
-    if (!records.isInline(place)) {
-      OverflowValue overflow = records.overflow(place);
+  long check(long handle) {
+    if (!records.isInline(handle)) {
+      OverflowValue overflow = records.overflow(handle);
       long bytes = overflow.accounted;
       if (bytes > state.capacity() / 2) {
         state.oversized =
             DatabaseKey.of(
                 owner.number(),
-                records.keyArray(place),
-                records.keyOffset(place),
-                records.keyLength(place));
+                records.keyArray(handle),
+                records.keyOffset(handle),
+                records.keyLength(handle));
       }
       if (bytes >= state.reportFrom && bytes >= overflow.reportFrom) {
         overflow.reportFrom = bytes + bytes / 8;
-        state.listener.grew(owner, place);
+        state.listener.grew(owner, handle);
       }
     }
-    return place;
+    return handle;
   }
 }

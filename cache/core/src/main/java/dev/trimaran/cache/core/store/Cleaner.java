@@ -17,7 +17,7 @@ final class Cleaner {
   private final StoreState state;
   private final Log log;
   private final Entries entries;
-  private final long[] places = new long[BATCH];
+  private final long[] handles = new long[BATCH];
   private final long[] hashes = new long[BATCH];
   private @Nullable Slab victim;
   private int at;
@@ -65,22 +65,22 @@ final class Cleaner {
     Records records = entries.records;
     int count = 0;
     while (at < slab.end && count < BATCH) {
-      long place = Records.place(slab, at);
-      if (Records.kind(records.meta(place)) != 0) {
-        long hash = records.hash(place, state.hasher);
-        places[count] = place;
+      long handle = Records.handle(slab, at);
+      if (Records.kind(records.meta(handle)) != 0) {
+        long hash = records.hash(handle, state.hasher);
+        handles[count] = handle;
         hashes[count++] = hash;
         warmth ^= entries.index(hash).warm(hash);
       }
-      at += Records.size(records.shape(place));
+      at += Records.size(records.shape(handle));
     }
     return count;
   }
 
   private void moveAll(int count) {
     for (int i = 0; i < count; i++) {
-      int size = Records.size(entries.records.shape(places[i]));
-      entries.move(hashes[i], places[i], size, log);
+      int size = Records.size(entries.records.shape(handles[i]));
+      entries.move(hashes[i], handles[i], size, log);
     }
   }
 

@@ -6,7 +6,7 @@ import dev.trimaran.cache.core.eviction.Use;
 import dev.trimaran.cache.core.keyspace.Access;
 import dev.trimaran.cache.core.keyspace.CollectionValue;
 import dev.trimaran.cache.core.keyspace.Keyspace;
-import dev.trimaran.cache.core.keyspace.SoftDeadlines;
+import dev.trimaran.cache.core.keyspace.SoftTtls;
 import dev.trimaran.cache.core.keyspace.StringValue;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ValueType;
@@ -29,7 +29,7 @@ final class Database implements Keyspace {
   private final RecordAllocator allocator;
   private final Strings strings;
   private final BigKeyDetector bigKeys;
-  private final DatabaseSoftDeadlines softDeadlines;
+  private final DatabaseSoftTtls softTtls;
   private int number;
   private final RandomEntries randomEntries;
 
@@ -41,7 +41,7 @@ final class Database implements Keyspace {
     allocator = new RecordAllocator(state, entries);
     strings = new Strings(state, entries, allocator);
     bigKeys = new BigKeyDetector(state, this, records);
-    softDeadlines = new DatabaseSoftDeadlines(state, entries, allocator);
+    softTtls = new DatabaseSoftTtls(state, entries, allocator);
     randomEntries = new RandomEntries(state, this);
   }
 
@@ -62,9 +62,10 @@ final class Database implements Keyspace {
 
   @Override
   public long find(byte[] key, int offset, int length, Access access) {
-    long place = locate(key, offset, length, state.hasher.hash(key, offset, length), !state.frozen);
+    long handle =
+        locate(key, offset, length, state.hasher.hash(key, offset, length), !state.frozen);
     boolean counted = access == Access.READ || access == Access.GLANCE;
-    if (place == ABSENT) {
+    if (handle == ABSENT) {
       if (counted) {
         state.misses++;
         state.listener.absent(this, key, offset, length);
@@ -75,9 +76,9 @@ final class Database implements Keyspace {
       state.hits++;
     }
     if (access == Access.READ || access == Access.WRITE) {
-      entries.use(place);
+      entries.use(handle);
     }
-    return place;
+    return handle;
   }
 
   @Override
@@ -103,104 +104,104 @@ final class Database implements Keyspace {
    * than removed.
    */
   private long locate(byte[] key, int offset, int length, long hash, boolean removes) {
-    long place = entries.index(hash).find(key, offset, length, hash);
-    if (place == ABSENT || !isExpired(records.meta(place)) || !state.owns(hash)) {
-      return place;
+    long handle = entries.index(hash).find(key, offset, length, hash);
+    if (handle == ABSENT || !isExpired(records.meta(handle)) || !state.owns(hash)) {
+      return handle;
     }
     if (removes) {
-      expire(place);
+      expire(handle);
     }
     return ABSENT;
   }
 
   private boolean isExpired(long meta) {
-    return Long.compareUnsigned(Records.deadline(meta), state.now) < 0;
+    return Long.compareUnsigned(Records.expiryTime(meta), state.now) < 0;
   }
 
-  boolean isLive(long place) {
-    return !isExpired(records.meta(place));
+  boolean isLive(long handle) {
+    return !isExpired(records.meta(handle));
   }
 
   // Entries of any type.
 
   @Override
-  public ValueType type(long place) {
-    return Records.kind(records.meta(place)) == Records.COLLECTION
-        ? collection(place).type()
+  public ValueType type(long handle) {
+    return Records.kind(records.meta(handle)) == Records.COLLECTION
+        ? collection(handle).type()
         : ValueType.STRING;
   }
 
   @Override
-  public long deadline(long place) {
-    return Records.deadline(records.meta(place));
+  public long expiryTime(long handle) {
+    return Records.expiryTime(records.meta(handle));
   }
 
   @Override
-  public void deadline(long place, long atMs) {
-    entries.markLive(place, atMs, (int) records.meta(place) & 0xFF);
-    entries.stamp(place);
+  public void expiryTime(long handle, long atMs) {
+    entries.markLive(handle, atMs, (int) records.meta(handle) & 0xFF);
+    entries.stamp(handle);
   }
 
   @Override
-  public SoftDeadlines soft() {
-    return softDeadlines;
+  public SoftTtls soft() {
+    return softTtls;
   }
 
   @Override
-  public long version(long place) {
-    return records.version(place);
+  public long version(long handle) {
+    return records.version(handle);
   }
 
   @Override
-  public byte[] keyArray(long place) {
-    return records.keyArray(place);
+  public byte[] keyArray(long handle) {
+    return records.keyArray(handle);
   }
 
   @Override
-  public int keyOffset(long place) {
-    return records.keyOffset(place);
+  public int keyOffset(long handle) {
+    return records.keyOffset(handle);
   }
 
   @Override
-  public int keyLength(long place) {
-    return records.keyLength(place);
+  public int keyLength(long handle) {
+    return records.keyLength(handle);
   }
 
   @Override
-  public void touch(long place) {
-    if (!records.isInline(place)) {
-      bigKeys.changed(place, entries.overflowTable);
+  public void touch(long handle) {
+    if (!records.isInline(handle)) {
+      bigKeys.changed(handle, entries.overflowTable);
     }
-    entries.stamp(place);
+    entries.stamp(handle);
   }
 
   @Override
-  public void remove(long place) {
-    entries.remove(records.hash(place, state.hasher), place);
+  public void remove(long handle) {
+    entries.remove(records.hash(handle, state.hasher), handle);
   }
 
   @Override
-  public long rename(long place, byte[] key, int offset, int length) {
+  public long rename(long handle, byte[] key, int offset, int length) {
     long hash = state.hasher.hash(key, offset, length);
     long old = locate(key, offset, length, hash);
-    long meta = records.meta(place);
+    long meta = records.meta(handle);
     int flags = (int) meta & ~Records.KEY_OVERFLOW & 0xFF | RecordAllocator.keyFlag(length);
-    allocator.replacing(hash, place);
+    allocator.replacing(hash, handle);
     long made;
-    if (records.isInline(place) && length <= Records.LONGEST_KEY) {
-      int value = length(place);
+    if (records.isInline(handle) && length <= Records.MAX_INLINE_KEY) {
+      int value = length(handle);
       made = allocator.inline(key, offset, length, value, 0);
       int to = records.valueOffset(made);
-      System.arraycopy(records.array(place), offset(place), records.array(made), to, value);
+      System.arraycopy(records.array(handle), offset(handle), records.array(made), to, value);
     } else {
-      OverflowValue overflow = detached(place);
+      OverflowValue overflow = detached(handle);
       if (overflow.collection == null) {
         flags = flags & ~Records.KIND | Records.STRING_OVERFLOW;
       }
       made = allocator.overflow(key, offset, length, overflow);
     }
-    entries.markLive(made, Records.deadline(meta), flags);
-    remove(place);
+    entries.markLive(made, Records.expiryTime(meta), flags);
+    remove(handle);
     entries.settle(hash, old, made);
     entries.stamp(made);
     return bigKeys.check(made);
@@ -210,14 +211,14 @@ final class Database implements Keyspace {
    * Returns the value of an entry that is about to be removed as an overflow value for a new
    * record.
    */
-  private OverflowValue detached(long place) {
+  private OverflowValue detached(long handle) {
     OverflowValue made = new OverflowValue();
-    if (records.isInline(place)) {
-      int from = offset(place);
-      made.length = length(place);
-      made.bytes = Arrays.copyOfRange(array(place), from, from + made.length);
+    if (records.isInline(handle)) {
+      int from = offset(handle);
+      made.length = length(handle);
+      made.bytes = Arrays.copyOfRange(array(handle), from, from + made.length);
     } else {
-      OverflowValue own = records.overflow(place);
+      OverflowValue own = records.overflow(handle);
       made.bytes = own.bytes;
       made.length = own.length;
       made.collection = own.collection;
@@ -229,54 +230,54 @@ final class Database implements Keyspace {
   // Strings.
 
   @Override
-  public long set(byte[] key, int offset, int length, StringValue value, long deadlineMs) {
+  public long set(byte[] key, int offset, int length, StringValue value, long expiryMs) {
     long hash = state.hasher.hash(key, offset, length);
     long old = locate(key, offset, length, hash);
-    if (old != ABSENT && strings.overwrite(old, value, deadlineMs)) {
+    if (old != ABSENT && strings.overwrite(old, value, expiryMs)) {
       entries.use(old);
       return old;
     }
     allocator.replacing(hash, old);
-    long made = strings.make(key, offset, length, value, deadlineMs);
+    long made = strings.make(key, offset, length, value, expiryMs);
     entries.settle(hash, old, made);
     return bigKeys.check(made);
   }
 
   @Override
-  public byte[] array(long place) {
-    return strings.array(place);
+  public byte[] array(long handle) {
+    return strings.array(handle);
   }
 
   @Override
-  public int offset(long place) {
-    return strings.offset(place);
+  public int offset(long handle) {
+    return strings.offset(handle);
   }
 
   @Override
-  public int length(long place) {
-    return strings.length(place);
+  public int length(long handle) {
+    return strings.length(handle);
   }
 
   @Override
-  public boolean edited(long place) {
-    return Records.has(records.meta(place), Records.EDITED);
+  public boolean edited(long handle) {
+    return Records.has(records.meta(handle), Records.EDITED);
   }
 
   @Override
-  public void edit(long place) {
-    records.meta(place, records.meta(place) | Records.EDITED);
+  public void edit(long handle) {
+    records.meta(handle, records.meta(handle) | Records.EDITED);
   }
 
   @Override
-  public long resize(long place, int length) {
-    return bigKeys.check(strings.resize(place, length));
+  public long resize(long handle, int length) {
+    return bigKeys.check(strings.resize(handle, length));
   }
 
   // All other types.
 
   @Override
-  public CollectionValue collection(long place) {
-    CollectionValue collection = records.overflow(place).collection;
+  public CollectionValue collection(long handle) {
+    CollectionValue collection = records.overflow(handle).collection;
     if (collection == null) {
       throw new InvariantViolation("an entry accessed as a collection holds a collection");
     }
@@ -284,13 +285,13 @@ final class Database implements Keyspace {
   }
 
   @Override
-  public long put(byte[] key, int offset, int length, CollectionValue collection, long deadlineMs) {
+  public long put(byte[] key, int offset, int length, CollectionValue collection, long expiryMs) {
     long hash = state.hasher.hash(key, offset, length);
     long old = locate(key, offset, length, hash);
     OverflowValue overflow = new OverflowValue();
     overflow.collection = collection;
     long made = allocator.replacing(hash, old).overflow(key, offset, length, overflow);
-    entries.markLive(made, deadlineMs, Records.COLLECTION | RecordAllocator.keyFlag(length));
+    entries.markLive(made, expiryMs, Records.COLLECTION | RecordAllocator.keyFlag(length));
     entries.settle(hash, old, made);
     return bigKeys.check(made);
   }
@@ -310,7 +311,7 @@ final class Database implements Keyspace {
   @Override
   public long averageTtlMs() {
     int count = entries.volatileCount();
-    return count == 0 ? 0 : Math.max(0, ((entries.lifetimes() / count) << 10) - state.now);
+    return count == 0 ? 0 : Math.max(0, ((entries.expirySum() / count) << 10) - state.now);
   }
 
   @Override
@@ -319,9 +320,9 @@ final class Database implements Keyspace {
         cursor,
         count,
         state::isInScope,
-        place -> {
-          if (isLive(place)) {
-            visitor.visit(place);
+        handle -> {
+          if (isLive(handle)) {
+            visitor.visit(handle);
           }
         });
   }
@@ -363,34 +364,34 @@ final class Database implements Keyspace {
   }
 
   @Override
-  public long randomPlace() {
+  public long randomHandle() {
     return randomEntries.draw();
   }
 
   @Override
-  public int frequency(long place) {
-    int use = Records.use(records.shape(place));
+  public int frequency(long handle) {
+    int use = Records.use(records.shape(handle));
     return state.policy.ranking() == Policy.Ranking.FREQUENCY
         ? Use.frequency(use, state.clock)
         : Use.counter(use);
   }
 
   @Override
-  public long idleSeconds(long place) {
-    return Use.idleSeconds(Records.use(records.shape(place)), state.clock);
+  public long idleSeconds(long handle) {
+    return Use.idleSeconds(Records.use(records.shape(handle)), state.clock);
   }
 
   @Override
-  public void restoreUse(long place, long idleSeconds, int frequency) {
-    long shape = records.shape(place);
+  public void restoreUse(long handle, long idleSeconds, int frequency) {
+    long shape = records.shape(handle);
     int use = Use.restored(Records.use(shape), state.policy.ranking(), idleSeconds, frequency);
-    records.shape(place, Records.withUse(shape, use));
+    records.shape(handle, Records.withUse(shape, use));
   }
 
   @Override
-  public long bytes(long place) {
-    long sum = Records.size(records.shape(place)) + INDEX_SHARE;
-    return records.isInline(place) ? sum : sum + records.overflow(place).accounted;
+  public long bytes(long handle) {
+    long sum = Records.size(records.shape(handle)) + INDEX_SHARE;
+    return records.isInline(handle) ? sum : sum + records.overflow(handle).accounted;
   }
 
   @Override
@@ -403,21 +404,21 @@ final class Database implements Keyspace {
   }
 
   /** Removes an expired entry. */
-  void expire(long place) {
-    long lateMs = state.now - deadline(place);
-    state.listener.expired(this, keyArray(place), keyOffset(place), keyLength(place), lateMs);
+  void expire(long handle) {
+    long lateMs = state.now - expiryTime(handle);
+    state.listener.expired(this, keyArray(handle), keyOffset(handle), keyLength(handle), lateMs);
     state.expired++;
-    remove(place);
+    remove(handle);
   }
 
   /** Evicts an entry. If it has already expired, it is counted as expired instead. */
-  void evict(long place) {
-    if (isExpired(records.meta(place))) {
-      expire(place);
+  void evict(long handle) {
+    if (isExpired(records.meta(handle))) {
+      expire(handle);
       return;
     }
-    state.listener.evicted(this, keyArray(place), keyOffset(place), keyLength(place));
+    state.listener.evicted(this, keyArray(handle), keyOffset(handle), keyLength(handle));
     state.evicted++;
-    entries.remove(records.hash(place, state.hasher), place);
+    entries.remove(records.hash(handle, state.hasher), handle);
   }
 }

@@ -20,12 +20,12 @@ final class Entries {
   final Prefetch prefetch;
   final Log small;
   final Log main;
-  final Log copies;
+  final Log replicas;
   final EvictionScan smallScan;
   final EvictionScan mainScan;
   private final Cleaner smallCleaner;
   private final Cleaner mainCleaner;
-  private final Cleaner copyCleaner;
+  private final Cleaner replicaCleaner;
   private final StoreState state;
   private final Database owner;
 
@@ -38,7 +38,7 @@ final class Entries {
   private int ownedCount;
   private int volatileCount;
 
-  private long lifetimes;
+  private long expirySum;
 
   Entries(StoreState state, Database owner) {
     this.state = state;
@@ -48,8 +48,8 @@ final class Entries {
     indexes = new Index[state.slots.vnodes()];
     Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.ledger));
     prefetch = new Prefetch(this, state.hasher);
-    copies = new Log(state, owner);
-    copyCleaner = new Cleaner(state, copies, this);
+    replicas = new Log(state, owner);
+    replicaCleaner = new Cleaner(state, replicas, this);
     small = new Log(state, owner);
     main = new Log(state, owner);
     smallCleaner = new Cleaner(state, small, this);
@@ -108,8 +108,8 @@ final class Entries {
   }
 
   /** Returns the sum of all expiry times, in units of 1,024 ms. */
-  long lifetimes() {
-    return lifetimes;
+  long expirySum() {
+    return expirySum;
   }
 
   /**
@@ -117,67 +117,67 @@ final class Entries {
    */
   long allocate(Log log, int keyPart, int valuePart, int slack, int use) {
     long shape = Records.shape(use, slack, keyPart, valuePart);
-    long place = log.reserve(Records.size(shape));
+    long handle = log.reserve(Records.size(shape));
     state.written += Records.size(shape);
-    records.shape(place, shape);
-    records.meta(place, 0);
-    records.version(place, state.versions.getAsLong());
-    return place;
+    records.shape(handle, shape);
+    records.meta(handle, 0);
+    records.version(handle, state.versions.getAsLong());
+    return handle;
   }
 
   /** Makes a record live, or changes the expiry time and flags of a live record. */
-  void markLive(long place, long deadlineMs, int flags) {
-    account(records.meta(place), -1);
-    long meta = Records.metaOf(deadlineMs, flags);
-    records.meta(place, meta);
+  void markLive(long handle, long expiryMs, int flags) {
+    account(records.meta(handle), -1);
+    long meta = Records.metaOf(expiryMs, flags);
+    records.meta(handle, meta);
     account(meta, 1);
-    if (Records.deadline(meta) >= 0) {
-      state.armTimer(place, Records.deadline(meta));
+    if (Records.expiryTime(meta) >= 0) {
+      state.armTimer(handle, Records.expiryTime(meta));
     }
   }
 
   /** Marks a record as dead without freeing its overflow value. */
-  private void markDead(long place) {
-    account(records.meta(place), -1);
-    records.meta(place, 0);
-    state.slabs.of(place).log.markDead(place, Records.size(records.shape(place)));
+  private void markDead(long handle) {
+    account(records.meta(handle), -1);
+    records.meta(handle, 0);
+    state.slabs.of(handle).log.markDead(handle, Records.size(records.shape(handle)));
   }
 
   /** Copies a record to the end of a log and points the index at the copy. */
-  long move(long place, int size, Log to) {
-    return move(records.hash(place, state.hasher), place, size, to);
+  long move(long handle, int size, Log to) {
+    return move(records.hash(handle, state.hasher), handle, size, to);
   }
 
   /** Moves a record whose key hash is already known. */
-  long move(long hash, long place, int size, Log to) {
+  long move(long hash, long handle, int size, Log to) {
     long made = to.reserve(size);
     System.arraycopy(
-        records.array(place),
-        Records.offset(place),
+        records.array(handle),
+        Records.offset(handle),
         records.array(made),
         Records.offset(made),
         size);
-    index(hash).move(hash, place, made);
-    long deadline = Records.deadline(records.meta(place));
-    records.meta(place, 0);
-    state.slabs.of(place).log.markDead(place, size);
-    if (deadline >= 0) {
-      state.armTimer(made, deadline);
+    index(hash).move(hash, handle, made);
+    long expiryTime = Records.expiryTime(records.meta(handle));
+    records.meta(handle, 0);
+    state.slabs.of(handle).log.markDead(handle, size);
+    if (expiryTime >= 0) {
+      state.armTimer(made, expiryTime);
     }
     return made;
   }
 
-  void stamp(long place) {
-    records.version(place, state.versions.getAsLong());
+  void stamp(long handle) {
+    records.version(handle, state.versions.getAsLong());
   }
 
   /** Records an access to the entry for eviction. */
-  void use(long place) {
-    long shape = records.shape(place);
+  void use(long handle) {
+    long shape = records.shape(handle);
     int before = Records.use(shape);
     int after = state.used(before);
     if (after != before) {
-      records.shape(place, Records.withUse(shape, after));
+      records.shape(handle, Records.withUse(shape, after));
     }
   }
 
@@ -198,26 +198,26 @@ final class Entries {
     ownedCount += state.owns(hash) ? more : 0;
   }
 
-  void remove(long hash, long place) {
-    index(hash).remove(hash, place);
+  void remove(long hash, long handle) {
+    index(hash).remove(hash, handle);
     count(hash, -1);
     state.removals++;
-    free(place);
+    free(handle);
   }
 
-  private void free(long place) {
-    if (!records.isInline(place)) {
-      overflowTable.remove(records.handle(place));
+  private void free(long handle) {
+    if (!records.isInline(handle)) {
+      overflowTable.remove(records.overflowId(handle));
     }
-    markDead(place);
+    markDead(handle);
   }
 
-  /** Performs pending cleaning work, up to {@code most} bytes per log. */
-  void clean(int most) {
+  /** Performs pending cleaning work, up to {@code max} bytes per log. */
+  void clean(int max) {
     check();
-    smallCleaner.run(small.due(most));
-    mainCleaner.run(main.due(most));
-    copyCleaner.run(copies.due(most));
+    smallCleaner.run(small.due(max));
+    mainCleaner.run(main.due(max));
+    replicaCleaner.run(replicas.due(max));
   }
 
   /** Verifies the counters. Runs between commands, and only when cleaning is pending. */
@@ -234,14 +234,14 @@ final class Entries {
    * any work was done.
    */
   boolean reclaim(int walk) {
-    return smallCleaner.run(walk) | mainCleaner.run(walk) | copyCleaner.run(walk);
+    return smallCleaner.run(walk) | mainCleaner.run(walk) | replicaCleaner.run(walk);
   }
 
   void clear() {
     small.clear();
     main.clear();
-    copies.clear();
-    copyCleaner.reset();
+    replicas.clear();
+    replicaCleaner.reset();
     smallCleaner.reset();
     mainCleaner.reset();
     smallScan.reset();
@@ -252,18 +252,21 @@ final class Entries {
     count = 0;
     ownedCount = 0;
     state.removals++;
-    lifetimes = 0;
+    expirySum = 0;
   }
 
   /**
    * Removes the entries of a virtual node that lie between two cursors and match a predicate.
    *
-   * @param goes called for each entry before removal; returns whether to remove it
+   * @param shouldRemove called for each entry before removal; returns whether to remove it
    */
-  void removeAll(int vnode, long from, long end, LongPredicate goes) {
+  void removeAll(int vnode, long from, long end, LongPredicate shouldRemove) {
     LongStream.Builder found = LongStream.builder();
     indexes[vnode].scan(from, end, Integer.MAX_VALUE, found::add);
-    found.build().filter(goes).forEach(place -> remove(records.hash(place, state.hasher), place));
+    found
+        .build()
+        .filter(shouldRemove)
+        .forEach(handle -> remove(records.hash(handle, state.hasher), handle));
   }
 
   /** Removes all entries of a virtual node. */
@@ -281,10 +284,10 @@ final class Entries {
   }
 
   private void account(long meta, int sign) {
-    long deadline = Records.deadline(meta);
-    if (Records.kind(meta) != 0 && deadline >= 0) {
+    long expiryTime = Records.expiryTime(meta);
+    if (Records.kind(meta) != 0 && expiryTime >= 0) {
       volatileCount += sign;
-      lifetimes += sign * (deadline >> 10);
+      expirySum += sign * (expiryTime >> 10);
     }
   }
 }

@@ -32,10 +32,10 @@ final class EvictionScan {
         return Keyspace.ABSENT;
       }
       while (at < current.end) {
-        long place = Records.place(current, at);
-        at += Records.size(entries.records.shape(place));
-        if (Records.kind(entries.records.meta(place)) != 0) {
-          return place;
+        long handle = Records.handle(current, at);
+        at += Records.size(entries.records.shape(handle));
+        if (Records.kind(entries.records.meta(handle)) != 0) {
+          return handle;
         }
       }
       end(current);

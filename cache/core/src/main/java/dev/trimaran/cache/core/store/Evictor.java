@@ -18,14 +18,14 @@ final class Evictor {
   /** The fixed cost of examining a record, expressed in bytes and added to the bytes freed. */
   private static final int STEP = 16;
 
-  private static final int MOST_AT_ONCE = 64 << 10;
+  private static final int MAX_BYTES_PER_CALL = 64 << 10;
   private static final int WALK = 64 << 10;
 
   /**
    * The maximum number of consecutive records that are kept because they were accessed. The next
    * record is evicted regardless.
    */
-  private static final int MOST_SPARED = 256;
+  private static final int MAX_SPARED = 256;
 
   private final StoreState state;
   private final @Nullable Database[] databases;
@@ -49,8 +49,8 @@ final class Evictor {
   }
 
   /** Discards the pool of eviction candidates. */
-  void forget() {
-    sampler.forget();
+  void clearCandidates() {
+    sampler.clearCandidates();
   }
 
   /** Called after the memory limit or the policy has changed. */
@@ -79,12 +79,12 @@ final class Evictor {
     }
     // The next write may exceed the limit. In a cluster, the primaries decide what to evict.
     mayShrink |= !state.isShared && state.policy.ranking() != Policy.Ranking.NONE;
-    long most = Math.min(limit(), state.memory - more);
-    if (state.usedBytes() <= most - 3L * Slab.LONGEST) {
+    long max = Math.min(limit(), state.memory - more);
+    if (state.usedBytes() <= max - 3L * Slab.MAX_LENGTH) {
       state.written = 0;
       return true;
     }
-    return makeRoomWithin(most);
+    return makeRoomWithin(max);
   }
 
   /**
@@ -92,16 +92,16 @@ final class Evictor {
    * its limit.
    */
   long excess() {
-    long most = Math.min(limit(), state.memory);
-    while (state.usedBytes() > most && (state.slabs.releaseSpare() || reclaim())) {}
-    return Math.max(0, state.usedBytes() - most);
+    long max = Math.min(limit(), state.memory);
+    while (state.usedBytes() > max && (state.slabs.releaseSpare() || reclaim())) {}
+    return Math.max(0, state.usedBytes() - max);
   }
 
   /**
    * Evicts about {@code bytes} bytes regardless of the limit. Returns false if there was nothing to
    * evict.
    */
-  boolean giveUp(long bytes) {
+  boolean evictBytes(long bytes) {
     long left = bytes;
     while (left > 0 && evict()) {
       left -= released;
@@ -118,21 +118,21 @@ final class Evictor {
     return 2L * Slab.footprint(state.slabs.nextLength(limit, 0));
   }
 
-  private boolean makeRoomWithin(long most) {
-    long soft = most - reserve(most);
+  private boolean makeRoomWithin(long max) {
+    long soft = max - reserve(max);
     if (state.usedBytes() <= soft) {
       state.written = 0;
       return true;
     }
     state.slabs.releaseSpare();
-    long goal = Math.min(state.written + state.written / 4, MOST_AT_ONCE);
+    long goal = Math.min(state.written + state.written / 4, MAX_BYTES_PER_CALL);
     state.written = 0;
     while (goal > 0 && state.usedBytes() > soft && evict()) {
       goal -= released + STEP;
     }
-    while (state.usedBytes() > most) {
+    while (state.usedBytes() > max) {
       if (!freeSome()) {
-        return state.usedBytes() <= most;
+        return state.usedBytes() <= max;
       }
     }
     return true;
@@ -158,7 +158,7 @@ final class Evictor {
     return switch (state.policy.ranking()) {
       case NONE -> false;
       case QUEUES -> takeFromQueues() || adoption.step();
-      case RECENCY, FREQUENCY, CHANCE, DEADLINE -> {
+      case RECENCY, FREQUENCY, RANDOM, TTL -> {
         released = sampler.take();
         yield released > 0 || adoption.step();
       }
@@ -175,14 +175,14 @@ final class Evictor {
     if (database == null || state.policy.ranking() == Policy.Ranking.NONE) {
       return false;
     }
-    long place = database.find(key.bytes(), 0, key.bytes().length, Access.PEEK);
-    if (place == Keyspace.ABSENT
-        || !state.owns(database.entries().records, place)
-        || (state.policy.volatileOnly() && database.deadline(place) == Keyspace.NO_DEADLINE)
-        || database.bytes(place) <= state.capacity() - reserve(state.capacity())) {
+    long handle = database.find(key.bytes(), 0, key.bytes().length, Access.PEEK);
+    if (handle == Keyspace.ABSENT
+        || !state.owns(database.entries().records, handle)
+        || (state.policy.volatileOnly() && database.expiryTime(handle) == Keyspace.NO_EXPIRY)
+        || database.bytes(handle) <= state.capacity() - reserve(state.capacity())) {
       return false;
     }
-    take(database, place);
+    take(database, handle);
     return true;
   }
 
@@ -210,46 +210,46 @@ final class Evictor {
     long small = entries.small.bytes();
     boolean fromSmall = small > (small + entries.main.bytes()) / 10;
     if (fromSmall || entries.main.bytes() == 0) {
-      long place = entries.smallScan.next();
-      if (place != Keyspace.ABSENT) {
-        takeFromSmall(database, place);
+      long handle = entries.smallScan.next();
+      if (handle != Keyspace.ABSENT) {
+        takeFromSmall(database, handle);
         entries.smallScan.taken();
         return true;
       }
     }
-    long place = entries.mainScan.next();
-    if (place == Keyspace.ABSENT) {
+    long handle = entries.mainScan.next();
+    if (handle == Keyspace.ABSENT) {
       return false;
     }
-    takeFromMain(database, place);
+    takeFromMain(database, handle);
     entries.mainScan.taken();
     return true;
   }
 
-  private void takeFromSmall(Database database, long place) {
+  private void takeFromSmall(Database database, long handle) {
     Entries entries = database.entries();
-    long shape = entries.records.shape(place);
-    if (setsAside(entries, place)) {
+    long shape = entries.records.shape(handle);
+    if (moveIfReplica(entries, handle)) {
       return;
     }
     if (Use.counter(Records.use(shape)) > 1 && spare()) {
-      promote(entries, place, shape, 0);
+      promote(entries, handle, shape, 0);
       return;
     }
-    state.addGhost(entries.records.hash(place, state.hasher));
-    take(database, place);
+    state.addGhost(entries.records.hash(handle, state.hasher));
+    take(database, handle);
   }
 
-  private void takeFromMain(Database database, long place) {
-    if (setsAside(database.entries(), place)) {
+  private void takeFromMain(Database database, long handle) {
+    if (moveIfReplica(database.entries(), handle)) {
       return;
     }
-    long shape = database.entries().records.shape(place);
+    long shape = database.entries().records.shape(handle);
     int counter = Use.counter(Records.use(shape));
     if (counter > 0 && spare()) {
-      promote(database.entries(), place, shape, Math.min(counter, Use.QUEUE_MOST) - 1);
+      promote(database.entries(), handle, shape, Math.min(counter, Use.MAX_QUEUE_COUNTER) - 1);
     } else {
-      take(database, place);
+      take(database, handle);
     }
   }
 
@@ -257,28 +257,28 @@ final class Evictor {
    * Moves an entry out of the eviction queues if this node is no longer its primary. Returns
    * whether it did.
    */
-  private boolean setsAside(Entries entries, long place) {
-    if (state.owns(entries.records, place)) {
+  private boolean moveIfReplica(Entries entries, long handle) {
+    if (state.owns(entries.records, handle)) {
       return false;
     }
-    entries.move(place, Records.size(entries.records.shape(place)), entries.copies);
+    entries.move(handle, Records.size(entries.records.shape(handle)), entries.replicas);
     return true;
   }
 
   private boolean spare() {
-    return ++spared <= MOST_SPARED;
+    return ++spared <= MAX_SPARED;
   }
 
-  private void promote(Entries entries, long place, long shape, int counter) {
+  private void promote(Entries entries, long handle, long shape, int counter) {
     int clock = Use.clockOf(Records.use(shape));
-    entries.records.shape(place, Records.withUse(shape, Use.of(counter, clock)));
-    entries.move(place, Records.size(shape), entries.main);
+    entries.records.shape(handle, Records.withUse(shape, Use.of(counter, clock)));
+    entries.move(handle, Records.size(shape), entries.main);
   }
 
-  private void take(Database database, long place) {
+  private void take(Database database, long handle) {
     spared = 0;
-    released += database.bytes(place);
-    database.evict(place);
+    released += database.bytes(handle);
+    database.evict(handle);
   }
 
   // Choice of database.

@@ -17,7 +17,7 @@ final class Expirer {
    */
   private static final int CATCH_UP = 16;
 
-  private static final int PAGES_IN_VAIN = 64;
+  private static final int MAX_EMPTY_SCANS = 64;
 
   private final StoreState state;
 
@@ -27,25 +27,25 @@ final class Expirer {
 
   int run(int limit) {
     int removed = 0;
-    int inVain = 0;
-    while (removed < limit && inVain - limit < PAGES_IN_VAIN) {
+    int emptyScans = 0;
+    while (removed < limit && emptyScans - limit < MAX_EMPTY_SCANS) {
       int timer = state.wheel.poll(state.now);
       if (timer < 0) {
         break;
       }
       int some = page(timer, limit - removed);
       removed += some;
-      inVain += some == 0 ? 1 : 0;
+      emptyScans += some == 0 ? 1 : 0;
     }
     return removed;
   }
 
   long nextDeadline() {
     long next = state.wheel.next();
-    return next == TimerWheel.NEVER ? Keyspace.NO_DEADLINE : next;
+    return next == TimerWheel.NEVER ? Keyspace.NO_EXPIRY : next;
   }
 
-  private int page(int timer, int most) {
+  private int page(int timer, int max) {
     long time = state.wheel.time();
     long horizon = time + (state.now - time) / CATCH_UP;
     Slab slab = state.slabs.at(timer / Slab.PAGES);
@@ -56,29 +56,29 @@ final class Expirer {
     int end = Math.min(slab.end, (timer % Slab.PAGES + 1) * Slab.PAGE);
     int removed = 0;
     long earliest = Long.MAX_VALUE;
-    long earliestPlace = Keyspace.ABSENT;
+    long earliestHandle = Keyspace.ABSENT;
     for (int at = slab.first(timer % Slab.PAGES); at < end; ) {
-      long place = Records.place(slab, at);
-      long meta = records.meta(place);
-      at += Records.size(records.shape(place));
-      long deadline = Records.deadline(meta);
-      if (Records.kind(meta) == 0 || deadline < 0) {
+      long handle = Records.handle(slab, at);
+      long meta = records.meta(handle);
+      at += Records.size(records.shape(handle));
+      long expiryTime = Records.expiryTime(meta);
+      if (Records.kind(meta) == 0 || expiryTime < 0) {
         continue;
       }
-      if (deadline < horizon && !state.owns(records, place)) {
+      if (expiryTime < horizon && !state.owns(records, handle)) {
         continue; // Left to the primary. After a failover to this node, Adoption rearms the timer.
         // node.
       }
-      if (deadline < horizon && removed < most) {
-        owner.expire(place);
+      if (expiryTime < horizon && removed < max) {
+        owner.expire(handle);
         removed++;
-      } else if (deadline < earliest) {
-        earliest = deadline;
-        earliestPlace = place;
+      } else if (expiryTime < earliest) {
+        earliest = expiryTime;
+        earliestHandle = handle;
       }
     }
-    if (earliestPlace != Keyspace.ABSENT) {
-      state.armTimer(earliestPlace, earliest);
+    if (earliestHandle != Keyspace.ABSENT) {
+      state.armTimer(earliestHandle, earliest);
     }
     slab.walked = walked;
     slab.log.releaseIfEmpty(slab);

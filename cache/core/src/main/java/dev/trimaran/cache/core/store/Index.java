@@ -20,7 +20,7 @@ final class Index {
   static final long END = 1L << 48;
 
   private static final int CURSOR_SHIFT = 16;
-  private static final int DEEPEST = 24;
+  private static final int MAX_DEPTH = 24;
   private static final int MERGE_BELOW = 200;
 
   private final Records records;
@@ -28,7 +28,7 @@ final class Index {
   private final Ledger ledger;
   private IndexSegment[] directory = new IndexSegment[1];
   private int depth;
-  private final int[] segmentsOfDepth = new int[DEEPEST + 1];
+  private final int[] segmentsOfDepth = new int[MAX_DEPTH + 1];
   private int widest;
   private long entries;
 
@@ -44,7 +44,7 @@ final class Index {
   }
 
   private void reset() {
-    IndexSegment first = new IndexSegment(0, IndexSegment.SMALLEST);
+    IndexSegment first = new IndexSegment(0, IndexSegment.MIN_CAPACITY);
     directory = new IndexSegment[] {first};
     depth = 0;
     Arrays.fill(segmentsOfDepth, 0);
@@ -83,9 +83,9 @@ final class Index {
         return Keyspace.ABSENT;
       }
       if (other == tag) {
-        long place = slot & IndexSegment.PLACE;
-        if (records.hasKey(place, key, offset, length)) {
-          return place;
+        long handle = slot & IndexSegment.HANDLE;
+        if (records.hasKey(handle, key, offset, length)) {
+          return handle;
         }
       }
     }
@@ -100,21 +100,21 @@ final class Index {
       if (slot == 0 || IndexSegment.tag(slot) != tag) {
         return Keyspace.ABSENT;
       }
-      long place = slot & IndexSegment.PLACE;
-      if (records.hash(place, hasher) == hash) {
-        return place;
+      long handle = slot & IndexSegment.HANDLE;
+      if (records.hash(handle, hasher) == hash) {
+        return handle;
       }
     }
   }
 
-  void insert(long hash, long place) {
+  void insert(long hash, long handle) {
     IndexSegment segment = segment(hash);
     while (segment.isFull()) {
       grow(segment, hash);
       segment = segment(hash);
     }
     long before = segment.bytes();
-    segment.insert(segment.tagOf(hash), place);
+    segment.insert(segment.tagOf(hash), handle);
     widest = Math.max(widest, segment.slots.length);
     ledger.add(segment.bytes() - before);
     entries++;
@@ -134,7 +134,9 @@ final class Index {
     IndexSegment segment = segment(hash);
     long tag = segment.tagOf(hash);
     long slot = segment.slots[segment.lowerBound(tag)];
-    return slot != 0 && IndexSegment.tag(slot) == tag ? slot & IndexSegment.PLACE : Keyspace.ABSENT;
+    return slot != 0 && IndexSegment.tag(slot) == tag
+        ? slot & IndexSegment.HANDLE
+        : Keyspace.ABSENT;
   }
 
   /** Updates an entry's handle after its record has moved. */
@@ -146,16 +148,16 @@ final class Index {
     segment.slots[at] = tag << 40 | to;
   }
 
-  void remove(long hash, long place) {
+  void remove(long hash, long handle) {
     IndexSegment segment = segment(hash);
-    int at = segment.indexOf(segment.tagOf(hash), place);
+    int at = segment.indexOf(segment.tagOf(hash), handle);
     Checks.that(at >= 0, "a removed entry is in the index");
     segment.removeAt(at);
     entries--;
     if (segment.count < MERGE_BELOW && segment.depth > 0 && merge(segment, hash)) {
       return;
     }
-    if (segment.capacity > IndexSegment.SMALLEST && segment.count < segment.capacity / 8 * 3) {
+    if (segment.capacity > IndexSegment.MIN_CAPACITY && segment.count < segment.capacity / 8 * 3) {
       resize(segment, IndexSegment.capacityFor(segment.count));
     }
   }
@@ -186,7 +188,7 @@ final class Index {
         if (left <= 0 && tag != last) {
           return here;
         }
-        visitor.visit(slots[i] & IndexSegment.PLACE);
+        visitor.visit(slots[i] & IndexSegment.HANDLE);
         last = tag;
         left--;
       }
@@ -215,7 +217,7 @@ final class Index {
       IndexSegment segment = directory[at];
       boolean chosen = at % span(segment) == 0 && index < segment.slots.length;
       if (chosen && segment.slots[index] != 0) {
-        return segment.slots[index] & IndexSegment.PLACE;
+        return segment.slots[index] & IndexSegment.HANDLE;
       }
     }
   }
@@ -234,7 +236,7 @@ final class Index {
   }
 
   private void grow(IndexSegment segment, long hash) {
-    if (segment.capacity < IndexSegment.WIDEST) {
+    if (segment.capacity < IndexSegment.MAX_CAPACITY) {
       resize(segment, segment.wider());
     } else {
       split(segment, hash);
@@ -250,7 +252,7 @@ final class Index {
 
   private void split(IndexSegment segment, long hash) {
     if (segment.depth == depth) {
-      Checks.that(depth < DEEPEST, "the directory has up to 2^24 entries");
+      Checks.that(depth < MAX_DEPTH, "the directory has up to 2^24 entries");
       IndexSegment[] doubled = new IndexSegment[2 * directory.length];
       for (int i = 0; i < doubled.length; i++) {
         doubled[i] = directory[i / 2];
@@ -265,10 +267,10 @@ final class Index {
     long bit = 1L << (63 - segment.depth);
     for (long slot : segment.slots) {
       if (slot != 0) {
-        long place = slot & IndexSegment.PLACE;
-        long own = records.hash(place, hasher);
+        long handle = slot & IndexSegment.HANDLE;
+        long own = records.hash(handle, hasher);
         IndexSegment half = (own & bit) == 0 ? low : high;
-        half.insert(half.tagOf(own), place);
+        half.insert(half.tagOf(own), handle);
       }
     }
     ledger.add(low.bytes() + high.bytes() - segment.bytes());

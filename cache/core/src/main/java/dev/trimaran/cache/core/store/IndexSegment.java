@@ -15,13 +15,13 @@ import java.util.Arrays;
 final class IndexSegment {
 
   static final int TAG_BITS = 24;
-  static final long PLACE = (1L << 40) - 1;
-  static final int SMALLEST = 16;
+  static final long HANDLE = (1L << 40) - 1;
+  static final int MIN_CAPACITY = 16;
 
   /** The capacity above which segments grow in fixed steps instead of doubling. */
   static final int BASE = 512;
 
-  static final int WIDEST = 960;
+  static final int MAX_CAPACITY = 960;
   private static final int STEP = 64;
   private static final int SPILL = 16;
 
@@ -60,8 +60,8 @@ final class IndexSegment {
   /** Returns the smallest capacity that holds this many entries with some headroom. */
   static int capacityFor(int entries) {
     int wanted = entries + entries / 6;
-    int capacity = SMALLEST;
-    while (capacity < wanted && capacity < WIDEST) {
+    int capacity = MIN_CAPACITY;
+    while (capacity < wanted && capacity < MAX_CAPACITY) {
       capacity = capacity < BASE ? 2 * capacity : capacity + STEP;
     }
     return capacity;
@@ -85,7 +85,7 @@ final class IndexSegment {
     return at;
   }
 
-  void insert(long tag, long place) {
+  void insert(long tag, long handle) {
     int at = lowerBound(tag);
     int free = at;
     while (slots[free] != 0) {
@@ -95,13 +95,13 @@ final class IndexSegment {
       slots = Arrays.copyOf(slots, slots.length + SPILL);
     }
     System.arraycopy(slots, at, slots, at + 1, free - at);
-    slots[at] = tag << 40 | place;
+    slots[at] = tag << 40 | handle;
     count++;
   }
 
   /** Returns the slot with this tag and handle, or -1. */
-  int indexOf(long tag, long place) {
-    long wanted = tag << 40 | place;
+  int indexOf(long tag, long handle) {
+    long wanted = tag << 40 | handle;
     int at = home(tag);
     while (slots[at] != wanted) {
       if (slots[at] == 0) {
@@ -141,13 +141,13 @@ final class IndexSegment {
     int last = -1;
     for (long slot : low.slots) {
       if (slot != 0) {
-        last = made.append(tag(slot) >>> 1 << 40 | slot & PLACE, last);
+        last = made.append(tag(slot) >>> 1 << 40 | slot & HANDLE, last);
       }
     }
     for (long slot : high.slots) {
       if (slot != 0) {
         long tag = 1L << (TAG_BITS - 1) | tag(slot) >>> 1;
-        last = made.append(tag << 40 | slot & PLACE, last);
+        last = made.append(tag << 40 | slot & HANDLE, last);
       }
     }
     made.count = low.count + high.count;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Log {
 
   private static final int PACE = 8;
-  private static final long MOST_DEBT = 4 << 20;
+  private static final long MAX_DEBT = 4 << 20;
 
   private final StoreState state;
   final Database owner;
@@ -29,7 +29,7 @@ final class Log {
   private long filled;
   private long live;
 
-  /** The bytes that the cleaner must still process, from 0 to {@link #MOST_DEBT}. */
+  /** The bytes that the cleaner must still process, from 0 to {@link #MAX_DEBT}. */
   private long debt;
 
   private @Nullable Slab worst;
@@ -77,12 +77,12 @@ final class Log {
     live += size;
     filled += size;
     addDebt(PACE * size);
-    return Records.place(slab, slab.take(size));
+    return Records.handle(slab, slab.take(size));
   }
 
   /** Counts the record as dead. */
-  void markDead(long place, int size) {
-    Slab slab = state.slabs.of(place);
+  void markDead(long handle, int size) {
+    Slab slab = state.slabs.of(handle);
     slab.live -= size;
     live -= size;
     if (slab.live == 0) {
@@ -146,11 +146,11 @@ final class Log {
   }
 
   /**
-   * Subtracts up to {@code most} bytes from the debt, and returns the amount that the cleaner must
+   * Subtracts up to {@code max} bytes from the debt, and returns the amount that the cleaner must
    * process now.
    */
-  int due(int most) {
-    int paid = (int) Math.min(debt, most);
+  int due(int max) {
+    int paid = (int) Math.min(debt, max);
     debt -= paid;
     if (debt > 0) {
       state.inDebt = true;
@@ -190,7 +190,7 @@ final class Log {
 
   private void addDebt(int walk) {
     if (isWasteful()) {
-      debt = Math.min(debt + walk, MOST_DEBT);
+      debt = Math.min(debt + walk, MAX_DEBT);
       state.inDebt = true;
     }
   }

@@ -23,8 +23,8 @@ final class OverflowTable {
     this.ledger = ledger;
   }
 
-  OverflowValue get(int handle) {
-    OverflowValue overflow = chunks[handle >> CHUNK_BITS][handle & (CHUNK - 1)];
+  OverflowValue get(int id) {
+    OverflowValue overflow = chunks[id >> CHUNK_BITS][id & (CHUNK - 1)];
     if (overflow == null) {
       throw new InvariantViolation("a record's overflow ID refers to a value");
     }
@@ -32,27 +32,27 @@ final class OverflowTable {
   }
 
   int add(OverflowValue overflow) {
-    int handle = firstFree;
-    if (handle >= 0) {
-      firstFree = nextFree[handle >> CHUNK_BITS][handle & (CHUNK - 1)];
+    int id = firstFree;
+    if (id >= 0) {
+      firstFree = nextFree[id >> CHUNK_BITS][id & (CHUNK - 1)];
     } else {
-      handle = used++;
-      if (handle >> CHUNK_BITS == chunkCount) {
+      id = used++;
+      if (id >> CHUNK_BITS == chunkCount) {
         lengthen();
       }
     }
-    chunks[handle >> CHUNK_BITS][handle & (CHUNK - 1)] = overflow;
+    chunks[id >> CHUNK_BITS][id & (CHUNK - 1)] = overflow;
     account(overflow);
-    return handle;
+    return id;
   }
 
-  void remove(int handle) {
-    OverflowValue overflow = get(handle);
+  void remove(int id) {
+    OverflowValue overflow = get(id);
     ledger.add(-overflow.accounted);
     held -= overflow.accounted;
-    chunks[handle >> CHUNK_BITS][handle & (CHUNK - 1)] = null;
-    nextFree[handle >> CHUNK_BITS][handle & (CHUNK - 1)] = firstFree;
-    firstFree = handle;
+    chunks[id >> CHUNK_BITS][id & (CHUNK - 1)] = null;
+    nextFree[id >> CHUNK_BITS][id & (CHUNK - 1)] = firstFree;
+    firstFree = id;
   }
 
   /** Updates the memory accounting after a value has changed. */

@@ -10,7 +10,7 @@ final class OverflowValue {
 
   private static final long OWN_BYTES = 56;
 
-  /** The key, if it is longer than {@link Records#LONGEST_KEY}. */
+  /** The key, if it is longer than {@link Records#MAX_INLINE_KEY}. */
   byte @Nullable [] key;
 
   /** The string, in the first {@code length} bytes. Empty if the value is a collection. */

@@ -41,11 +41,11 @@ final class Prefetch {
     int offset = key.offset(0);
     int length = key.length(0);
     long hash = hasher.hash(array, offset, length);
-    long place = entries.index(hash).find(array, offset, length, hash);
+    long handle = entries.index(hash).find(array, offset, length, hash);
     CollectionValue collection =
-        place == Keyspace.ABSENT || records.isInline(place)
+        handle == Keyspace.ABSENT || records.isInline(handle)
             ? null
-            : records.overflow(place).collection;
+            : records.overflow(handle).collection;
     warmth += collection == null ? 0 : collection.warm(members);
   }
 
@@ -58,18 +58,18 @@ final class Prefetch {
       sum += entries.index(hash).warm(hash);
     }
     for (int i = 0; i < count; i++) {
-      long place = entries.index(hashes[i]).likely(hashes[i]);
-      if (place != Keyspace.ABSENT) {
-        sum += begin(place);
+      long handle = entries.index(hashes[i]).likely(hashes[i]);
+      if (handle != Keyspace.ABSENT) {
+        sum += begin(handle);
       }
     }
     warmth += sum;
   }
 
   /** Prefetches a record's header, its key, and the start of its value. */
-  private int begin(long place) {
-    byte[] array = records.array(place);
-    int at = Records.offset(place);
+  private int begin(long handle) {
+    byte[] array = records.array(handle);
+    int at = Records.offset(handle);
     int last = array.length - 1;
     return array[at] + array[Math.min(at + LINE, last)] + array[Math.min(at + 2 * LINE - 1, last)];
   }

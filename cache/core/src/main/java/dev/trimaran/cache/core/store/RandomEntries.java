@@ -22,9 +22,9 @@ final class RandomEntries {
       return Keyspace.ABSENT;
     }
     for (int i = 0; i < TRIES; i++) {
-      long place = of.entries().random(true);
-      if (of.isLive(place)) {
-        return place;
+      long handle = of.entries().random(true);
+      if (of.isLive(handle)) {
+        return handle;
       }
     }
     return anyFrom(state.slots.isSpread() ? 0 : state.randomness.nextLong() >>> 16);
@@ -39,7 +39,7 @@ final class RandomEntries {
     long cursor = begin;
     boolean wrapped = false;
     while (found == Keyspace.ABSENT && !(wrapped && Long.compareUnsigned(cursor, begin) >= 0)) {
-      cursor = of.scan(cursor, TRIES, place -> found = place);
+      cursor = of.scan(cursor, TRIES, handle -> found = handle);
       if (cursor == 0) {
         if (wrapped) {
           break;

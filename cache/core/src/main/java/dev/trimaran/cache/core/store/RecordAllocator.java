@@ -27,7 +27,8 @@ final class RecordAllocator {
    */
   RecordAllocator replacing(long hash, long old) {
     if (old == Keyspace.ABSENT) {
-      log = !state.owns(hash) ? entries.copies : state.isGhost(hash) ? entries.main : entries.small;
+      log =
+          !state.owns(hash) ? entries.replicas : state.isGhost(hash) ? entries.main : entries.small;
       use = state.freshUse();
     } else {
       log = state.slabs.of(old).log;
@@ -38,15 +39,15 @@ final class RecordAllocator {
 
   /** Returns whether a key and a string of these lengths fit in a record. */
   static boolean fits(int keyLength, int valueLength) {
-    return keyLength <= Records.LONGEST_KEY && valueLength <= Records.LONGEST_VALUE;
+    return keyLength <= Records.MAX_INLINE_KEY && valueLength <= Records.MAX_INLINE_VALUE;
   }
 
   /** Allocates a record and copies the key into it, leaving space for the value and slack. */
   long inline(byte[] key, int offset, int length, int value, int slack) {
-    long place = entries.allocate(log, length, value, slack, use);
+    long handle = entries.allocate(log, length, value, slack, use);
     System.arraycopy(
-        key, offset, records.array(place), Records.offset(place) + Records.HEADER, length);
-    return place;
+        key, offset, records.array(handle), Records.offset(handle) + Records.HEADER, length);
+    return handle;
   }
 
   /**
@@ -54,16 +55,16 @@ final class RecordAllocator {
    * too.
    */
   long overflow(byte[] key, int offset, int length, OverflowValue overflow) {
-    boolean isLong = length > Records.LONGEST_KEY;
+    boolean isLong = length > Records.MAX_INLINE_KEY;
     overflow.key = isLong ? Arrays.copyOfRange(key, offset, offset + length) : null;
-    long place = inline(key, offset, isLong ? 0 : length, Integer.BYTES, 0);
+    long handle = inline(key, offset, isLong ? 0 : length, Integer.BYTES, 0);
     LittleEndian.putInt(
-        records.array(place), records.valueOffset(place), entries.overflowTable.add(overflow));
-    return place;
+        records.array(handle), records.valueOffset(handle), entries.overflowTable.add(overflow));
+    return handle;
   }
 
   /** Returns the record flag for a key of this length. */
   static int keyFlag(int length) {
-    return length > Records.LONGEST_KEY ? Records.KEY_OVERFLOW : 0;
+    return length > Records.MAX_INLINE_KEY ? Records.KEY_OVERFLOW : 0;
   }
 }

@@ -21,10 +21,10 @@ final class Records {
   static final int HEADER = 24;
 
   /** The maximum lengths of a key and of a string that are stored inline. */
-  static final int LONGEST_KEY = 1024;
+  static final int MAX_INLINE_KEY = 1024;
 
-  static final int LONGEST_VALUE = 4095;
-  static final int MOST_SLACK = 255;
+  static final int MAX_INLINE_VALUE = 4095;
+  static final int MAX_SLACK = 255;
 
   /** Flags for the kind of value. A record without a kind is dead. */
   static final int INLINE = 1;
@@ -48,44 +48,44 @@ final class Records {
     this.overflowTable = overflowTable;
   }
 
-  byte[] array(long place) {
-    return slabs.arrays[(int) (place >>> Slabs.OFFSET_BITS)];
+  byte[] array(long handle) {
+    return slabs.arrays[(int) (handle >>> Slabs.OFFSET_BITS)];
   }
 
-  static int offset(long place) {
-    return (int) place & Slabs.OFFSET;
+  static int offset(long handle) {
+    return (int) handle & Slabs.OFFSET;
   }
 
-  static long place(Slab slab, int offset) {
+  static long handle(Slab slab, int offset) {
     return (long) slab.number << Slabs.OFFSET_BITS | offset;
   }
 
-  long version(long place) {
-    return LittleEndian.getLong(array(place), offset(place));
+  long version(long handle) {
+    return LittleEndian.getLong(array(handle), offset(handle));
   }
 
-  void version(long place, long version) {
-    LittleEndian.putLong(array(place), offset(place), version);
+  void version(long handle, long version) {
+    LittleEndian.putLong(array(handle), offset(handle), version);
   }
 
   /** Returns the word with the expiry time and flags; see {@link #metaOf}. */
-  long meta(long place) {
-    return LittleEndian.getLong(array(place), offset(place) + 8);
+  long meta(long handle) {
+    return LittleEndian.getLong(array(handle), offset(handle) + 8);
   }
 
-  void meta(long place, long meta) {
-    LittleEndian.putLong(array(place), offset(place) + 8, meta);
+  void meta(long handle, long meta) {
+    LittleEndian.putLong(array(handle), offset(handle) + 8, meta);
   }
 
   /**
    * Packs an expiry time and flags into one word. -1 means no TTL. Times are capped at about the
    * year 1,000,000.
    */
-  static long metaOf(long deadlineMs, int flags) {
-    return Math.clamp(deadlineMs, -1, LATEST) << 8 | flags;
+  static long metaOf(long expiryMs, int flags) {
+    return Math.clamp(expiryMs, -1, LATEST) << 8 | flags;
   }
 
-  static long deadline(long meta) {
+  static long expiryTime(long meta) {
     return meta >> 8;
   }
 
@@ -98,12 +98,12 @@ final class Records {
   }
 
   /** Returns the word with the access statistics and the lengths. */
-  long shape(long place) {
-    return LittleEndian.getLong(array(place), offset(place) + 16);
+  long shape(long handle) {
+    return LittleEndian.getLong(array(handle), offset(handle) + 16);
   }
 
-  void shape(long place, long shape) {
-    LittleEndian.putLong(array(place), offset(place) + 16, shape);
+  void shape(long handle, long shape) {
+    LittleEndian.putLong(array(handle), offset(handle) + 16, shape);
   }
 
   static long shape(int use, int slack, int key, int value) {
@@ -136,61 +136,61 @@ final class Records {
   }
 
   /** Returns the offset of the value in the record's array. */
-  int valueOffset(long place) {
-    return offset(place) + HEADER + keyPart(shape(place));
+  int valueOffset(long handle) {
+    return offset(handle) + HEADER + keyPart(shape(handle));
   }
 
   /** Returns whether the value is stored in the record itself. */
-  boolean isInline(long place) {
-    return kind(meta(place)) == INLINE;
+  boolean isInline(long handle) {
+    return kind(meta(handle)) == INLINE;
   }
 
-  int handle(long place) {
-    return LittleEndian.getInt(array(place), valueOffset(place));
+  int overflowId(long handle) {
+    return LittleEndian.getInt(array(handle), valueOffset(handle));
   }
 
-  OverflowValue overflow(long place) {
-    return overflowTable.get(handle(place));
+  OverflowValue overflow(long handle) {
+    return overflowTable.get(overflowId(handle));
   }
 
-  byte[] keyArray(long place) {
-    if (has(meta(place), KEY_OVERFLOW)) {
-      byte[] key = overflow(place).key;
+  byte[] keyArray(long handle) {
+    if (has(meta(handle), KEY_OVERFLOW)) {
+      byte[] key = overflow(handle).key;
       return key == null ? new byte[0] : key;
     }
-    return array(place);
+    return array(handle);
   }
 
-  int keyOffset(long place) {
-    return has(meta(place), KEY_OVERFLOW) ? 0 : offset(place) + HEADER;
+  int keyOffset(long handle) {
+    return has(meta(handle), KEY_OVERFLOW) ? 0 : offset(handle) + HEADER;
   }
 
-  int keyLength(long place) {
-    return has(meta(place), KEY_OVERFLOW) ? keyArray(place).length : keyPart(shape(place));
+  int keyLength(long handle) {
+    return has(meta(handle), KEY_OVERFLOW) ? keyArray(handle).length : keyPart(shape(handle));
   }
 
-  boolean hasKey(long place, byte[] key, int offset, int length) {
-    byte[] array = array(place);
-    int at = offset(place);
+  boolean hasKey(long handle, byte[] key, int offset, int length) {
+    byte[] array = array(handle);
+    int at = offset(handle);
     long shape = LittleEndian.getLong(array, at + 16);
-    if (length > LONGEST_KEY || length == 0) {
-      return hasOddKey(place, key, offset, length);
+    if (length > MAX_INLINE_KEY || length == 0) {
+      return hasOddKey(handle, key, offset, length);
     }
     int begin = at + HEADER;
     return keyPart(shape) == length && LittleEndian.same(array, begin, key, offset, length);
   }
 
   /** Compares a long or empty key, neither of which has bytes in the record. */
-  private boolean hasOddKey(long place, byte[] key, int offset, int length) {
-    if (keyLength(place) != length) {
+  private boolean hasOddKey(long handle, byte[] key, int offset, int length) {
+    if (keyLength(handle) != length) {
       return false;
     }
-    byte[] own = keyArray(place);
-    int begin = keyOffset(place);
+    byte[] own = keyArray(handle);
+    int begin = keyOffset(handle);
     return Arrays.equals(own, begin, begin + length, key, offset, offset + length);
   }
 
-  long hash(long place, Hasher hasher) {
-    return hasher.hash(keyArray(place), keyOffset(place), keyLength(place));
+  long hash(long handle, Hasher hasher) {
+    return hasher.hash(keyArray(handle), keyOffset(handle), keyLength(handle));
   }
 }

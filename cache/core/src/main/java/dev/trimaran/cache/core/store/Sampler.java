@@ -36,7 +36,7 @@ final class Sampler {
    * Discards all candidates. This is needed when the policy changes their ranks or SWAPDB changes
    * their databases.
    */
-  void forget() {
+  void clearCandidates() {
     candidates.clear();
   }
 
@@ -44,56 +44,56 @@ final class Sampler {
   long take() {
     return switch (state.policy.ranking()) {
       case NONE, QUEUES -> 0;
-      case CHANCE -> evict(draw());
-      case DEADLINE -> evict(volatileEntries.soonest());
+      case RANDOM -> evict(draw());
+      case TTL -> evict(volatileEntries.nextToExpire());
       case RECENCY, FREQUENCY -> takeBest();
     };
   }
 
   private long takeBest() {
     for (int i = 0; i < state.samples; i++) {
-      long place = draw();
-      if (place == Keyspace.ABSENT) {
+      long handle = draw();
+      if (handle == Keyspace.ABSENT) {
         return 0;
       }
-      Database database = state.slabs.of(place).log.owner;
-      long hash = database.entries().records.hash(place, state.hasher);
-      candidates.offer(hash, database.number(), rank(database, place));
+      Database database = state.slabs.of(handle).log.owner;
+      long hash = database.entries().records.hash(handle, state.hasher);
+      candidates.offer(hash, database.number(), rank(database, handle));
     }
     while (candidates.take()) {
       Database database = databases[candidates.database()];
       if (database != null) {
-        long place = database.entries().index(candidates.hash()).findByHash(candidates.hash());
-        boolean there = place != Keyspace.ABSENT && eligible(database, place);
-        if (there && rank(database, place) >= candidates.rank()) {
-          return evict(place);
+        long handle = database.entries().index(candidates.hash()).findByHash(candidates.hash());
+        boolean exists = handle != Keyspace.ABSENT && eligible(database, handle);
+        if (exists && rank(database, handle) >= candidates.rank()) {
+          return evict(handle);
         }
       }
     }
     return evict(draw());
   }
 
-  private long evict(long place) {
-    if (place == Keyspace.ABSENT) {
+  private long evict(long handle) {
+    if (handle == Keyspace.ABSENT) {
       return 0;
     }
-    Database database = state.slabs.of(place).log.owner;
-    long bytes = database.bytes(place);
-    database.evict(place);
+    Database database = state.slabs.of(handle).log.owner;
+    long bytes = database.bytes(handle);
+    database.evict(handle);
     return bytes;
   }
 
   /** The entry with the highest rank is evicted first. */
-  private long rank(Database database, long place) {
+  private long rank(Database database, long handle) {
     if (state.policy.ranking() == Policy.Ranking.FREQUENCY) {
-      return Use.NEW_FREQUENCY - database.frequency(place);
+      return Use.NEW_FREQUENCY - database.frequency(handle);
     }
-    return database.idleSeconds(place);
+    return database.idleSeconds(handle);
   }
 
-  private boolean eligible(Database database, long place) {
-    return state.owns(database.entries().records, place)
-        && (!state.policy.volatileOnly() || database.deadline(place) != Keyspace.NO_DEADLINE);
+  private boolean eligible(Database database, long handle) {
+    return state.owns(database.entries().records, handle)
+        && (!state.policy.volatileOnly() || database.expiryTime(handle) != Keyspace.NO_EXPIRY);
   }
 
   /** Returns the handle of a random entry that the policy may evict, or {@link Keyspace#ABSENT}. */
@@ -115,9 +115,9 @@ final class Sampler {
     }
     for (int i = 0; i < TRIES && some > all / RARE; i++) {
       Database database = choose(Math.floorMod(state.randomness.nextLong(), all));
-      long place = database.entries().random(false);
-      if (eligible(database, place)) {
-        return place;
+      long handle = database.entries().random(false);
+      if (eligible(database, handle)) {
+        return handle;
       }
     }
     return volatileEntries.any();

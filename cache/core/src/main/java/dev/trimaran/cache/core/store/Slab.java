@@ -12,7 +12,7 @@ final class Slab {
   static final int PAGES = 128;
 
   /** The maximum slab length. Together with the array header, it is a power of two. */
-  static final int LONGEST = PAGE * PAGES - 16;
+  static final int MAX_LENGTH = PAGE * PAGES - 16;
 
   final int number;
   final byte[] bytes;

@@ -18,7 +18,7 @@ final class Slabs {
   static final int OFFSET = (1 << OFFSET_BITS) - 1;
 
   private static final int SHORTEST_BITS = 14;
-  private static final int MOST = 1 << 22;
+  private static final int MAX_SLABS = 1 << 22;
 
   /** The array of each slab, for direct access to records. */
   byte[][] arrays = new byte[16][];
@@ -46,8 +46,8 @@ final class Slabs {
     return slab;
   }
 
-  Slab of(long place) {
-    return at((int) (place >>> OFFSET_BITS));
+  Slab of(long handle) {
+    return at((int) (handle >>> OFFSET_BITS));
   }
 
   /** Returns the exclusive upper bound of the slab numbers in use. */
@@ -85,7 +85,7 @@ final class Slabs {
       bytes += length;
     }
     int number = freeCount > 0 ? free[--freeCount] : used++;
-    Checks.that(number < MOST, "slabs are numbered with 22 bits");
+    Checks.that(number < MAX_SLABS, "slabs are numbered with 22 bits");
     if (number == slabs.length) {
       slabs = Arrays.copyOf(slabs, 2 * number);
       arrays = Arrays.copyOf(arrays, 2 * number);

@@ -29,7 +29,7 @@ public final class Store implements MaintainedDatabases {
   private final Expirer expirer;
   private final Adoption adoption;
   private final VNodeStore vnodes;
-  private boolean expiresByItself = true;
+  private boolean activeExpiry = true;
 
   /**
    * Creates an empty store with its clock at 0.
@@ -73,7 +73,7 @@ public final class Store implements MaintainedDatabases {
     second.number(one);
     databases[one] = second;
     databases[other] = first;
-    evictor.forget();
+    evictor.clearCandidates();
   }
 
   private Database getOrCreate(int number) {
@@ -148,9 +148,9 @@ public final class Store implements MaintainedDatabases {
   public void policy(Policy policy) {
     state.policy = policy;
     evictor.reconfigured();
-    evictor.forget();
+    evictor.clearCandidates();
     if (policy.ranking() != Policy.Ranking.QUEUES) {
-      state.forgetGhosts();
+      state.clearGhosts();
     }
   }
 
@@ -192,7 +192,7 @@ public final class Store implements MaintainedDatabases {
   @Override
   public int expire(int limit) {
     adoption.step();
-    return expiresByItself && !state.frozen ? expirer.run(limit) : 0;
+    return activeExpiry && !state.frozen ? expirer.run(limit) : 0;
   }
 
   @Override
@@ -200,7 +200,7 @@ public final class Store implements MaintainedDatabases {
     if (adoption.isUnderWay()) {
       return state.now;
     }
-    return expiresByItself && !state.frozen ? expirer.nextDeadline() : Keyspace.NO_DEADLINE;
+    return activeExpiry && !state.frozen ? expirer.nextDeadline() : Keyspace.NO_EXPIRY;
   }
 
   @Override
@@ -229,8 +229,8 @@ public final class Store implements MaintainedDatabases {
   }
 
   @Override
-  public void expiresByItself(boolean is) {
-    expiresByItself = is;
+  public void activeExpiry(boolean is) {
+    activeExpiry = is;
   }
 
   @Override

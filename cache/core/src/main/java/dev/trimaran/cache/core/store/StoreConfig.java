@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of a store. The limit, policy and sample count can be changed at run time.
  *
- * @param databases the number of databases, from 1 to {@link #MOST_DATABASES}
+ * @param databases the number of databases, from 1 to {@link #MAX_DATABASES}
  * @param maxBytes the memory limit in bytes, or 0 for no limit
  * @param policy the eviction policy
  * @param samples the number of entries that a sampling policy compares for each eviction, from 1 to
@@ -27,12 +27,12 @@ public record StoreConfig(
   public record Sharing(Slots slots, long hashSeed) {}
 
   /** The maximum number of databases. */
-  public static final int MOST_DATABASES = 1024;
+  public static final int MAX_DATABASES = 1024;
 
   public StoreConfig {
     Checks.argument(
-        databases >= 1 && databases <= MOST_DATABASES,
-        "databases must be between 1 and " + MOST_DATABASES + ", but is " + databases);
+        databases >= 1 && databases <= MAX_DATABASES,
+        "databases must be between 1 and " + MAX_DATABASES + ", but is " + databases);
     Checks.argument(
         maxBytes >= 0, "maxBytes must be positive, or 0 for no limit, but is " + maxBytes);
     Checks.argument(

@@ -74,7 +74,7 @@ final class StoreState {
   /** Bytes of records allocated since the last {@link Store#makeRoom}. */
   long written;
 
-  private long dice;
+  private long randomState;
 
   StoreState(
       StoreConfig config, StoreListener listener, LongSupplier versions, Randomness randomness) {
@@ -88,7 +88,7 @@ final class StoreState {
         new Hasher(sharing == null ? randomness : new SeededRandomness(sharing.hashSeed()), slots);
     owned = new boolean[slots.vnodes()];
     Arrays.fill(owned, !isShared);
-    dice = randomness.nextLong() | 1;
+    randomState = randomness.nextLong() | 1;
     maxBytes = config.maxBytes();
     policy = config.policy();
     samples = config.samples();
@@ -104,11 +104,11 @@ final class StoreState {
   }
 
   /** Returns whether this node is the primary for an entry. */
-  boolean owns(Records records, long place) {
+  boolean owns(Records records, long handle) {
     return !isShared
         || owned[
             slots.vnode(
-                records.keyArray(place), records.keyOffset(place), records.keyLength(place))];
+                records.keyArray(handle), records.keyOffset(handle), records.keyLength(handle))];
   }
 
   boolean isInScope(int vnode) {
@@ -119,17 +119,17 @@ final class StoreState {
    * Returns a random number from Marsaglia's xorshift generator, which is cheap enough to call on
    * every lookup.
    */
-  int roll() {
-    dice ^= dice << 13;
-    dice ^= dice >>> 7;
-    dice ^= dice << 17;
-    return (int) (dice >>> 32);
+  int nextRandom() {
+    randomState ^= randomState << 13;
+    randomState ^= randomState >>> 7;
+    randomState ^= randomState << 17;
+    return (int) (randomState >>> 32);
   }
 
   /** Arms the timer of the page that contains the entry, unless it is already due earlier. */
-  void armTimer(long place, long deadlineMs) {
-    int timer = slabs.of(place).timer(Records.offset(place));
-    long due = deadlineMs + 1;
+  void armTimer(long handle, long expiryMs) {
+    int timer = slabs.of(handle).timer(Records.offset(handle));
+    long due = expiryMs + 1;
     if (due < wheel.due(timer)) {
       long before = wheel.bytes();
       wheel.arm(timer, due);
@@ -156,7 +156,7 @@ final class StoreState {
     ledger.add(ghosts.bytes() - before);
   }
 
-  void forgetGhosts() {
+  void clearGhosts() {
     ledger.add(-ghosts.bytes());
     ghosts.clear();
   }
@@ -184,6 +184,6 @@ final class StoreState {
             use,
             policy.ranking(),
             clock,
-            policy.ranking() == Policy.Ranking.FREQUENCY ? roll() : 0);
+            policy.ranking() == Policy.Ranking.FREQUENCY ? nextRandom() : 0);
   }
 }

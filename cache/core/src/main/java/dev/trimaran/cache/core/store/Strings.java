@@ -29,14 +29,14 @@ final class Strings {
    * Allocates and fills the record for a string, using the log selected by {@link
    * RecordAllocator#replacing}. The caller adds it to the index.
    */
-  long make(byte[] key, int offset, int length, StringValue value, long deadlineMs) {
+  long make(byte[] key, int offset, int length, StringValue value, long expiryMs) {
     int flags = value.raw() ? Records.EDITED : 0;
     long made;
     if (RecordAllocator.fits(length, value.length())) {
       made = allocator.inline(key, offset, length, value.length(), 0);
       int at = records.valueOffset(made);
       System.arraycopy(value.array(), value.offset(), records.array(made), at, value.length());
-      entries.markLive(made, deadlineMs, Records.INLINE | flags);
+      entries.markLive(made, expiryMs, Records.INLINE | flags);
     } else {
       OverflowValue overflow = new OverflowValue();
       overflow.length = value.length();
@@ -44,7 +44,7 @@ final class Strings {
           Arrays.copyOfRange(value.array(), value.offset(), value.offset() + value.length());
       made = allocator.overflow(key, offset, length, overflow);
       int kind = Records.STRING_OVERFLOW | RecordAllocator.keyFlag(length);
-      entries.markLive(made, deadlineMs, kind | flags);
+      entries.markLive(made, expiryMs, kind | flags);
     }
     return made;
   }
@@ -53,15 +53,15 @@ final class Strings {
    * Overwrites a string in place if the new value fits in the record without wasting much space.
    * Returns whether it did.
    */
-  boolean overwrite(long place, StringValue value, long deadlineMs) {
-    long meta = records.meta(place);
-    if (!fitsOver(place, meta, value.length())) {
+  boolean overwrite(long handle, StringValue value, long expiryMs) {
+    long meta = records.meta(handle);
+    if (!fitsOver(handle, meta, value.length())) {
       return false;
     }
-    System.arraycopy(value.array(), value.offset(), array(place), offset(place), value.length());
+    System.arraycopy(value.array(), value.offset(), array(handle), offset(handle), value.length());
     int flags = (int) meta & ~Records.EDITED & 0xFF;
-    entries.markLive(place, deadlineMs, value.raw() ? flags | Records.EDITED : flags);
-    entries.stamp(place);
+    entries.markLive(handle, expiryMs, value.raw() ? flags | Records.EDITED : flags);
+    entries.stamp(handle);
     return true;
   }
 
@@ -69,22 +69,22 @@ final class Strings {
    * Changes the length of a string in place if the new length fits without wasting much space.
    * Returns whether it did.
    */
-  private boolean fitsOver(long place, long meta, int length) {
+  private boolean fitsOver(long handle, long meta, int length) {
     if (Records.kind(meta) == Records.INLINE) {
-      long shape = records.shape(place);
+      long shape = records.shape(handle);
       int room = Records.valuePart(shape) + Records.slack(shape);
       int slack = room - length;
       // Including its slack, a record may have more room than the length field can represent.
-      if (length > Records.LONGEST_VALUE
+      if (length > Records.MAX_INLINE_VALUE
           || slack < 0
-          || slack > Math.min(Math.max(NARROW_SLACK, room / 4), Records.MOST_SLACK)) {
+          || slack > Math.min(Math.max(NARROW_SLACK, room / 4), Records.MAX_SLACK)) {
         return false;
       }
-      reshape(place, length, slack);
+      reshape(handle, length, slack);
       return true;
     }
     if (Records.kind(meta) == Records.STRING_OVERFLOW) {
-      OverflowValue overflow = records.overflow(place);
+      OverflowValue overflow = records.overflow(handle);
       if (overflow.bytes.length == length) {
         overflow.length = length;
         overflow.softMs = -1;
@@ -94,77 +94,77 @@ final class Strings {
     return false;
   }
 
-  private void reshape(long place, int value, int slack) {
-    long shape = records.shape(place);
-    records.shape(place, Records.shape(Records.use(shape), slack, Records.keyPart(shape), value));
+  private void reshape(long handle, int value, int slack) {
+    long shape = records.shape(handle);
+    records.shape(handle, Records.shape(Records.use(shape), slack, Records.keyPart(shape), value));
   }
 
-  byte[] array(long place) {
-    return records.isInline(place) ? records.array(place) : records.overflow(place).bytes;
+  byte[] array(long handle) {
+    return records.isInline(handle) ? records.array(handle) : records.overflow(handle).bytes;
   }
 
-  int offset(long place) {
-    return records.isInline(place) ? records.valueOffset(place) : 0;
+  int offset(long handle) {
+    return records.isInline(handle) ? records.valueOffset(handle) : 0;
   }
 
-  int length(long place) {
-    return records.isInline(place)
-        ? Records.valuePart(records.shape(place))
-        : records.overflow(place).length;
+  int length(long handle) {
+    return records.isInline(handle)
+        ? Records.valuePart(records.shape(handle))
+        : records.overflow(handle).length;
   }
 
-  long resize(long place, int length) {
-    long meta = records.meta(place);
+  long resize(long handle, int length) {
+    long meta = records.meta(handle);
     if (Records.kind(meta) == Records.STRING_OVERFLOW) {
-      resizeOverflow(records.overflow(place), length);
+      resizeOverflow(records.overflow(handle), length);
     } else {
       Checks.that(Records.kind(meta) == Records.INLINE, "only strings are resized");
-      long shape = records.shape(place);
+      long shape = records.shape(handle);
       int before = Records.valuePart(shape);
       int slack = before + Records.slack(shape) - length;
-      if (slack < 0 || slack > Records.MOST_SLACK || length > Records.LONGEST_VALUE) {
-        return reallocate(place, length);
+      if (slack < 0 || slack > Records.MAX_SLACK || length > Records.MAX_INLINE_VALUE) {
+        return reallocate(handle, length);
       }
-      reshape(place, length, slack);
+      reshape(handle, length, slack);
       if (length > before) {
-        int at = records.valueOffset(place);
-        Arrays.fill(records.array(place), at + before, at + length, (byte) 0);
+        int at = records.valueOffset(handle);
+        Arrays.fill(records.array(handle), at + before, at + length, (byte) 0);
       }
     }
-    records.meta(place, meta | Records.EDITED);
-    entries.stamp(place);
-    return place;
+    records.meta(handle, meta | Records.EDITED);
+    entries.stamp(handle);
+    return handle;
   }
 
   /** Moves an edited string to a new record with room to grow. */
-  private long reallocate(long place, int length) {
-    long hash = records.hash(place, state.hasher);
-    byte[] key = records.keyArray(place);
-    int at = records.keyOffset(place);
-    int keyLength = records.keyLength(place);
-    int from = records.valueOffset(place);
-    int kept = Math.min(length, Records.valuePart(records.shape(place)));
-    long meta = records.meta(place);
+  private long reallocate(long handle, int length) {
+    long hash = records.hash(handle, state.hasher);
+    byte[] key = records.keyArray(handle);
+    int at = records.keyOffset(handle);
+    int keyLength = records.keyLength(handle);
+    int from = records.valueOffset(handle);
+    int kept = Math.min(length, Records.valuePart(records.shape(handle)));
+    long meta = records.meta(handle);
     int flags = (int) meta & 0xFF | Records.EDITED;
-    allocator.replacing(hash, place);
+    allocator.replacing(hash, handle);
     long made;
-    if (length <= Records.LONGEST_VALUE) {
-      int slack = Math.min(Records.MOST_SLACK, length / 2);
+    if (length <= Records.MAX_INLINE_VALUE) {
+      int slack = Math.min(Records.MAX_SLACK, length / 2);
       made = allocator.inline(key, at, keyLength, length, slack);
       int to = records.valueOffset(made);
       byte[] array = records.array(made);
-      System.arraycopy(records.array(place), from, array, to, kept);
+      System.arraycopy(records.array(handle), from, array, to, kept);
       Arrays.fill(array, to + kept, to + length, (byte) 0);
     } else {
       OverflowValue overflow = new OverflowValue();
       overflow.bytes = new byte[roomFor(length)];
       overflow.length = length;
-      System.arraycopy(records.array(place), from, overflow.bytes, 0, kept);
+      System.arraycopy(records.array(handle), from, overflow.bytes, 0, kept);
       made = allocator.overflow(key, at, keyLength, overflow);
       flags = flags & ~Records.KIND | Records.STRING_OVERFLOW;
     }
-    entries.markLive(made, Records.deadline(meta), flags);
-    entries.settle(hash, place, made);
+    entries.markLive(made, Records.expiryTime(meta), flags);
+    entries.settle(hash, handle, made);
     return made;
   }
 

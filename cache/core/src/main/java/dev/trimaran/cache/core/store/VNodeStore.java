@@ -31,11 +31,11 @@ public final class VNodeStore {
   static final int DROPPED_BITS = 4;
 
   private static final int HASH_BITS = 48 - DROPPED_BITS;
-  private static final long LEAST_RESERVE = 4 << 20;
+  private static final long MIN_RESERVE = 4 << 20;
 
   /** Receives entries. It must not modify the store. */
   public interface EntryVisitor {
-    void visit(Keyspace keys, long place);
+    void visit(Keyspace keys, long handle);
   }
 
   private final Store store;
@@ -101,7 +101,7 @@ public final class VNodeStore {
    * Overrides the time that a replicated effect sees, and returns the previous time. Timers are not
    * affected.
    */
-  public long pretend(long nowMs) {
+  public long overrideTime(long nowMs) {
     long before = state.now;
     state.now = nowMs;
     return before;
@@ -145,8 +145,8 @@ public final class VNodeStore {
 
   /** Returns the version of a key even if it has expired, or 0 if the key is absent. */
   public long version(int database, View key) {
-    long place = peek(database, key);
-    return place == Keyspace.ABSENT ? 0 : store.database(database).version(place);
+    long handle = peek(database, key);
+    return handle == Keyspace.ABSENT ? 0 : store.database(database).version(handle);
   }
 
   /** Returns the number of hash ranges per virtual node, which equals its number of slots. */
@@ -164,8 +164,8 @@ public final class VNodeStore {
   }
 
   /** Returns the hash of an entry's key, which is the same on every node. */
-  public long hash(Keyspace keys, long place) {
-    return state.hasher.hash(keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+  public long hash(Keyspace keys, long handle) {
+    return state.hasher.hash(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
   }
 
   /** Visits all entries of a range, in all databases. */
@@ -179,7 +179,7 @@ public final class VNodeStore {
                 begin(range),
                 begin(range + 1),
                 Integer.MAX_VALUE,
-                place -> visitor.visit(database, place));
+                handle -> visitor.visit(database, handle));
       }
     }
   }
@@ -189,7 +189,7 @@ public final class VNodeStore {
    *
    * @param visitor called for each entry before it is removed
    */
-  public void remove(int vnode, int range, LongPredicate goes, EntryVisitor visitor) {
+  public void remove(int vnode, int range, LongPredicate shouldRemove, EntryVisitor visitor) {
     inUse()
         .forEach(database ->
             database
@@ -198,10 +198,10 @@ public final class VNodeStore {
                     vnode,
                     begin(range),
                     begin(range + 1),
-                    place -> {
-                      boolean is = goes.test(database.version(place));
+                    handle -> {
+                      boolean is = shouldRemove.test(database.version(handle));
                       if (is) {
-                        visitor.visit(database, place);
+                        visitor.visit(database, handle);
                       }
                       return is;
                     }));
@@ -223,7 +223,7 @@ public final class VNodeStore {
    */
   public boolean isPastReserve() {
     long used = state.usedBytes();
-    return used - evictor.limit() > Math.max(LEAST_RESERVE, evictor.limit() / 4)
+    return used - evictor.limit() > Math.max(MIN_RESERVE, evictor.limit() / 4)
         || used - state.memory > state.memory / 8;
   }
 
@@ -231,7 +231,7 @@ public final class VNodeStore {
    * Evicts about {@code bytes} bytes of owned entries and reports them to the listener. Returns
    * false if nothing could be evicted.
    */
-  public boolean giveUp(long bytes) {
-    return evictor.giveUp(bytes);
+  public boolean evictBytes(long bytes) {
+    return evictor.evictBytes(bytes);
   }
 }

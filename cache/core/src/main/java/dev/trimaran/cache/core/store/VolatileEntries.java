@@ -22,7 +22,7 @@ final class VolatileEntries {
    * Returns the handle of the entry that expires next. The result is approximate if a slot of the
    * wheel has more than {@value #COMPARED} pages, because only that many are compared.
    */
-  long soonest() {
+  long nextToExpire() {
     TimerWheel wheel = state.wheel;
     for (int timer = wheel.peek(); timer >= 0; timer = wheel.peek()) {
       int best = timer;
@@ -32,13 +32,13 @@ final class VolatileEntries {
         other = wheel.after(other);
       }
       long due = wheel.due(best);
-      long place = earliest(best);
-      if (place == Keyspace.ABSENT) {
+      long handle = earliest(best);
+      if (handle == Keyspace.ABSENT) {
         wheel.disarm(best);
-      } else if (deadline(place) + 1 <= due) {
-        return place;
+      } else if (expiryTime(handle) + 1 <= due) {
+        return handle;
       } else {
-        wheel.arm(best, deadline(place) + 1);
+        wheel.arm(best, expiryTime(handle) + 1);
       }
     }
     return Keyspace.ABSENT;
@@ -51,22 +51,22 @@ final class VolatileEntries {
   long any() {
     TimerWheel wheel = state.wheel;
     while (wheel.armed() > 0) {
-      int timer = wheel.any(state.roll() >>> 1);
-      for (int steps = state.roll() & (COMPARED - 1); steps > 0; steps--) {
+      int timer = wheel.any(state.nextRandom() >>> 1);
+      for (int steps = state.nextRandom() & (COMPARED - 1); steps > 0; steps--) {
         int next = wheel.after(timer);
         timer = next < 0 ? timer : next;
       }
-      long place = earliest(timer);
-      if (place != Keyspace.ABSENT) {
-        return place;
+      long handle = earliest(timer);
+      if (handle != Keyspace.ABSENT) {
+        return handle;
       }
       wheel.disarm(timer);
     }
     return Keyspace.ABSENT;
   }
 
-  private long deadline(long place) {
-    return Records.deadline(state.slabs.of(place).log.owner.entries().records.meta(place));
+  private long expiryTime(long handle) {
+    return Records.expiryTime(state.slabs.of(handle).log.owner.entries().records.meta(handle));
   }
 
   private long earliest(int timer) {
@@ -76,17 +76,17 @@ final class VolatileEntries {
     long earliest = Long.MAX_VALUE;
     long found = Keyspace.ABSENT;
     for (int at = slab.first(timer % Slab.PAGES); at < end; ) {
-      long place = Records.place(slab, at);
-      long meta = records.meta(place);
-      long deadline = Records.deadline(meta);
+      long handle = Records.handle(slab, at);
+      long meta = records.meta(handle);
+      long expiryTime = Records.expiryTime(meta);
       if (Records.kind(meta) != 0
-          && deadline >= 0
-          && deadline < earliest
-          && state.owns(records, place)) {
-        earliest = deadline;
-        found = place;
+          && expiryTime >= 0
+          && expiryTime < earliest
+          && state.owns(records, handle)) {
+        earliest = expiryTime;
+        found = handle;
       }
-      at += Records.size(records.shape(place));
+      at += Records.size(records.shape(handle));
     }
     return found;
   }

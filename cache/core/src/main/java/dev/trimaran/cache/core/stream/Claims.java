@@ -22,11 +22,11 @@ final class Claims {
       new CommandException("ERR Invalid min-idle-time argument for XAUTOCLAIM");
   private static final CommandException BAD_COUNT = new CommandException("ERR COUNT must be > 0");
 
-  private static final long USUAL_COUNT = 100;
-  private static final long MOST_COUNT = Long.MAX_VALUE / 16;
+  private static final long DEFAULT_COUNT = 100;
+  private static final long MAX_COUNT = Long.MAX_VALUE / 16;
 
   /** {@code XAUTOCLAIM} examines at most {@code COUNT} times this many pending entries. */
-  private static final long LOOKS_PER_CLAIM = 10;
+  private static final long ATTEMPTS_PER_CLAIM = 10;
 
   private final StreamJournal journal;
 
@@ -48,7 +48,7 @@ final class Claims {
     for (StreamId id : ids) {
       PendingEntry pending = group.pending(id);
       if (found.stream().entries().find(id) == null) {
-        update.forget(id);
+        update.removeDeleted(id);
       } else if (pending == null ? options.force() : pending.isIdleFor(idleMs, call.now())) {
         long deliveries =
             options.deliveries() < 0
@@ -61,7 +61,7 @@ final class Claims {
     }
     update.finish();
     reply(call.reply(), found.stream(), claimed, options.idsOnly());
-    update.announce();
+    update.publishEvents();
   }
 
   private static List<StreamId> leadingIds(Call call, int first) {
@@ -90,12 +90,12 @@ final class Claims {
   void claimIdle(Call call) {
     long idleMs = call.integer(4, BAD_AUTO_IDLE_TIME);
     StreamId start = IdArguments.start(call, 5);
-    long most = USUAL_COUNT;
+    long max = DEFAULT_COUNT;
     boolean idsOnly = false;
     for (int i = 6; i < call.count(); i++) {
       if (i + 1 < call.count() && call.arguments().is(i, COUNT)) {
-        most = call.integer(++i, BAD_COUNT);
-        if (most < 1 || most > MOST_COUNT) {
+        max = call.integer(++i, BAD_COUNT);
+        if (max < 1 || max > MAX_COUNT) {
           throw BAD_COUNT;
         }
       } else if (call.arguments().is(i, ClaimOptions.JUSTID)) {
@@ -109,12 +109,12 @@ final class Claims {
     List<StreamId> claimed = new ArrayList<>();
     List<StreamId> deleted = new ArrayList<>();
     PendingEntry next = found.group().pendingFrom(start);
-    for (long looks = most * LOOKS_PER_CLAIM;
-        next != null && looks > 0 && claimed.size() + deleted.size() < most;
-        looks--) {
+    for (long attempts = max * ATTEMPTS_PER_CLAIM;
+        next != null && attempts > 0 && claimed.size() + deleted.size() < max;
+        attempts--) {
       StreamId id = next.id();
       if (found.stream().entries().find(id) == null) {
-        update.forget(id);
+        update.removeDeleted(id);
         deleted.add(id);
       } else if (next.isIdleFor(idleMs, call.now())) {
         update.deliver(id, call.now(), deliveries(next, idsOnly));
@@ -128,7 +128,7 @@ final class Claims {
     Streams.reply(call.reply(), next == null ? StreamId.MIN : next.id());
     reply(call.reply(), found.stream(), claimed, idsOnly);
     reply(call.reply(), found.stream(), deleted, true);
-    update.announce();
+    update.publishEvents();
   }
 
   private static void reply(Reply reply, StreamValue stream, List<StreamId> ids, boolean idsOnly) {

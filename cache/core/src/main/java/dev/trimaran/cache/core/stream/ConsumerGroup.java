@@ -138,12 +138,12 @@ final class ConsumerGroup {
   }
 
   /**
-   * Returns up to {@code most} pending entries at or after an ID, for one consumer or, if {@code
+   * Returns up to {@code max} pending entries at or after an ID, for one consumer or, if {@code
    * owner} is null, for all.
    */
-  List<PendingEntry> pending(@Nullable GroupConsumer owner, StreamId from, long most) {
+  List<PendingEntry> pending(@Nullable GroupConsumer owner, StreamId from, long max) {
     List<PendingEntry> found = new ArrayList<>();
-    walk(owner, from, entry -> found.add(entry) && found.size() < most);
+    walk(owner, from, entry -> found.add(entry) && found.size() < max);
     return found;
   }
 

@@ -56,7 +56,7 @@ final class GroupCommands {
     stream.limitEntriesRead(group);
     journal.position("CREATE", call, KEY, group).word("MKSTREAM").end(call);
     call.reply().ok();
-    Streams.changedBesideEntries(call, KEY, "xgroup-create");
+    Streams.metadataChanged(call, KEY, "xgroup-create");
   }
 
   void setId(Call call) {
@@ -72,7 +72,7 @@ final class GroupCommands {
     stream.limitEntriesRead(group);
     journal.position("SETID", call, KEY, group).end(call);
     call.reply().ok();
-    Streams.changedBesideEntries(call, KEY, "xgroup-setid");
+    Streams.metadataChanged(call, KEY, "xgroup-setid");
   }
 
   void destroy(Call call) {
@@ -81,7 +81,7 @@ final class GroupCommands {
     call.reply().integer(group == null ? 0 : 1);
     if (group != null) {
       stream.removeGroup(group);
-      Streams.changedBesideEntries(call, KEY, "xgroup-destroy");
+      Streams.metadataChanged(call, KEY, "xgroup-destroy");
       Arguments all = call.arguments();
       call.effects().wake(call.keys(), all.array(), all.offset(KEY), all.length(KEY));
     }
@@ -94,7 +94,7 @@ final class GroupCommands {
     call.reply().integer(isNew ? 1 : 0);
     if (isNew) {
       group.addConsumer(name, call.now());
-      Streams.changedBesideEntries(call, KEY, "xgroup-createconsumer");
+      Streams.metadataChanged(call, KEY, "xgroup-createconsumer");
     }
   }
 
@@ -104,7 +104,7 @@ final class GroupCommands {
     call.reply().integer(consumer == null ? 0 : consumer.pending().size());
     if (consumer != null) {
       group.removeConsumer(consumer);
-      Streams.changedBesideEntries(call, KEY, "xgroup-delconsumer");
+      Streams.metadataChanged(call, KEY, "xgroup-delconsumer");
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 final class GroupUpdate {
 
   /** The maximum number of IDs in one journaled request. */
-  private static final int MOST_IDS = 1000;
+  private static final int MAX_IDS = 1000;
 
   private final Call call;
   private final StreamJournal journal;
@@ -59,7 +59,7 @@ final class GroupUpdate {
     group.assign(entry);
     changes++;
     if (!delivered.isEmpty()
-        && (delivered.size() == MOST_IDS
+        && (delivered.size() == MAX_IDS
             || delivered.getFirst().deliveredMs() != deliveredMs
             || delivered.getFirst().deliveries() != deliveries)) {
       journalDeliveries();
@@ -68,7 +68,7 @@ final class GroupUpdate {
   }
 
   /** Removes a pending entry that has been deleted from the stream. */
-  void forget(StreamId id) {
+  void removeDeleted(StreamId id) {
     if (group.acknowledge(id)) {
       changes++;
       journal.begin("XACK").argument(call, key).name(group.name()).id(id).end(call);
@@ -95,7 +95,7 @@ final class GroupUpdate {
    * Publishes the events. Must be called after the reply is complete, because the client may itself
    * be a subscriber.
    */
-  void announce() {
+  void publishEvents() {
     if (createdConsumer) {
       call.event(call.keys(), KeyEvent.STREAM, "xgroup-createconsumer", key);
     }

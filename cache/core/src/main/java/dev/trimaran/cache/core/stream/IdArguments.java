@@ -22,7 +22,7 @@ final class IdArguments {
   private static final CommandException NO_END =
       new CommandException("ERR invalid end ID for the interval");
 
-  private static final int LONGEST = 127;
+  private static final int MAX_LENGTH = 127;
 
   private IdArguments() {}
 
@@ -105,7 +105,7 @@ final class IdArguments {
   private static String text(Call call, int index, int skipped) {
     Arguments all = call.arguments();
     int length = all.length(index) - skipped;
-    if (length > LONGEST) {
+    if (length > MAX_LENGTH) {
       return "";
     }
     String text = new String(all.array(), all.offset(index) + skipped, length, ISO_8859_1);

@@ -46,14 +46,14 @@ final class PendingCommands {
     if (at + 2 >= call.count()) {
       throw CommandErrors.SYNTAX;
     }
-    long most = call.integer(at + 2);
+    long max = call.integer(at + 2);
     StreamId start = IdArguments.start(call, at);
     StreamId end = IdArguments.end(call, at + 1);
     ConsumerGroup group = GroupAtKey.require(call).group();
     boolean ofOne = at + 3 < call.count();
     GroupConsumer owner = ofOne ? group.consumer(Name.of(call.arguments(), at + 3)) : null;
     List<PendingEntry> found = new ArrayList<>();
-    if (most > 0 && (owner != null || !ofOne)) {
+    if (max > 0 && (owner != null || !ofOne)) {
       group.walk(
           owner,
           start,
@@ -62,7 +62,7 @@ final class PendingCommands {
             if (within && entry.isIdleFor(idleMs, call.now())) {
               found.add(entry);
             }
-            return within && found.size() < most;
+            return within && found.size() < max;
           });
     }
     details(found, call);

@@ -34,7 +34,7 @@ public final class StreamCommands {
   }
 
   /** Starts a specification whose key is argument 1, or argument 2 for a subcommand. */
-  private static CommandSpec.Draft spec(String name, int arity, KeyUse use, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, KeyUse use, Flag... flags) {
     return CommandSpec.named(name)
         .arity(arity)
         .flags(flags)

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamEntries {
 
   /** The maximum size of one entry, and of one chunk regardless of the configured limits. */
-  static final long MOST_BYTES = 1 << 30;
+  static final long MAX_BYTES = 1 << 30;
 
   private final TreeMap<StreamId, StreamChunk> chunks = new TreeMap<>();
   private final Footprint footprint;
@@ -115,7 +115,7 @@ final class StreamEntries {
   private static boolean isFull(StreamChunk chunk, long moreBytes, ValueLimits limits) {
     long bytes = limits.streamChunkBytes();
     long entries = limits.streamChunkEntries();
-    return chunk.packBytes() + moreBytes >= (bytes > 0 ? Math.min(bytes, MOST_BYTES) : MOST_BYTES)
+    return chunk.packBytes() + moreBytes >= (bytes > 0 ? Math.min(bytes, MAX_BYTES) : MAX_BYTES)
         || (entries > 0 && chunk.written() >= entries);
   }
 

@@ -16,7 +16,7 @@ final class StreamInfo {
   private static final Word COUNT = Word.of("COUNT");
 
   /** The maximum length of each list in a {@code FULL} reply, unless the request gives a count. */
-  private static final long USUAL_COUNT = 10;
+  private static final long DEFAULT_COUNT = 10;
 
   private final Call call;
   private final Reply reply;
@@ -73,8 +73,8 @@ final class StreamInfo {
     if (!call.arguments().is(3, FULL) || (call.count() != 4 && !hasCount)) {
       throw Streams.badSubcommand(call, "XINFO");
     }
-    long count = hasCount ? call.integer(5) : USUAL_COUNT;
-    return count < 0 ? USUAL_COUNT : count == 0 ? Long.MAX_VALUE : count;
+    long count = hasCount ? call.integer(5) : DEFAULT_COUNT;
+    return count < 0 ? DEFAULT_COUNT : count == 0 ? Long.MAX_VALUE : count;
   }
 
   /**
@@ -102,11 +102,11 @@ final class StreamInfo {
     }
   }
 
-  private void full(long most) {
+  private void full(long max) {
     reply.map(9);
     counts();
     reply.bulk("entries");
-    Streams.reply(reply, stream.entries().range(StreamId.MIN, StreamId.MAX, false), most);
+    Streams.reply(reply, stream.entries().range(StreamId.MIN, StreamId.MAX, false), max);
     reply.bulk("groups");
     reply.array(stream.groups().size());
     for (ConsumerGroup group : stream.groups()) {
@@ -114,7 +114,7 @@ final class StreamInfo {
       name(group.name());
       position(group);
       field("pel-count", group.pendingCount());
-      pending(group.pending(null, StreamId.MIN, most), true);
+      pending(group.pending(null, StreamId.MIN, max), true);
       reply.bulk("consumers");
       reply.array(group.consumers().size());
       for (GroupConsumer consumer : group.consumers()) {
@@ -123,7 +123,7 @@ final class StreamInfo {
         field("seen-time", consumer.seenMs());
         field("active-time", consumer.activeMs());
         field("pel-count", consumer.pending().size());
-        pending(group.pending(consumer, StreamId.MIN, most), false);
+        pending(group.pending(consumer, StreamId.MIN, max), false);
       }
     }
   }

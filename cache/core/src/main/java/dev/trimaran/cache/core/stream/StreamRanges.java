@@ -20,20 +20,20 @@ final class StreamRanges {
   static void range(Call call, boolean reverse) {
     StreamId start = IdArguments.start(call, reverse ? 3 : 2);
     StreamId end = IdArguments.end(call, reverse ? 2 : 3);
-    long most = Long.MAX_VALUE;
+    long max = Long.MAX_VALUE;
     for (int i = 4; i < call.count(); i += 2) {
       if (i + 1 == call.count() || !call.arguments().is(i, COUNT)) {
         throw CommandErrors.SYNTAX;
       }
-      most = call.integer(i + 1);
+      max = call.integer(i + 1);
     }
     StreamValue stream = Streams.find(call, 1, Access.READ);
     if (stream == null) {
       call.reply().array(0);
-    } else if (most <= 0) {
+    } else if (max <= 0) {
       call.reply().nilArray();
     } else {
-      Streams.reply(call.reply(), stream.entries().range(start, end, reverse), most);
+      Streams.reply(call.reply(), stream.entries().range(start, end, reverse), max);
     }
   }
 }

@@ -88,11 +88,11 @@ final class StreamRead {
    */
   private void first(Call call) {
     int mark = call.reply().length();
-    long most = options.count() == 0 ? Long.MAX_VALUE : options.count();
+    long max = options.count() == 0 ? Long.MAX_VALUE : options.count();
     int served = 0;
     for (int i = 0; i < ids.length; i++) {
       StreamValue stream = Streams.find(call, options.key(i), Access.PEEK);
-      if (stream != null && serve(call, i, stream, most)) {
+      if (stream != null && serve(call, i, stream, max)) {
         served++;
       }
     }
@@ -103,35 +103,35 @@ final class StreamRead {
     } else {
       call.reply().nilArray();
     }
-    announce();
+    publishEvents();
   }
 
   private void block(Call call) {
-    call.block(options.deadlineMs(), late -> late.reply().nilArray(), this::again);
+    call.block(options.deadlineMs(), late -> late.reply().nilArray(), this::retry);
   }
 
   /**
    * Retries after a key has changed. Like Redis, replies with only one stream. If several have new
    * entries, chooses the stream that was modified least recently.
    */
-  private void again(Call call) {
+  private void retry(Call call) {
     int chosen = -1;
     StreamValue stream = null;
     long oldest = Long.MAX_VALUE;
     for (int i = 0; i < ids.length; i++) {
-      long place = call.find(options.key(i), Access.PEEK);
-      if (place == Keyspace.ABSENT || call.keys().type(place) != ValueType.STREAM) {
+      long handle = call.find(options.key(i), Access.PEEK);
+      if (handle == Keyspace.ABSENT || call.keys().type(handle) != ValueType.STREAM) {
         if (options.inGroup()) {
           throw STREAM_GONE;
         }
         continue;
       }
-      StreamValue each = (StreamValue) call.keys().collection(place);
+      StreamValue each = (StreamValue) call.keys().collection(handle);
       StreamCursor entries = each.after(options.inGroup() ? group(call, each).lastId() : ids[i]);
-      if (entries != null && entries.next() && call.keys().version(place) < oldest) {
+      if (entries != null && entries.next() && call.keys().version(handle) < oldest) {
         chosen = i;
         stream = each;
-        oldest = call.keys().version(place);
+        oldest = call.keys().version(handle);
       }
     }
     if (stream == null) {
@@ -141,11 +141,11 @@ final class StreamRead {
     int mark = call.reply().length();
     serve(call, chosen, stream, options.count() == 0 ? COUNT_AFTER_WAIT : options.count());
     end(call, mark, 1);
-    announce();
+    publishEvents();
   }
 
-  private void announce() {
-    updates.forEach(GroupUpdate::announce);
+  private void publishEvents() {
+    updates.forEach(GroupUpdate::publishEvents);
     updates.clear();
   }
 
@@ -166,7 +166,7 @@ final class StreamRead {
   }
 
   /** Writes a stream's key and entries. Returns false if the stream has nothing to return. */
-  private boolean serve(Call call, int index, StreamValue stream, long most) {
+  private boolean serve(Call call, int index, StreamValue stream, long max) {
     ConsumerGroup group = options.inGroup() ? group(call, stream) : null;
     if (group == null) {
       StreamCursor entries = stream.after(ids[index]);
@@ -174,13 +174,13 @@ final class StreamRead {
         return false;
       }
       replyKey(call, index);
-      replyEntries(call.reply(), entries, most, _ -> {});
+      replyEntries(call.reply(), entries, max, _ -> {});
       return true;
     }
     GroupAtKey found = new GroupAtKey(options.key(index), stream, group);
     if (!ids[index].equals(NEW_ENTRIES)) {
       replyKey(call, index);
-      history(call, found, ids[index].next(), most);
+      history(call, found, ids[index].next(), max);
       return true;
     }
     // Marks the consumer as seen, even if there is no entry.
@@ -194,7 +194,7 @@ final class StreamRead {
     replyEntries(
         call.reply(),
         entries,
-        most,
+        max,
         id -> {
           stream.advance(group, id);
           if (!options.noAck()) {
@@ -215,20 +215,20 @@ final class StreamRead {
 
   /** Writes the cursor's current entry and the entries after it. */
   private static void replyEntries(
-      Reply reply, StreamCursor entries, long most, Consumer<StreamId> written) {
+      Reply reply, StreamCursor entries, long max, Consumer<StreamId> written) {
     int mark = reply.length();
     int count = 0;
     do {
       Streams.reply(reply, entries.entry());
       written.accept(entries.entry().id());
-    } while (++count < most && entries.next());
+    } while (++count < max && entries.next());
     reply.arrayFrom(mark, count);
   }
 
   /** Redelivers the consumer's pending entries. A deleted entry is returned without fields. */
-  private void history(Call call, GroupAtKey found, StreamId from, long most) {
+  private void history(Call call, GroupAtKey found, StreamId from, long max) {
     GroupUpdate update = update(call, found);
-    List<PendingEntry> pending = found.group().pending(update.consumer(), from, most);
+    List<PendingEntry> pending = found.group().pending(update.consumer(), from, max);
     Reply reply = call.reply();
     reply.array(pending.size());
     for (PendingEntry each : pending) {

@@ -54,7 +54,7 @@ final class StreamWrites {
       return;
     }
     StreamId id = newId(options, found == null ? StreamId.MIN : found.lastId(), call.now());
-    if (StreamEntries.bytesOf(call.arguments(), first) > StreamEntries.MOST_BYTES) {
+    if (StreamEntries.bytesOf(call.arguments(), first) > StreamEntries.MAX_BYTES) {
       throw TOO_LARGE;
     }
     StreamValue stream = found == null ? Streams.create(call, 1) : found;
@@ -165,11 +165,11 @@ final class StreamWrites {
         added < 0 ? stream.entriesAdded() : added);
     stream.groups().forEach(stream::limitEntriesRead);
     call.reply().ok();
-    Streams.changedBesideEntries(call, 1, "xsetid");
+    Streams.metadataChanged(call, 1, "xsetid");
   }
 
-  private static void requireAtLeast(StreamId id, StreamId least, String what) {
-    if (least.isAfter(id)) {
+  private static void requireAtLeast(StreamId id, StreamId min, String what) {
+    if (min.isAfter(id)) {
       throw new CommandException("ERR The ID specified in XSETID is smaller than " + what);
     }
   }

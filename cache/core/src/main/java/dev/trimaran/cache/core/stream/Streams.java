@@ -20,8 +20,8 @@ final class Streams {
    * Returns the stream at a key, or null. Throws the error reply if the key has a different type.
    */
   static @Nullable StreamValue find(Call call, int key, Access access) {
-    long place = call.find(key, access, ValueType.STREAM);
-    return place == Keyspace.ABSENT ? null : (StreamValue) call.keys().collection(place);
+    long handle = call.find(key, access, ValueType.STREAM);
+    return handle == Keyspace.ABSENT ? null : (StreamValue) call.keys().collection(handle);
   }
 
   /** Returns the stream at a key, or throws the error reply if the key does not exist. */
@@ -36,7 +36,7 @@ final class Streams {
   /** Stores an empty stream. */
   static StreamValue create(Call call, int key) {
     StreamValue stream = new StreamValue();
-    call.put(key, stream, Keyspace.NO_DEADLINE);
+    call.put(key, stream, Keyspace.NO_EXPIRY);
     return stream;
   }
 
@@ -50,7 +50,7 @@ final class Streams {
    * Reports a change that affects only metadata, not entries. As in Redis, it does not abort
    * watching transactions or invalidate client-side caches.
    */
-  static void changedBesideEntries(Call call, int key, String event) {
+  static void metadataChanged(Call call, int key, String event) {
     call.dirty(1);
     touch(call, key);
     call.event(call.keys(), KeyEvent.STREAM, event, key);
@@ -95,11 +95,11 @@ final class Streams {
     entry.forEachString(new View(), each -> reply.bulk(each.array(), each.offset(), each.length()));
   }
 
-  /** Writes an array of up to {@code most} entries. */
-  static void reply(Reply reply, StreamCursor entries, long most) {
+  /** Writes an array of up to {@code max} entries. */
+  static void reply(Reply reply, StreamCursor entries, long max) {
     int mark = reply.length();
     int count = 0;
-    for (; count < most && entries.next(); count++) {
+    for (; count < max && entries.next(); count++) {
       reply(reply, entries.entry());
     }
     reply.arrayFrom(mark, count);

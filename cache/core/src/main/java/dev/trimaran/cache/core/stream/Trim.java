@@ -20,8 +20,8 @@ record Trim(long maxLength, @Nullable StreamId minId, boolean approximate, long 
     return new Trim(0, minId, false, 0);
   }
 
-  Trim byWholeChunks(long mostEntries) {
-    return new Trim(maxLength, minId, true, mostEntries);
+  Trim byWholeChunks(long maxEntries) {
+    return new Trim(maxLength, minId, true, maxEntries);
   }
 
   /** Returns whether to remove the whole first chunk of a stream with this length. */

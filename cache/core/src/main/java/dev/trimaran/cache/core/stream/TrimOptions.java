@@ -46,10 +46,10 @@ record TrimOptions(
    * Without {@code LIMIT}, an approximate trim removes at most the entries of this many full
    * chunks.
    */
-  private static final long USUAL_CHUNKS = 100;
+  private static final long DEFAULT_CHUNKS = 100;
 
   private static final long LIMIT_FOR_ANY_CHUNKS = 10_000;
-  private static final long MOST_USUAL_LIMIT = 1_000_000;
+  private static final long MAX_DEFAULT_LIMIT = 1_000_000;
 
   /** Parses the options, starting at argument 2. {@code adds} is true for {@code XADD}. */
   static TrimOptions read(Call call, boolean adds, ValueLimits limits) {
@@ -89,7 +89,7 @@ record TrimOptions(
       throw limit > 0 ? LIMIT_ALONE : NO_TRIM;
     }
     if (trim != null && approximate) {
-      trim = trim.byWholeChunks(limit == NO_LIMIT_GIVEN ? usualLimit(limits) : limit);
+      trim = trim.byWholeChunks(limit == NO_LIMIT_GIVEN ? defaultLimit(limits) : limit);
     } else if (limit != NO_LIMIT_GIVEN) {
       throw LIMIT_OF_EXACT;
     }
@@ -104,8 +104,8 @@ record TrimOptions(
     return number;
   }
 
-  private static long usualLimit(ValueLimits limits) {
-    long entries = Math.min(limits.streamChunkEntries(), MOST_USUAL_LIMIT / USUAL_CHUNKS);
-    return entries == 0 ? LIMIT_FOR_ANY_CHUNKS : USUAL_CHUNKS * entries;
+  private static long defaultLimit(ValueLimits limits) {
+    long entries = Math.min(limits.streamChunkEntries(), MAX_DEFAULT_LIMIT / DEFAULT_CHUNKS);
+    return entries == 0 ? LIMIT_FOR_ANY_CHUNKS : DEFAULT_CHUNKS * entries;
   }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 final class CommonSubsequence {
 
   /** The maximum number of table cells, each of which takes 4 bytes. */
-  private static final long MOST_CELLS = 64L << 20;
+  private static final long MAX_CELLS = 64L << 20;
 
   private static final Word IDX = Word.of("IDX");
   private static final Word LEN = Word.of("LEN");
@@ -51,7 +51,7 @@ final class CommonSubsequence {
     if (options.ranges() && options.length()) {
       throw BOTH;
     }
-    if ((one.length + 1L) * (other.length + 1L) > MOST_CELLS) {
+    if ((one.length + 1L) * (other.length + 1L) > MAX_CELLS) {
       throw TOO_LARGE;
     }
     int[] table = table(one, other);
@@ -91,15 +91,15 @@ final class CommonSubsequence {
 
   private static byte[] string(Call call, int key) {
     Keyspace keys = call.keys();
-    long place = call.find(key, Access.READ);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(key, Access.READ);
+    if (handle == Keyspace.ABSENT) {
       return new byte[0];
     }
-    if (keys.type(place) != ValueType.STRING) {
+    if (keys.type(handle) != ValueType.STRING) {
       throw NO_STRINGS;
     }
-    int offset = keys.offset(place);
-    return Arrays.copyOfRange(keys.array(place), offset, offset + keys.length(place));
+    int offset = keys.offset(handle);
+    return Arrays.copyOfRange(keys.array(handle), offset, offset + keys.length(handle));
   }
 
   private static Options options(Call call) {

@@ -41,25 +41,25 @@ enum Condition {
   }
 
   /** Evaluates the condition. An absent key is not equal to any value. */
-  boolean holds(Call call, long place, int operand) {
-    if (place == Keyspace.ABSENT) {
+  boolean holds(Call call, long handle, int operand) {
+    if (handle == Keyspace.ABSENT) {
       return !wantsEqual;
     }
     Keyspace keys = call.keys();
     Arguments all = call.arguments();
     if (!byDigest) {
-      View value = new View().of(keys.array(place), keys.offset(place), keys.length(place));
+      View value = new View().of(keys.array(handle), keys.offset(handle), keys.length(handle));
       return value.same(new View().of(all, operand)) == wantsEqual;
     }
     if (all.length(operand) != DIGEST_LENGTH) {
       throw new CommandException("ERR must be exactly 16 hexadecimal characters");
     }
-    return digest(keys, place).equalsIgnoreCase(all.text(operand)) == wantsEqual;
+    return digest(keys, handle).equalsIgnoreCase(all.text(operand)) == wantsEqual;
   }
 
   /** Returns the XXH3 hash of a string as 16 hexadecimal digits. */
-  static String digest(Keyspace keys, long place) {
-    long hash = Xxh3.hash(keys.array(place), keys.offset(place), keys.length(place));
+  static String digest(Keyspace keys, long handle) {
+    long hash = Xxh3.hash(keys.array(handle), keys.offset(handle), keys.length(handle));
     String digits = Long.toHexString(hash);
     return "0".repeat(DIGEST_LENGTH - digits.length()) + digits;
   }

@@ -28,15 +28,15 @@ final class FloatCounter {
   void incrementBy(Call call) {
     Keyspace keys = call.keys();
     Arguments all = call.arguments();
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
     BigDecimal before = BigDecimal.ZERO;
     boolean finite = true;
-    long deadline = Keyspace.NO_DEADLINE;
-    if (place != Keyspace.ABSENT) {
-      byte[] array = keys.array(place);
-      finite = !LongDouble.isInfinite(array, keys.offset(place), keys.length(place));
-      before = finite ? number(array, keys.offset(place), keys.length(place)) : before;
-      deadline = keys.deadline(place);
+    long expiryTime = Keyspace.NO_EXPIRY;
+    if (handle != Keyspace.ABSENT) {
+      byte[] array = keys.array(handle);
+      finite = !LongDouble.isInfinite(array, keys.offset(handle), keys.length(handle));
+      before = finite ? number(array, keys.offset(handle), keys.length(handle)) : before;
+      expiryTime = keys.expiryTime(handle);
     }
     boolean infinite = LongDouble.isInfinite(all.array(), all.offset(2), all.length(2));
     BigDecimal by = infinite ? BigDecimal.ZERO : number(all.array(), all.offset(2), all.length(2));
@@ -45,7 +45,7 @@ final class FloatCounter {
       throw CommandErrors.NAN_OR_INFINITY;
     }
     byte[] text = LongDouble.text(sum);
-    keys.set(all.array(), all.offset(1), all.length(1), value.of(text, 0, text.length), deadline);
+    keys.set(all.array(), all.offset(1), all.length(1), value.of(text, 0, text.length), expiryTime);
     call.journal(Arguments.of(SET, all.copy(1), text, KEEPTTL));
     call.changed(KeyEvent.STRING, "incrbyfloat", 1);
     call.reply().bulk(text);

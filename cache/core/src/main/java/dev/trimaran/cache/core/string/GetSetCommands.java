@@ -25,45 +25,45 @@ final class GetSetCommands {
     reply(call, call.find(1, Access.READ, ValueType.STRING));
   }
 
-  private static void reply(Call call, long place) {
-    if (place == Keyspace.ABSENT) {
+  private static void reply(Call call, long handle) {
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
       Keyspace keys = call.keys();
-      call.reply().bulk(keys.array(place), keys.offset(place), keys.length(place));
+      call.reply().bulk(keys.array(handle), keys.offset(handle), keys.length(handle));
     }
   }
 
   void set(Call call) {
     options.read(call, 3, true);
-    long deadline = options.deadline(call, "set");
+    long expiryTime = options.expiryTime(call, "set");
     Condition condition = options.condition;
-    if (!options.nx && !options.xx && !options.get && !options.keepDeadline && condition == null) {
-      store(call, 2, deadline, options.hasDeadline());
+    if (!options.nx && !options.xx && !options.get && !options.keepTtl && condition == null) {
+      store(call, 2, expiryTime, options.hasExpiry());
       call.reply().ok();
       return;
     }
-    long place =
+    long handle =
         options.get || condition != null
             ? call.find(1, Access.READ, ValueType.STRING)
             : call.find(1, Access.WRITE);
-    boolean there = place != Keyspace.ABSENT;
+    boolean exists = handle != Keyspace.ABSENT;
     boolean refused =
         condition != null
-            ? !condition.holds(call, place, options.operand)
-            : options.nx && there || options.xx && !there;
+            ? !condition.holds(call, handle, options.operand)
+            : options.nx && exists || options.xx && !exists;
     if (options.get) {
-      reply(call, place);
+      reply(call, handle);
     } else if (refused) {
       call.reply().nil();
     }
     if (refused) {
       return;
     }
-    if (options.keepDeadline && there) {
-      deadline = call.keys().deadline(place);
+    if (options.keepTtl && exists) {
+      expiryTime = call.keys().expiryTime(handle);
     }
-    store(call, 2, deadline, options.hasDeadline());
+    store(call, 2, expiryTime, options.hasExpiry());
     if (!options.get) {
       call.reply().ok();
     }
@@ -73,8 +73,8 @@ final class GetSetCommands {
    * Stores an argument as the value. If {@code expiring} is true, the command set a new TTL, which
    * is journaled as an absolute time.
    */
-  private static void store(Call call, int argument, long deadline, boolean expiring) {
-    call.set(1, argument, deadline);
+  private static void store(Call call, int argument, long expiryTime, boolean expiring) {
+    call.set(1, argument, expiryTime);
     call.changed(KeyEvent.STRING, "set", 1);
     if (expiring) {
       call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
@@ -84,42 +84,42 @@ final class GetSetCommands {
               call.arguments().copy(1),
               call.arguments().copy(argument),
               SetOptions.PXAT_BYTES,
-              Long.toString(deadline).getBytes(US_ASCII)));
+              Long.toString(expiryTime).getBytes(US_ASCII)));
     }
   }
 
   void setExpiring(Call call, long unitMs, String command) {
-    long deadline = SetOptions.deadline(call, 2, unitMs, true, command);
-    store(call, 3, deadline, true);
+    long expiryTime = SetOptions.expiryTime(call, 2, unitMs, true, command);
+    store(call, 3, expiryTime, true);
     call.reply().ok();
   }
 
   void setNew(Call call) {
-    boolean there = call.find(1, Access.WRITE) != Keyspace.ABSENT;
-    if (!there) {
-      store(call, 2, Keyspace.NO_DEADLINE, false);
+    boolean exists = call.find(1, Access.WRITE) != Keyspace.ABSENT;
+    if (!exists) {
+      store(call, 2, Keyspace.NO_EXPIRY, false);
     }
-    call.reply().integer(there ? 0 : 1);
+    call.reply().integer(exists ? 0 : 1);
   }
 
   void getAndSet(Call call) {
     reply(call, call.find(1, Access.READ, ValueType.STRING));
-    store(call, 2, Keyspace.NO_DEADLINE, false);
+    store(call, 2, Keyspace.NO_EXPIRY, false);
   }
 
   void getAndRemove(Call call) {
-    long place = call.find(1, Access.READ, ValueType.STRING);
-    reply(call, place);
-    if (place != Keyspace.ABSENT) {
-      remove(call, place);
+    long handle = call.find(1, Access.READ, ValueType.STRING);
+    reply(call, handle);
+    if (handle != Keyspace.ABSENT) {
+      remove(call, handle);
     } else {
       Arguments all = call.arguments();
       call.effects().missed(call.keys(), all.array(), all.offset(1), all.length(1));
     }
   }
 
-  private static void remove(Call call, long place) {
-    call.keys().remove(place);
+  private static void remove(Call call, long handle) {
+    call.keys().remove(handle);
     call.changed(KeyEvent.GENERIC, "del", 1);
     call.journal(Arguments.of(DEL, call.arguments().copy(1)));
   }
@@ -129,63 +129,63 @@ final class GetSetCommands {
     if (call.count() != 2 && call.count() != 4) {
       throw CommandErrors.wrongNumberOfArguments("delex");
     }
-    long place = call.find(1, Access.WRITE);
-    boolean goes = place != Keyspace.ABSENT;
-    if (goes && call.count() == 4) {
-      if (call.keys().type(place) != ValueType.STRING) {
+    long handle = call.find(1, Access.WRITE);
+    boolean shouldRemove = handle != Keyspace.ABSENT;
+    if (shouldRemove && call.count() == 4) {
+      if (call.keys().type(handle) != ValueType.STRING) {
         throw new CommandException("ERR Key should be of string type if conditions are specified");
       }
       Condition condition = Condition.at(call.arguments(), 2);
       if (condition == null) {
         throw new CommandException("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
       }
-      goes = condition.holds(call, place, 3);
+      shouldRemove = condition.holds(call, handle, 3);
     }
-    answerRemoval(call, place, goes);
+    removeAndReply(call, handle, shouldRemove);
   }
 
   /** {@code DELIFEQ}. */
   void removeIfEqual(Call call) {
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
-    answerRemoval(call, place, Condition.IFEQ.holds(call, place, 2));
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
+    removeAndReply(call, handle, Condition.IFEQ.holds(call, handle, 2));
   }
 
-  private static void answerRemoval(Call call, long place, boolean goes) {
-    if (goes) {
-      remove(call, place);
+  private static void removeAndReply(Call call, long handle, boolean shouldRemove) {
+    if (shouldRemove) {
+      remove(call, handle);
     }
-    call.reply().integer(goes ? 1 : 0);
+    call.reply().integer(shouldRemove ? 1 : 0);
   }
 
   void digest(Call call) {
-    long place = call.find(1, Access.READ, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.READ, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().bulk(Condition.digest(call.keys(), place));
+      call.reply().bulk(Condition.digest(call.keys(), handle));
     }
   }
 
   void getAndExpire(Call call) {
     options.read(call, 2, false);
-    long place = call.find(1, Access.READ, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
+    long handle = call.find(1, Access.READ, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
       call.reply().nil();
       return;
     }
-    long deadline = options.deadline(call, "getex");
-    reply(call, place);
+    long expiryTime = options.expiryTime(call, "getex");
+    reply(call, handle);
     byte[] key = call.arguments().copy(1);
-    if (options.hasDeadline() && deadline <= call.now()) {
-      call.keys().remove(place);
+    if (options.hasExpiry() && expiryTime <= call.now()) {
+      call.keys().remove(handle);
       call.changed(KeyEvent.GENERIC, "del", 1);
       call.journal(Arguments.of(DEL, key));
-    } else if (options.hasDeadline()) {
-      call.keys().deadline(place, deadline);
+    } else if (options.hasExpiry()) {
+      call.keys().expiryTime(handle, expiryTime);
       call.changed(KeyEvent.GENERIC, "expire", 1);
-      call.journal(Arguments.of(PEXPIREAT, key, Long.toString(deadline).getBytes(US_ASCII)));
-    } else if (options.persist && call.keys().deadline(place) != Keyspace.NO_DEADLINE) {
-      call.keys().deadline(place, Keyspace.NO_DEADLINE);
+      call.journal(Arguments.of(PEXPIREAT, key, Long.toString(expiryTime).getBytes(US_ASCII)));
+    } else if (options.persist && call.keys().expiryTime(handle) != Keyspace.NO_EXPIRY) {
+      call.keys().expiryTime(handle, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.GENERIC, "persist", 1);
       call.journal(Arguments.of(PERSIST, key));
     }
@@ -196,9 +196,9 @@ final class GetSetCommands {
     Keyspace keys = call.keys();
     keys.prefetch(call.arguments(), 1, 1);
     for (int i = 1; i < call.count(); i++) {
-      long place = call.find(i, Access.READ);
-      boolean string = place != Keyspace.ABSENT && keys.type(place) == ValueType.STRING;
-      reply(call, string ? place : Keyspace.ABSENT);
+      long handle = call.find(i, Access.READ);
+      boolean string = handle != Keyspace.ABSENT && keys.type(handle) == ValueType.STRING;
+      reply(call, string ? handle : Keyspace.ABSENT);
     }
   }
 
@@ -229,7 +229,7 @@ final class GetSetCommands {
   private static void setPairs(Call call) {
     call.keys().prefetch(call.arguments(), 1, 2);
     for (int i = 1; i < call.count(); i += 2) {
-      call.set(i, i + 1, Keyspace.NO_DEADLINE);
+      call.set(i, i + 1, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.STRING, "set", i);
     }
   }

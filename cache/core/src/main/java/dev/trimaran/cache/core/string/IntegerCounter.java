@@ -42,30 +42,30 @@ final class IntegerCounter {
 
   private void add(Call call, long by) {
     Keyspace keys = call.keys();
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
     long before = 0;
-    long deadline = Keyspace.NO_DEADLINE;
-    if (place != Keyspace.ABSENT) {
-      byte[] array = keys.array(place);
-      int offset = keys.offset(place);
-      int length = keys.length(place);
+    long expiryTime = Keyspace.NO_EXPIRY;
+    if (handle != Keyspace.ABSENT) {
+      byte[] array = keys.array(handle);
+      int offset = keys.offset(handle);
+      int length = keys.length(handle);
       if (!Numbers.isInteger(array, offset, length)) {
         throw CommandErrors.NOT_AN_INTEGER;
       }
       before = Numbers.parse(array, offset, length);
-      deadline = keys.deadline(place);
+      expiryTime = keys.expiryTime(handle);
     }
     long after = before + by;
     if (((before ^ after) & (by ^ after)) < 0) {
       throw CommandErrors.OVERFLOW;
     }
     int length = Numbers.write(after, digits, 0);
-    if (place != Keyspace.ABSENT && keys.length(place) == length && !keys.edited(place)) {
-      System.arraycopy(digits, 0, keys.array(place), keys.offset(place), length);
-      keys.touch(place);
+    if (handle != Keyspace.ABSENT && keys.length(handle) == length && !keys.edited(handle)) {
+      System.arraycopy(digits, 0, keys.array(handle), keys.offset(handle), length);
+      keys.touch(handle);
     } else {
       Arguments all = call.arguments();
-      keys.set(all.array(), all.offset(1), all.length(1), value.of(digits, 0, length), deadline);
+      keys.set(all.array(), all.offset(1), all.length(1), value.of(digits, 0, length), expiryTime);
     }
     call.changed(KeyEvent.STRING, "incrby", 1);
     call.reply().integer(after);

@@ -26,14 +26,14 @@ final class SetOptions {
   boolean nx;
   boolean xx;
   boolean get;
-  boolean keepDeadline;
+  boolean keepTtl;
   boolean persist;
   @Nullable Condition condition;
 
   /** The index of the argument that {@link #condition} compares with. */
   int operand;
 
-  private int deadlineArgument;
+  private int expiryArgument;
   private long unitMs;
   private boolean relative;
 
@@ -45,10 +45,10 @@ final class SetOptions {
     nx = false;
     xx = false;
     get = false;
-    keepDeadline = false;
+    keepTtl = false;
     persist = false;
     condition = null;
-    deadlineArgument = 0;
+    expiryArgument = 0;
     for (int i = first; i < call.count(); i++) {
       Arguments all = call.arguments();
       if (setting && all.is(i, NX) && !xx) {
@@ -57,13 +57,13 @@ final class SetOptions {
         xx = true;
       } else if (setting && all.is(i, GET)) {
         get = true;
-      } else if (setting && all.is(i, KEEPTTL) && deadlineArgument == 0) {
-        keepDeadline = true;
-      } else if (!setting && all.is(i, PERSIST) && deadlineArgument == 0) {
+      } else if (setting && all.is(i, KEEPTTL) && expiryArgument == 0) {
+        keepTtl = true;
+      } else if (!setting && all.is(i, PERSIST) && expiryArgument == 0) {
         persist = true;
-      } else if (!keepDeadline && !persist && i + 1 < call.count() && isDeadline(all, i)) {
+      } else if (!keepTtl && !persist && i + 1 < call.count() && isExpiryOption(all, i)) {
         i++;
-        deadlineArgument = i;
+        expiryArgument = i;
       } else if (setting && i + 1 < call.count() && isCondition(all, i)) {
         i++;
         operand = i;
@@ -87,12 +87,12 @@ final class SetOptions {
   }
 
   /** Parses an expiry option. Only the same option may be repeated, and its last value applies. */
-  private boolean isDeadline(Arguments all, int i) {
+  private boolean isExpiryOption(Arguments all, int i) {
     boolean ex = all.is(i, EX);
     boolean px = all.is(i, PX);
     boolean exAt = all.is(i, EXAT);
-    if (deadlineArgument != 0 && (unitMs == 1000) != (ex || exAt)
-        || deadlineArgument != 0 && relative != (ex || px)) {
+    if (expiryArgument != 0 && (unitMs == 1000) != (ex || exAt)
+        || expiryArgument != 0 && relative != (ex || px)) {
       return false;
     }
     if (!ex && !px && !exAt && !all.is(i, PXAT)) {
@@ -103,21 +103,21 @@ final class SetOptions {
     return true;
   }
 
-  boolean hasDeadline() {
-    return deadlineArgument != 0;
+  boolean hasExpiry() {
+    return expiryArgument != 0;
   }
 
   /**
    * Returns the requested expiry time in milliseconds since the epoch, or {@link
-   * Keyspace#NO_DEADLINE}.
+   * Keyspace#NO_EXPIRY}.
    */
-  long deadline(Call call, String command) {
-    return deadlineArgument == 0
-        ? Keyspace.NO_DEADLINE
-        : deadline(call, deadlineArgument, unitMs, relative, command);
+  long expiryTime(Call call, String command) {
+    return expiryArgument == 0
+        ? Keyspace.NO_EXPIRY
+        : expiryTime(call, expiryArgument, unitMs, relative, command);
   }
 
-  static long deadline(Call call, int argument, long unitMs, boolean relative, String command) {
+  static long expiryTime(Call call, int argument, long unitMs, boolean relative, String command) {
     long given = call.integer(argument);
     if (given <= 0 || given > Long.MAX_VALUE / unitMs) {
       throw CommandErrors.invalidExpireTime(command);

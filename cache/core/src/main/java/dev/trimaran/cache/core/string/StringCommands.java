@@ -30,7 +30,7 @@ public final class StringCommands {
     ranges(table, new StringRanges(limits));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since, Flag... flags) {
+  private static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.STRING, since);
   }
 

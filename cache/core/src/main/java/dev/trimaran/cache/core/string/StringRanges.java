@@ -24,24 +24,24 @@ final class StringRanges {
   }
 
   void length(Call call) {
-    long place = call.find(1, Access.READ, ValueType.STRING);
-    call.reply().integer(place == Keyspace.ABSENT ? 0 : call.keys().length(place));
+    long handle = call.find(1, Access.READ, ValueType.STRING);
+    call.reply().integer(handle == Keyspace.ABSENT ? 0 : call.keys().length(handle));
   }
 
   void append(Call call) {
     Arguments all = call.arguments();
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
-    if (place == Keyspace.ABSENT) {
-      call.set(1, 2, Keyspace.NO_DEADLINE);
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
+    if (handle == Keyspace.ABSENT) {
+      call.set(1, 2, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.STRING, "append", 1);
       call.reply().integer(all.length(2));
       return;
     }
     Keyspace keys = call.keys();
-    int before = keys.length(place);
+    int before = keys.length(handle);
     int added = all.length(2);
     check(before, before, added);
-    long grown = keys.resize(place, before + added);
+    long grown = keys.resize(handle, before + added);
     System.arraycopy(
         all.array(), all.offset(2), keys.array(grown), keys.offset(grown) + before, added);
     call.changed(KeyEvent.STRING, "append", 1);
@@ -51,9 +51,9 @@ final class StringRanges {
   void get(Call call) {
     long from = call.integer(2);
     long to = call.integer(3);
-    long place = call.find(1, Access.READ, ValueType.STRING);
+    long handle = call.find(1, Access.READ, ValueType.STRING);
     Keyspace keys = call.keys();
-    int length = place == Keyspace.ABSENT ? 0 : keys.length(place);
+    int length = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
     boolean backwards = from < 0 && to < 0 && from > to;
     long first = from < 0 ? Math.max(0, length + from) : from;
     long last = Math.min(length - 1, to < 0 ? Math.max(0, length + to) : to);
@@ -62,7 +62,7 @@ final class StringRanges {
       return;
     }
     call.reply()
-        .bulk(keys.array(place), keys.offset(place) + (int) first, (int) (last - first + 1));
+        .bulk(keys.array(handle), keys.offset(handle) + (int) first, (int) (last - first + 1));
   }
 
   void set(Call call) {
@@ -72,22 +72,22 @@ final class StringRanges {
     }
     Arguments all = call.arguments();
     int added = all.length(3);
-    long place = call.find(1, Access.WRITE, ValueType.STRING);
+    long handle = call.find(1, Access.WRITE, ValueType.STRING);
     Keyspace keys = call.keys();
-    int before = place == Keyspace.ABSENT ? 0 : keys.length(place);
+    int before = handle == Keyspace.ABSENT ? 0 : keys.length(handle);
     if (added == 0) {
       call.reply().integer(before);
       return;
     }
     check(before, offset, added);
     int wanted = (int) Math.max(before, offset + added);
-    if (place == Keyspace.ABSENT) {
-      place = keys.set(all.array(), all.offset(1), all.length(1), none, Keyspace.NO_DEADLINE);
+    if (handle == Keyspace.ABSENT) {
+      handle = keys.set(all.array(), all.offset(1), all.length(1), none, Keyspace.NO_EXPIRY);
     }
-    place = keys.resize(place, wanted);
+    handle = keys.resize(handle, wanted);
     System.arraycopy(
-        all.array(), all.offset(3), keys.array(place), keys.offset(place) + (int) offset, added);
-    keys.touch(place);
+        all.array(), all.offset(3), keys.array(handle), keys.offset(handle) + (int) offset, added);
+    keys.touch(handle);
     call.changed(KeyEvent.STRING, "setrange", 1);
     call.reply().integer(wanted);
   }

@@ -46,8 +46,8 @@ public final class Doubles {
     return text.charAt(0) == '-' ? -value : value;
   }
 
-  /** Returns whether the mantissa has a digit that is {@code least} or higher. */
-  private static boolean hasDigit(byte[] array, int offset, int length, char least) {
+  /** Returns whether the mantissa has a digit that is {@code min} or higher. */
+  private static boolean hasDigit(byte[] array, int offset, int length, char min) {
     boolean hex = false;
     for (int i = offset; i < offset + length; i++) {
       int letter = array[i] | 0x20;
@@ -55,7 +55,7 @@ public final class Doubles {
         hex = true;
       } else if (letter == 'p' || letter == 'e' && !hex) {
         return false;
-      } else if (array[i] >= least && array[i] <= '9' || hex && letter >= 'a' && letter <= 'f') {
+      } else if (array[i] >= min && array[i] <= '9' || hex && letter >= 'a' && letter <= 'f') {
         return true;
       }
     }

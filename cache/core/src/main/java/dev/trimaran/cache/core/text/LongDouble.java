@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class LongDouble {
 
   private static final int MANTISSA_BITS = 64;
-  private static final int MOST_EXPONENT = 16384;
-  private static final int MOST_DIGITS = 4933;
-  private static final int MOST_FRACTION = 4951;
-  private static final int MOST_LENGTH = 5 * 1024;
+  private static final int MAX_EXPONENT = 16384;
+  private static final int MAX_DIGITS = 4933;
+  private static final int MAX_FRACTION = 4951;
+  private static final int MAX_LENGTH = 5 * 1024;
   private static final int SHOWN_FRACTION = 17;
   private static final BigInteger TWO = BigInteger.TWO;
 
@@ -32,7 +32,7 @@ public final class LongDouble {
 
   /** Parses a number. Returns null if the text is invalid or out of range. */
   public static @Nullable BigDecimal parse(byte[] array, int offset, int length) {
-    if (length == 0 || length >= MOST_LENGTH) {
+    if (length == 0 || length >= MAX_LENGTH) {
       return null;
     }
     if (Double.isNaN(Doubles.parseWide(array, offset, length))) {
@@ -53,7 +53,7 @@ public final class LongDouble {
   private static @Nullable BigDecimal dec(String text) {
     BigDecimal exact = new BigDecimal(text);
     long digits = (long) exact.precision() - exact.scale();
-    boolean inRange = digits <= MOST_DIGITS && digits >= -MOST_FRACTION;
+    boolean inRange = digits <= MAX_DIGITS && digits >= -MAX_FRACTION;
     return exact.signum() == 0 || inRange ? exact : null;
   }
 
@@ -72,7 +72,7 @@ public final class LongDouble {
     int point = digits.indexOf('.');
     int fraction = point < 0 ? 0 : digits.length() - point - 1;
     long exponent = (mark < 0 ? 0 : Integer.parseInt(lower.substring(mark + 1))) - 4L * fraction;
-    if (Math.abs(exponent) > 2 * MOST_EXPONENT) {
+    if (Math.abs(exponent) > 2 * MAX_EXPONENT) {
       return null;
     }
     if (digits.lastIndexOf('.') != point) {
@@ -113,7 +113,7 @@ public final class LongDouble {
       exponent++;
       mantissa = quotient(over, under, exponent);
     }
-    if (mantissa.bitLength() + exponent > MOST_EXPONENT) {
+    if (mantissa.bitLength() + exponent > MAX_EXPONENT) {
       return null;
     }
     BigDecimal value = power(new BigDecimal(mantissa), exponent);

@@ -23,32 +23,32 @@ public final class BigKeys {
   static final int CAPACITY = 128;
 
   /** The minimum size of a tracked key. Smaller values are stored inline in their records. */
-  static final long LEAST_BYTES = 4096;
+  static final long MIN_BYTES = 4096;
 
-  private static final long LOOK_AGAIN_MS = 1000;
+  private static final long REFRESH_INTERVAL_MS = 1000;
 
   private final Databases databases;
   private final Map<DatabaseKey, Long> bytes = new HashMap<>();
-  private long lookedMs;
+  private long refreshedMs;
 
   public BigKeys(Databases databases) {
     this.databases = databases;
-    databases.reportFrom(LEAST_BYTES);
+    databases.reportFrom(MIN_BYTES);
   }
 
   /** Called when the store reports a large entry. */
-  public void grew(Keyspace keys, long place) {
+  public void grew(Keyspace keys, long handle) {
     DatabaseKey key =
         DatabaseKey.of(
-            keys.number(), keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place));
+            keys.number(), keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
     if (bytes.size() == CAPACITY && !bytes.containsKey(key)) {
       Map.Entry<DatabaseKey, Long> smallest = smallest();
-      if (smallest.getValue() >= keys.bytes(place)) {
+      if (smallest.getValue() >= keys.bytes(handle)) {
         return;
       }
       bytes.remove(smallest.getKey());
     }
-    bytes.put(key, keys.bytes(place));
+    bytes.put(key, keys.bytes(handle));
     reportFromSmallest();
   }
 
@@ -57,14 +57,14 @@ public final class BigKeys {
   }
 
   private void reportFromSmallest() {
-    databases.reportFrom(bytes.size() < CAPACITY ? LEAST_BYTES : smallest().getValue());
+    databases.reportFrom(bytes.size() < CAPACITY ? MIN_BYTES : smallest().getValue());
   }
 
   /** Refreshes a full list at most once per second, which may make room for other keys. */
-  public void lookAgain(long nowMs) {
-    if (bytes.size() == CAPACITY && Math.abs(nowMs - lookedMs) >= LOOK_AGAIN_MS) {
-      lookedMs = nowMs;
-      look();
+  public void refreshIfDue(long nowMs) {
+    if (bytes.size() == CAPACITY && Math.abs(nowMs - refreshedMs) >= REFRESH_INTERVAL_MS) {
+      refreshedMs = nowMs;
+      refresh();
     }
   }
 
@@ -72,18 +72,18 @@ public final class BigKeys {
    * Refreshes the sizes of all tracked keys, drops those that no longer qualify, and returns the
    * rest.
    */
-  private List<BigKey> look() {
+  private List<BigKey> refresh() {
     List<BigKey> found = new ArrayList<>();
     for (DatabaseKey key : List.copyOf(bytes.keySet())) {
       Keyspace keys = databases.database(key.database());
-      long place = keys.find(key.bytes(), 0, key.bytes().length, Access.PEEK);
-      if (place == Keyspace.ABSENT || keys.bytes(place) < LEAST_BYTES) {
+      long handle = keys.find(key.bytes(), 0, key.bytes().length, Access.PEEK);
+      if (handle == Keyspace.ABSENT || keys.bytes(handle) < MIN_BYTES) {
         bytes.remove(key);
       } else {
-        bytes.put(key, keys.bytes(place));
-        ValueType type = keys.type(place);
-        long elements = type == ValueType.STRING ? 0 : keys.collection(place).size();
-        found.add(new BigKey(key.database(), key.bytes(), type, keys.bytes(place), elements));
+        bytes.put(key, keys.bytes(handle));
+        ValueType type = keys.type(handle);
+        long elements = type == ValueType.STRING ? 0 : keys.collection(handle).size();
+        found.add(new BigKey(key.database(), key.bytes(), type, keys.bytes(handle), elements));
       }
     }
     reportFromSmallest();
@@ -91,13 +91,13 @@ public final class BigKeys {
   }
 
   /** Returns the largest tracked keys in descending order of bytes or of elements. */
-  public List<BigKey> biggest(int most, boolean byElements) {
-    List<BigKey> all = look();
+  public List<BigKey> biggest(int max, boolean byElements) {
+    List<BigKey> all = refresh();
     Comparator<BigKey> order =
         byElements
             ? Comparator.comparingLong(BigKey::elements).thenComparingLong(BigKey::bytes)
             : Comparator.comparingLong(BigKey::bytes);
     all.sort(order.reversed());
-    return all.subList(0, Math.min(most, all.size()));
+    return all.subList(0, Math.min(max, all.size()));
   }
 }

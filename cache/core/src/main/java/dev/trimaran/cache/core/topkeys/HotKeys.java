@@ -21,11 +21,11 @@ import java.util.Map;
 public final class HotKeys {
 
   /** The default sampling interval: one in this many requests ({@code hotkeys-sample}). */
-  public static final int USUAL_SAMPLE = 64;
+  public static final int DEFAULT_SAMPLE = 64;
 
   static final int CAPACITY = 256;
   private static final long WINDOW_MS = 60_000;
-  private static final int LEAST_SEEN = 2;
+  private static final int MIN_SEEN = 2;
 
   /** Keys with less than 1/{@value} of all accesses are not reported. */
   private static final int SMALLEST_PART = 1000;
@@ -34,12 +34,12 @@ public final class HotKeys {
   private SpaceSaving previous = new SpaceSaving(CAPACITY);
   private long currentSinceMs = -1;
   private long previousSinceMs = -1;
-  private int every = USUAL_SAMPLE;
+  private int every = DEFAULT_SAMPLE;
   private int untilNext = 1;
-  private long dice;
+  private long randomState;
 
   public HotKeys(Randomness randomness) {
-    dice = randomness.nextLong() | 1;
+    randomState = randomness.nextLong() | 1;
   }
 
   public int sample() {
@@ -47,31 +47,31 @@ public final class HotKeys {
   }
 
   /** Sets the sampling interval to one in this many requests. 0 disables sampling. */
-  public void sample(int one) {
-    every = one;
-    untilNext = one == 0 ? 0 : 1;
+  public void sample(int interval) {
+    every = interval;
+    untilNext = interval == 0 ? 0 : 1;
     clear();
   }
 
-  /** Counts a request, and returns whether it should be passed to {@link #look}. */
+  /** Counts a request, and returns whether it should be passed to {@link #record}. */
   public boolean isDue() {
     return untilNext > 0 && --untilNext == 0;
   }
 
   /** Counts the keys of a request. */
-  public void look(CommandSpec spec, Arguments request, int database, long nowMs) {
-    dice ^= dice << 13;
-    dice ^= dice >>> 7;
-    dice ^= dice << 17;
-    untilNext = 1 + (int) ((dice >>> 33) % (2L * every - 1));
-    turn(nowMs);
+  public void record(CommandSpec spec, Arguments request, int database, long nowMs) {
+    randomState ^= randomState << 13;
+    randomState ^= randomState >>> 7;
+    randomState ^= randomState << 17;
+    untilNext = 1 + (int) ((randomState >>> 33) % (2L * every - 1));
+    rotate(nowMs);
     for (KeyArgument key : KeyPositions.of(spec, request)) {
       int index = key.index();
       current.add(database, request.array(), request.offset(index), request.length(index), every);
     }
   }
 
-  private void turn(long nowMs) {
+  private void rotate(long nowMs) {
     if (currentSinceMs < 0 || nowMs < currentSinceMs) {
       currentSinceMs = nowMs;
       previousSinceMs = nowMs;
@@ -100,14 +100,14 @@ public final class HotKeys {
   }
 
   /** Returns the hottest keys in descending order of access rate. */
-  public List<HotKey> hottest(int most, long nowMs) {
-    turn(nowMs);
+  public List<HotKey> hottest(int max, long nowMs) {
+    rotate(nowMs);
     long total = current.total() + previous.total();
-    long least = Math.max((long) LEAST_SEEN * every, total / SMALLEST_PART);
+    long min = Math.max((long) MIN_SEEN * every, total / SMALLEST_PART);
     double seconds = Math.max(1, (nowMs - previousSinceMs) / 1000.0);
     List<HotKey> hot = new ArrayList<>();
     for (KeyCount each : both()) {
-      if (each.atLeast() >= least && hot.size() < most) {
+      if (each.atLeast() >= min && hot.size() < max) {
         hot.add(
             new HotKey(
                 each.database(),
@@ -132,8 +132,11 @@ public final class HotKeys {
     return sorted;
   }
 
-  private static KeyCount sum(KeyCount one, KeyCount other) {
+  private static KeyCount sum(KeyCount interval, KeyCount other) {
     return new KeyCount(
-        one.database(), one.key(), one.count() + other.count(), one.error() + other.error());
+        interval.database(),
+        interval.key(),
+        interval.count() + other.count(),
+        interval.error() + other.error());
   }
 }

@@ -21,7 +21,7 @@ public final class TopKeyCommands {
   private static final Word ELEMENTS = Word.of("ELEMENTS");
   private static final CommandException COUNT =
       new CommandException("ERR count should be greater than 0");
-  private static final int USUAL_COUNT = 10;
+  private static final int DEFAULT_COUNT = 10;
 
   private TopKeyCommands() {}
 
@@ -36,7 +36,7 @@ public final class TopKeyCommands {
             .runs(call -> replyBig(call, big)));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity) {
+  private static CommandSpec.Builder spec(String name, int arity) {
     return CommandSpec.named(name).arity(arity).flags(ADMIN).group(Group.SERVER, "0.1.0");
   }
 
@@ -52,7 +52,7 @@ public final class TopKeyCommands {
     if (call.count() > 2) {
       throw CommandErrors.SYNTAX;
     }
-    int count = call.count() == 2 ? count(call) : USUAL_COUNT;
+    int count = call.count() == 2 ? count(call) : DEFAULT_COUNT;
     List<HotKey> all = hot.hottest(count, call.now());
     Reply reply = call.reply();
     reply.array(all.size());
@@ -83,7 +83,7 @@ public final class TopKeyCommands {
         throw CommandErrors.SYNTAX;
       }
     }
-    List<BigKey> all = big.biggest(by == 2 ? count(call) : USUAL_COUNT, byElements);
+    List<BigKey> all = big.biggest(by == 2 ? count(call) : DEFAULT_COUNT, byElements);
     Reply reply = call.reply();
     reply.array(all.size());
     for (BigKey each : all) {

@@ -34,9 +34,9 @@ final class Readers {
     if (count == ids.length) {
       ids = Arrays.copyOf(ids, count + Math.max(1, count / 2));
     }
-    int place = -at - 1;
-    System.arraycopy(ids, place, ids, place + 1, count - place);
-    ids[place] = id;
+    int index = -at - 1;
+    System.arraycopy(ids, index, ids, index + 1, count - index);
+    ids[index] = id;
     count++;
     return count - before;
   }

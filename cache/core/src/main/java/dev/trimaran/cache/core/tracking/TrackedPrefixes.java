@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 final class TrackedPrefixes {
 
-  private static final long NOBODY = 0;
+  private static final long NO_CLIENT = 0;
 
   private static final class Prefix {
     final Set<ClientTracking> trackers = new LinkedHashSet<>();
@@ -57,7 +57,7 @@ final class TrackedPrefixes {
   }
 
   void modified(Name key) {
-    modified(key, NOBODY);
+    modified(key, NO_CLIENT);
   }
 
   private void modified(Name key, long by) {
@@ -76,7 +76,7 @@ final class TrackedPrefixes {
       if (prefix.changed.isEmpty()) {
         continue;
       }
-      Reply all = message(prefix.changed, NOBODY);
+      Reply all = message(prefix.changed, NO_CLIENT);
       for (ClientTracking tracker : prefix.trackers) {
         Reply message =
             tracker.options.noLoop() ? message(prefix.changed, tracker.session.id()) : all;
@@ -96,12 +96,12 @@ final class TrackedPrefixes {
     Reply message = new Reply();
     int count = 0;
     for (long by : changed.values()) {
-      count += by == NOBODY || by != exceptBy ? 1 : 0;
+      count += by == NO_CLIENT || by != exceptBy ? 1 : 0;
     }
     if (count > 0) {
       message.array(count);
       changed.forEach((key, by) -> {
-        if (by == NOBODY || by != exceptBy) {
+        if (by == NO_CLIENT || by != exceptBy) {
           message.bulk(key.bytes());
         }
       });

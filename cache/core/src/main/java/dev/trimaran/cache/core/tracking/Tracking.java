@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Tracking {
 
   /** The default maximum number of tracked keys ({@code tracking-table-max-keys}). */
-  public static final long USUAL_LIMIT = 1_000_000;
+  public static final long DEFAULT_LIMIT = 1_000_000;
 
   private static final byte[] INVALIDATE = "invalidate".getBytes(US_ASCII);
   private static final byte[] BROKEN = "tracking-redir-broken".getBytes(US_ASCII);
@@ -47,7 +47,7 @@ public final class Tracking {
   private final List<Late> late = new ArrayList<>();
   private @Nullable ClientTracking running;
   private boolean used;
-  private long limit = USUAL_LIMIT;
+  private long limit = DEFAULT_LIMIT;
   private long items;
 
   public Tracking(Sessions sessions) {
@@ -87,7 +87,7 @@ public final class Tracking {
   public void close(ClientTracking tracker) {
     off(tracker);
     if (trackers.isEmpty()) {
-      forget();
+      clearReaders();
       used = false;
     }
   }
@@ -124,8 +124,9 @@ public final class Tracking {
       return;
     }
     for (KeyArgument key : KeyPositions.of(spec, request)) {
-      Readers those = readers.computeIfAbsent(Name.of(request, key.index()), _ -> new Readers());
-      items += those.add(tracker.session.id(), trackers::containsKey);
+      Readers keyReaders =
+          readers.computeIfAbsent(Name.of(request, key.index()), _ -> new Readers());
+      items += keyReaders.add(tracker.session.id(), trackers::containsKey);
     }
     shrink();
   }
@@ -142,15 +143,15 @@ public final class Tracking {
     } else {
       broadcasts.modified(key, by);
     }
-    Readers those = readers.remove(key);
-    if (those != null) {
-      invalidate(key, those, by);
+    Readers keyReaders = readers.remove(key);
+    if (keyReaders != null) {
+      invalidate(key, keyReaders, by);
     }
   }
 
-  private void invalidate(Name key, Readers those, @Nullable ClientTracking by) {
-    items -= those.count();
-    those.forEach(id -> {
+  private void invalidate(Name key, Readers keyReaders, @Nullable ClientTracking by) {
+    items -= keyReaders.count();
+    keyReaders.forEach(id -> {
       ClientTracking tracker = trackers.get(id);
       boolean own = tracker == by && by != null && by.options.noLoop();
       if (tracker != null && !tracker.options.broadcast() && !own) {
@@ -169,10 +170,10 @@ public final class Tracking {
     for (ClientTracking tracker : List.copyOf(trackers.values())) {
       send(tracker, Reply::nil);
     }
-    forget();
+    clearReaders();
   }
 
-  private void forget() {
+  private void clearReaders() {
     readers.clear();
     items = 0;
   }
@@ -189,8 +190,8 @@ public final class Tracking {
   /**
    * Sets the maximum number of tracked keys, or 0 for no limit. Keys above the limit are evicted.
    */
-  public void limit(long most) {
-    limit = most;
+  public void limit(long max) {
+    limit = max;
     shrink();
   }
 
@@ -245,7 +246,7 @@ public final class Tracking {
     if (reply.resp3()) {
       reply.push(2);
       reply.bulk(INVALIDATE);
-    } else if (redirect != 0 && to.listens()) {
+    } else if (redirect != 0 && to.isSubscribed()) {
       reply.push(3);
       reply.bulk(MESSAGE);
       reply.bulk(CHANNEL);

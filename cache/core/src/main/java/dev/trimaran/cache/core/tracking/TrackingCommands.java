@@ -70,7 +70,7 @@ public final class TrackingCommands {
             .runs(all::info));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, String since) {
+  private static CommandSpec.Builder spec(String name, int arity, String since) {
     return CommandSpec.named("client|" + name)
         .arity(arity)
         .flags(NOSCRIPT, LOADING, STALE)

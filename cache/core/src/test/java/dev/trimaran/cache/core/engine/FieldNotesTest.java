@@ -44,7 +44,7 @@ class FieldNotesTest {
     user.run("SADD other m");
     user.run("RPUSH list 1");
     assertThat(user.run(command)).doesNotStartWith("-");
-    assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_DEADLINE);
+    assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_EXPIRY);
   }
 
   @Test
@@ -53,7 +53,7 @@ class FieldNotesTest {
     cache.nowMs += 11;
     assertThat(user.run("EXISTS h")).isEqualTo(":0");
     cache.pass(100); // The store looks once more where the key was.
-    assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_DEADLINE);
+    assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_EXPIRY);
   }
 
   @ParameterizedTest
@@ -72,7 +72,7 @@ class FieldNotesTest {
     cache.pass(1000);
     assertThat(cache.engine.databases().database(0).size()).isZero();
     assertThat(cache.engine.databases().database(1).size()).isZero();
-    assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_DEADLINE);
+    assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_EXPIRY);
   }
 
   @Test

@@ -142,7 +142,7 @@ public final class CommandHarness implements Databases, Effects {
 
   @Override
   public long nextDeadline() {
-    return Keyspace.NO_DEADLINE;
+    return Keyspace.NO_EXPIRY;
   }
 
   @Override

@@ -19,7 +19,7 @@ final class NaiveKeyspace implements Keyspace {
     private final byte[] key;
     private byte[] text = new byte[0];
     private @Nullable CollectionValue collection;
-    private long deadline = NO_DEADLINE;
+    private long deadline = NO_EXPIRY;
     private long version;
     private boolean edited;
 
@@ -69,12 +69,12 @@ final class NaiveKeyspace implements Keyspace {
   }
 
   @Override
-  public long deadline(long place) {
+  public long expiryTime(long place) {
     return entry(place).deadline;
   }
 
   @Override
-  public void deadline(long place, long atMs) {
+  public void expiryTime(long place, long atMs) {
     entry(place).deadline = atMs;
   }
 
@@ -184,7 +184,7 @@ final class NaiveKeyspace implements Keyspace {
 
   @Override
   public int volatileSize() {
-    return (int) entries.values().stream().filter(e -> e.deadline != NO_DEADLINE).count();
+    return (int) entries.values().stream().filter(e -> e.deadline != NO_EXPIRY).count();
   }
 
   @Override
@@ -199,7 +199,7 @@ final class NaiveKeyspace implements Keyspace {
   }
 
   @Override
-  public long randomPlace() {
+  public long randomHandle() {
     return places.isEmpty() ? ABSENT : places.values().iterator().next();
   }
 

@@ -114,7 +114,7 @@ class FieldExpiryTest {
     assertThat(expiry.nextDeadline()).isEqualTo(NOW_MS + 2000);
     redis.now(NOW_MS + 2000);
     expiry.run(redis, redis, 10);
-    assertThat(expiry.nextDeadline()).isEqualTo(Keyspace.NO_DEADLINE);
+    assertThat(expiry.nextDeadline()).isEqualTo(Keyspace.NO_EXPIRY);
     assertThat(redis.keys().size()).isZero();
     assertThat(redis.events).containsExactly("hexpire h", "hexpired h", "hexpired h", "del h");
     assertThat(redis.journal)

@@ -9,7 +9,7 @@ import java.util.Locale;
  *
  * @param members how many of the nodes are in the set at the start
  */
-record ModelBounds(int nodes, int members, Counts most) {
+record ModelBounds(int nodes, int members, Counts max) {
 
   /** What a story must not repeat without end. */
   enum Event {
@@ -29,14 +29,14 @@ record ModelBounds(int nodes, int members, Counts most) {
   record Counts(long bits) {
 
     static final Counts ZERO = new Counts(0);
-    private static final int MOST = 127;
+    private static final int MAX = 127;
 
     int of(Event event) {
-      return (int) (bits >>> (7 * event.ordinal())) & MOST;
+      return (int) (bits >>> (7 * event.ordinal())) & MAX;
     }
 
     Counts plus(Event event, int count) {
-      Checks.argument(count >= 0 && of(event) + count <= MOST, "a bound is 0 to 127");
+      Checks.argument(count >= 0 && of(event) + count <= MAX, "a bound is 0 to 127");
       return new Counts(bits + ((long) count << (7 * event.ordinal())));
     }
   }
@@ -45,16 +45,16 @@ record ModelBounds(int nodes, int members, Counts most) {
   static ModelBounds of(String text) {
     int nodes = 3;
     int members = 0;
-    Counts most = Counts.ZERO;
+    Counts max = Counts.ZERO;
     for (String bound : List.of(text.strip().split("[ ,]+", -1))) {
       String name = bound.substring(0, bound.indexOf('='));
       int value = Integer.parseInt(bound.substring(name.length() + 1));
       switch (name) {
         case "nodes" -> nodes = value;
         case "members" -> members = value;
-        default -> most = most.plus(Event.valueOf(name.toUpperCase(Locale.ROOT)), value);
+        default -> max = max.plus(Event.valueOf(name.toUpperCase(Locale.ROOT)), value);
       }
     }
-    return new ModelBounds(nodes, members == 0 ? nodes : members, most);
+    return new ModelBounds(nodes, members == 0 ? nodes : members, max);
   }
 }

@@ -30,7 +30,7 @@ final class ModelSteps {
 
   /** Whether the bounds allow one more of an event. */
   boolean allows(Event event) {
-    return state.counts().of(event) < model.bounds().most().of(event);
+    return state.counts().of(event) < model.bounds().max().of(event);
   }
 
   void add(Supplier<String> sentence, ModelState next) {

@@ -46,9 +46,9 @@ final class ReplyMemoryTest {
     Reply small = new Reply(10_000);
     small.array(3);
     small.bulk(new byte[9_000]);
-    assertFalse(small.isSpilled());
+    assertFalse(small.hasOverflowed());
     small.bulk(new byte[9_000]);
-    assertTrue(small.isSpilled());
+    assertTrue(small.hasOverflowed());
     for (int i = 0; i < 3_000; i++) {
       small.integer(i);
       small.bulk("text");
@@ -60,7 +60,7 @@ final class ReplyMemoryTest {
     assertEquals(1024, small.array().length);
     small.clear();
     small.ok();
-    assertFalse(small.isSpilled());
+    assertFalse(small.hasOverflowed());
     assertEquals("+OK\r\n", new String(small.array(), 0, small.length(), US_ASCII));
   }
 
@@ -69,6 +69,6 @@ final class ReplyMemoryTest {
     Reply part = new Reply(100);
     part.raw(new byte[101]);
     reply.append(part);
-    assertTrue(reply.isSpilled());
+    assertTrue(reply.hasOverflowed());
   }
 }

@@ -22,7 +22,7 @@ final class LookaheadTest {
   private int glance(String text) {
     byte[] bytes = text.getBytes(ISO_8859_1);
     input.add(bytes, 0, bytes.length);
-    return lookahead.glance(input);
+    return lookahead.scan(input);
   }
 
   private List<String> keys() {
@@ -115,7 +115,7 @@ final class LookaheadTest {
       }
       input.reset();
       input.add(bytes, 0, random.nextInt(bytes.length + 1));
-      assertThat(lookahead.glance(input)).isPositive();
+      assertThat(lookahead.scan(input)).isPositive();
       for (Arguments seen : List.of(lookahead.keys(), lookahead.members())) {
         for (int i = 0; i < seen.count(); i++) {
           assertThat(seen.offset(i) + seen.length(i)).isLessThanOrEqualTo(input.end() - 2);

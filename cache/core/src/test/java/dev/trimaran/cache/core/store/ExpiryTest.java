@@ -45,7 +45,7 @@ class ExpiryTest {
     }
     assertThat(stores.expired).isEqualTo(count);
     assertThat(stores.worstLateMs).isLessThanOrEqualTo(10);
-    assertThat(stores.store.nextDeadline()).isEqualTo(Keyspace.NO_DEADLINE);
+    assertThat(stores.store.nextDeadline()).isEqualTo(Keyspace.NO_EXPIRY);
     assertThat(stores.store.usedBytes()).isLessThan(2_000_000);
   }
 
@@ -93,11 +93,11 @@ class ExpiryTest {
       long now = Stores.BEGIN + i;
       stores.store.now(now);
       assertThat(stores.store.expire(100)).isZero();
-      stores.keys.deadline(stores.find(1), now + (i % 2 == 0 ? DAY : 50));
+      stores.keys.expiryTime(stores.find(1), now + (i % 2 == 0 ? DAY : 50));
       before = i == 10 ? stores.store.usedBytes() : before;
     }
     assertThat(stores.store.usedBytes()).isEqualTo(before);
-    stores.keys.deadline(stores.find(1), Keyspace.NO_DEADLINE);
+    stores.keys.expiryTime(stores.find(1), Keyspace.NO_EXPIRY);
     assertThat(stores.keys.volatileSize()).isZero();
   }
 

@@ -28,7 +28,7 @@ class HitRatioTest {
 
   private static final String ROOT = "/com/github/benmanes/caffeine/cache/simulator/parser/";
   private static final int VALUE = 1_000;
-  private static final int MOST_REQUESTS = 200_000;
+  private static final int MAX_REQUESTS = 200_000;
 
   @ParameterizedTest
   @CsvSource({
@@ -43,7 +43,7 @@ class HitRatioTest {
   void hitsBesideOthers(String name, int entries, int moreThanLru, int slabsCost, int samplingCosts)
       throws IOException {
     long[] whole = name.startsWith("corda") ? longs(name) : lines(name);
-    long[] trace = Arrays.copyOf(whole, Math.min(whole.length, MOST_REQUESTS));
+    long[] trace = Arrays.copyOf(whole, Math.min(whole.length, MAX_REQUESTS));
     double[] fifo = run(Policy.ALLKEYS_S3FIFO, trace, entries);
     double[] sampled = run(Policy.ALLKEYS_LRU, trace, entries);
     double[] frequent = run(Policy.ALLKEYS_LFU, trace, entries);

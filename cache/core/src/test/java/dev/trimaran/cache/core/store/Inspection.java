@@ -46,7 +46,7 @@ final class Inspection {
             long hash = state.hasher.hash(key, offset, length);
             assertThat(index.find(key, offset, length, hash)).isEqualTo(place);
             sums[0]++;
-            long deadline = Records.deadline(meta);
+            long deadline = Records.expiryTime(meta);
             if (deadline >= 0) {
               sums[1]++;
               int timer = state.slabs.of(place).timer(Records.offset(place));
@@ -67,7 +67,7 @@ final class Inspection {
     assertThat(sums[3]).isEqualTo(entries.ownedCount());
     assertThat(sums[1]).isEqualTo(entries.volatileCount());
     assertThat(sums[2]).isEqualTo(entries.overflowTable.heldBytes());
-    assertThat(database.randomPlace() == Keyspace.ABSENT || sums[0] > 0).isTrue();
+    assertThat(database.randomHandle() == Keyspace.ABSENT || sums[0] > 0).isTrue();
     return entries.indexBytes() + entries.overflowTable.bytes();
   }
 }

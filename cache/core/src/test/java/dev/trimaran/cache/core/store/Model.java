@@ -21,8 +21,8 @@ final class Model implements StoreListener {
     byte[] bytes = new byte[0];
     @Nullable FakeCollection collection;
     boolean edited;
-    long deadline = Keyspace.NO_DEADLINE;
-    long soft = Keyspace.NO_DEADLINE;
+    long deadline = Keyspace.NO_EXPIRY;
+    long soft = Keyspace.NO_EXPIRY;
     long version;
   }
 

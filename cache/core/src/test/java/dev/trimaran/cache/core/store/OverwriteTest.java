@@ -10,8 +10,8 @@ class OverwriteTest {
   @Test
   void aStringThatOutgrowsAnInlineRecordKeepsItsLength() {
     Stores stores = new Stores(StoreConfig.defaults());
-    stores.keys.resize(stores.set(1, 10), Records.LONGEST_VALUE); // growing adds the slack
-    long place = stores.set(1, Records.LONGEST_VALUE + 1);
-    assertThat(stores.keys.length(place)).isEqualTo(Records.LONGEST_VALUE + 1);
+    stores.keys.resize(stores.set(1, 10), Records.MAX_INLINE_VALUE); // growing adds the slack
+    long place = stores.set(1, Records.MAX_INLINE_VALUE + 1);
+    assertThat(stores.keys.length(place)).isEqualTo(Records.MAX_INLINE_VALUE + 1);
   }
 }

@@ -122,7 +122,7 @@ final class RandomStoreRun {
       case 0 -> model.now + dice.nextInt(100);
       case 1 -> model.now + dice.nextInt(100_000);
       case 2 -> model.now + (long) dice.nextInt(1_000_000) * dice.nextInt(10_000);
-      default -> Keyspace.NO_DEADLINE;
+      default -> Keyspace.NO_EXPIRY;
     };
   }
 
@@ -151,7 +151,7 @@ final class RandomStoreRun {
   private void compare(Keyspace space, long place, String key, Held held) {
     int offset = space.keyOffset(place);
     assertThat(Model.text(space.keyArray(place), offset, space.keyLength(place))).isEqualTo(key);
-    assertThat(space.deadline(place)).isEqualTo(held.deadline);
+    assertThat(space.expiryTime(place)).isEqualTo(held.deadline);
     assertThat(space.version(place)).isEqualTo(held.version);
     if (held.collection != null) {
       assertThat(space.collection(place)).isSameAs(held.collection);
@@ -186,7 +186,7 @@ final class RandomStoreRun {
     place = space.resize(place, length);
     held.bytes = Arrays.copyOf(held.bytes, length);
     held.edited = true;
-    held.soft = Keyspace.NO_DEADLINE;
+    held.soft = Keyspace.NO_EXPIRY;
     changed(space, place, held);
     compare(space, place, key, held);
     if (length > 0) {
@@ -202,7 +202,7 @@ final class RandomStoreRun {
     long place = find(space, key);
     if (held != null) {
       held.deadline = someDeadline();
-      space.deadline(place, held.deadline);
+      space.expiryTime(place, held.deadline);
       changed(space, place, held);
       compare(space, place, key, held);
     }
@@ -298,7 +298,7 @@ final class RandomStoreRun {
   }
 
   private void random(Keyspace space) {
-    long place = space.randomPlace();
+    long place = space.randomHandle();
     boolean any = false;
     for (String key : model.databases.get(space.number()).keySet()) {
       any |= model.get(space.number(), key) != null;

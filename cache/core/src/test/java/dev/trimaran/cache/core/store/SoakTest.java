@@ -17,8 +17,8 @@ class SoakTest {
   void aDayLeavesNothingBehind() {
     SeededRandomness dice = new SeededRandomness(11);
     Stores stores = new Stores(StoreConfig.defaults().withMaxBytes(LIMIT));
-    long most = 0;
-    int least = Integer.MAX_VALUE;
+    long max = 0;
+    int min = Integer.MAX_VALUE;
     for (long at = 0; at < DAY; at += 100) {
       long now = Stores.BEGIN + at;
       stores.store.now(now);
@@ -34,12 +34,12 @@ class SoakTest {
         stores.set(key, dice.nextInt(200), lasting ? -1 : now + 1 + dice.nextInt(7_200_000));
       }
       if (at > DAY / 4) {
-        most = Math.max(most, stores.store.usedBytes());
-        least = Math.min(least, stores.keys.size());
+        max = Math.max(max, stores.store.usedBytes());
+        min = Math.min(min, stores.keys.size());
       }
     }
-    assertThat(most).isLessThanOrEqualTo(LIMIT + 70_000);
-    assertThat(least).as("the limit is not eaten up by waste").isGreaterThan(30_000);
+    assertThat(max).isLessThanOrEqualTo(LIMIT + 70_000);
+    assertThat(min).as("the limit is not eaten up by waste").isGreaterThan(30_000);
     assertThat(stores.worstLateMs).isLessThanOrEqualTo(100);
     assertThat(stores.expired).isGreaterThan(20_000);
     assertThat(stores.evicted).isGreaterThan(20_000);

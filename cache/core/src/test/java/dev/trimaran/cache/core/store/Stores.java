@@ -41,7 +41,7 @@ final class Stores implements StoreListener {
   }
 
   long set(long number, int length) {
-    return set(number, length, Keyspace.NO_DEADLINE);
+    return set(number, length, Keyspace.NO_EXPIRY);
   }
 
   boolean get(long number) {
@@ -81,9 +81,9 @@ final class Stores implements StoreListener {
   public void evicted(Keyspace keys, byte[] key, int offset, int length) {
     evicted++;
     long place = keys.find(key, offset, length, Access.PEEK);
-    if (keys.deadline(place) != Keyspace.NO_DEADLINE) {
+    if (keys.expiryTime(place) != Keyspace.NO_EXPIRY) {
       evictedVolatile++;
-      soonestLeft = keys.deadline(place);
+      soonestLeft = keys.expiryTime(place);
     }
   }
 }

@@ -29,12 +29,12 @@ class HotKeysTest {
 
   private void request(CommandSpec spec, String... words) {
     if (hot.isDue()) {
-      hot.look(spec, Arguments.of(words), 0, nowMs);
+      hot.record(spec, Arguments.of(words), 0, nowMs);
     }
   }
 
-  private List<String> names(int most) {
-    return hot.hottest(most, nowMs).stream().map(each -> new String(each.key(), UTF_8)).toList();
+  private List<String> names(int max) {
+    return hot.hottest(max, nowMs).stream().map(each -> new String(each.key(), UTF_8)).toList();
   }
 
   @Test
@@ -67,7 +67,7 @@ class HotKeysTest {
   @Test
   void aRhythmDoesNotHideAKey() {
     for (int i = 0; i < 320_000; i++) {
-      request(get, "GET", i % HotKeys.USUAL_SAMPLE == 0 ? "beat" : "other" + i);
+      request(get, "GET", i % HotKeys.DEFAULT_SAMPLE == 0 ? "beat" : "other" + i);
     }
     assertThat(names(1)).containsExactly("beat");
     assertThat(hot.hottest(1, nowMs).getFirst().percent()).isBetween(1.2, 2.2);

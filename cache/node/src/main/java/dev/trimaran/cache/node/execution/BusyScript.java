@@ -31,7 +31,7 @@ final class BusyScript implements Executor {
   private @Nullable CacheListener listener;
   private final Set<Connection> frozen = new LinkedHashSet<>();
   private boolean busy;
-  private boolean cutShort;
+  private boolean abort;
   private volatile boolean ending;
 
   /**
@@ -93,7 +93,7 @@ final class BusyScript implements Executor {
       busy = true;
     }
     serving.serveMeanwhile();
-    return !cutShort;
+    return !abort;
   }
 
   /**
@@ -113,13 +113,13 @@ final class BusyScript implements Executor {
   }
 
   /** Aborts the script for a shutdown. {@code then} runs before all other deferred work. */
-  void cutShort(Runnable then) {
-    cutShort = true;
+  void abort(Runnable then) {
+    abort = true;
     deferred.addFirst(then);
   }
 
-  boolean isCutShort() {
-    return cutShort;
+  boolean isAborted() {
+    return abort;
   }
 
   void ending() {

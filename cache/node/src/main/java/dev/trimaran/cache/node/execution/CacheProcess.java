@@ -97,7 +97,7 @@ final class CacheProcess implements HostProcess {
   }
 
   @Override
-  public boolean isEnding() {
+  public boolean isShuttingDown() {
     return script.isEnding();
   }
 

@@ -21,10 +21,10 @@ final class CacheShutdown {
       new CommandException("ERR Errors trying to SHUTDOWN. Check logs.");
 
   private final Runnable end;
-  private Shutdown how = Shutdown.USUAL;
-  private boolean asked;
+  private Shutdown how = Shutdown.DEFAULT;
+  private boolean requested;
   private boolean isSnapshotAwaited;
-  private @Nullable Connection asking;
+  private @Nullable Connection requester;
   private @Nullable Runnable closing;
   private boolean isLastBegun;
   private volatile boolean isSaving;
@@ -39,7 +39,7 @@ final class CacheShutdown {
   }
 
   /** Handles {@code SHUTDOWN}. Returns the error that prevents the shutdown, or an empty string. */
-  String ask(Shutdown options, @Nullable Persistence persistence, @Nullable Connection client) {
+  String request(Shutdown options, @Nullable Persistence persistence, @Nullable Connection client) {
     if (persistence == null && options.save() == Shutdown.Save.ALWAYS) {
       return "ERR this cache has no directory to save to";
     }
@@ -47,62 +47,62 @@ final class CacheShutdown {
     isSnapshotAwaited = persistence != null && isDue(persistence);
     if (persistence != null && isSnapshotAwaited) {
       persistence.snapshot();
-      if (isRefused(persistence)) {
-        how = Shutdown.USUAL;
+      if (isRejected(persistence)) {
+        how = Shutdown.DEFAULT;
         return FAILED.text();
       }
     }
-    asked = true;
-    asking = client;
+    requested = true;
+    requester = client;
     settle(persistence);
     return "";
   }
 
   /** Handles {@code SHUTDOWN ABORT}. Returns false if no shutdown was in progress. */
   boolean abort() {
-    boolean was = asked;
+    boolean was = requested;
     if (was) {
-      refuse();
+      reject();
     }
     return was;
   }
 
   boolean waits(Connection connection) {
-    return connection == asking;
+    return connection == requester;
   }
 
   void forget(Connection connection) {
-    if (connection == asking) {
-      asking = null;
+    if (connection == requester) {
+      requester = null;
     }
   }
 
   /** Continues the shutdown once no snapshot is running. */
   void settle(@Nullable Persistence persistence) {
-    boolean waits = !asked || how.save() != Shutdown.Save.NEVER;
+    boolean waits = !requested || how.save() != Shutdown.Save.NEVER;
     if (persistence != null && persistence.isSaving() && waits) {
       return;
     }
     if (persistence != null && closing != null) {
       last(persistence, closing);
-    } else if (asked && persistence != null && isRefused(persistence)) {
-      refuse();
-    } else if (asked) {
-      asked = false;
+    } else if (requested && persistence != null && isRejected(persistence)) {
+      reject();
+    } else if (requested) {
+      requested = false;
       end.run();
     }
   }
 
-  private boolean isRefused(Persistence persistence) {
+  private boolean isRejected(Persistence persistence) {
     boolean hasFailed = !persistence.isSaving() && persistence.saved().failedMs() != 0;
     return isSnapshotAwaited && hasFailed && !how.force();
   }
 
-  private void refuse() {
-    asked = false;
-    how = Shutdown.USUAL;
-    Connection waiting = asking;
-    asking = null;
+  private void reject() {
+    requested = false;
+    how = Shutdown.DEFAULT;
+    Connection waiting = requester;
+    requester = null;
     if (waiting != null) {
       waiting.reply().refused(FAILED);
       waiting.wrote();

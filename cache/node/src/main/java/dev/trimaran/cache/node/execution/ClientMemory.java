@@ -22,13 +22,13 @@ final class ClientMemory {
   private static final Logger LOG = LoggerFactory.getLogger(ClientMemory.class);
 
   /** The minimum limit, as in Redis. With less, no client could be served. */
-  private static final long LEAST_BYTES = 128 << 10;
+  private static final long MIN_BYTES = 128 << 10;
 
   private final Settings settings;
   private final CacheListener listener;
   private final HeapShare heap;
 
-  private record Holder(Connection connection, long bytes) {}
+  private record Usage(Connection connection, long bytes) {}
 
   ClientMemory(Settings settings, CacheListener listener, HeapShare heap) {
     this.heap = heap;
@@ -40,7 +40,7 @@ final class ClientMemory {
    * Disconnects clients until their total memory is within the limit. Call this several times per
    * second.
    */
-  void keep() {
+  void enforce() {
     long limit = limit();
     long held = 0;
     long queued = 0;
@@ -54,9 +54,9 @@ final class ClientMemory {
     if (held <= limit) {
       return;
     }
-    List<Holder> holders = holders();
-    holders.sort(Comparator.comparingLong(Holder::bytes).reversed());
-    for (Holder largest : holders) {
+    List<Usage> usages = usages();
+    usages.sort(Comparator.comparingLong(Usage::bytes).reversed());
+    for (Usage largest : usages) {
       if (held <= limit || largest.bytes == 0) {
         return;
       }
@@ -68,12 +68,12 @@ final class ClientMemory {
     }
   }
 
-  private List<Holder> holders() {
-    List<Holder> holders = new ArrayList<>();
+  private List<Usage> usages() {
+    List<Usage> usages = new ArrayList<>();
     for (Connection connection : listener.connections()) {
-      holders.add(new Holder(connection, bytes(connection)));
+      usages.add(new Usage(connection, bytes(connection)));
     }
-    return holders;
+    return usages;
   }
 
   /** Returns the bytes of a connection that count toward the limit. */
@@ -97,6 +97,6 @@ final class ClientMemory {
                 / 100
                 * Integer.parseInt(text.substring(0, text.length() - 1))
             : Long.parseLong(text);
-    return bytes == 0 ? 2 * heap.forClient() : Math.max(LEAST_BYTES, bytes);
+    return bytes == 0 ? 2 * heap.forClient() : Math.max(MIN_BYTES, bytes);
   }
 }

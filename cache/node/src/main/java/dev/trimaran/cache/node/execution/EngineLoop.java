@@ -91,7 +91,7 @@ public final class EngineLoop implements RequestHandler {
   private boolean closed;
   private long commands;
   private volatile CacheStats stats = CacheStats.NONE;
-  private volatile ServerFigures figures = ServerFigures.NONE;
+  private volatile ServerFigures metrics = ServerFigures.NONE;
 
   /**
    * The engine's dependencies on the process.
@@ -120,7 +120,7 @@ public final class EngineLoop implements RequestHandler {
     randomness = context.randomness();
     onFailure = context.onFailure();
     shutdown = new CacheShutdown(context.onEnd());
-    saves = new Saves(shutdown, this::asking);
+    saves = new Saves(shutdown, this::requester);
     heap = context.heap();
     interpreter = new LuaInterpreter(randomness, heap::hasRoom);
     script = new BusyScript(new LoopTasks(loop), this::mustFreeze, onFailure);
@@ -229,7 +229,7 @@ public final class EngineLoop implements RequestHandler {
     }
     repeat(this::everySecond, 0, 1000);
     ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
-    repeat(clients::keep, CLIENTS_MS, CLIENTS_MS);
+    repeat(clients::enforce, CLIENTS_MS, CLIENTS_MS);
     alarm.at(deadline(), clock.currentTimeMillis());
     if (cluster != null) {
       cluster.loaded(persistence);
@@ -245,7 +245,7 @@ public final class EngineLoop implements RequestHandler {
    *
    * @throws IOException if the snapshot failed
    */
-  public boolean isLogBeginning() throws IOException {
+  public boolean isLogStarting() throws IOException {
     Persistence active = persistence;
     if (active == null || !active.durability().appendOnly() || !active.isSwitching()) {
       return false;
@@ -308,7 +308,7 @@ public final class EngineLoop implements RequestHandler {
    * script.
    */
   private boolean mustFreeze(Connection connection) {
-    return connection == asking()
+    return connection == requester()
         || connection.isRunning()
         || (connection.reply().length() > 0 && persistence != null && persistence.holdsReplies());
   }
@@ -358,7 +358,7 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /** Returns the connection whose request is running, or null for an in-process client. */
-  private @Nullable Connection asking() {
+  private @Nullable Connection requester() {
     Outbox outbox = engine.current().session().outbox();
     if (outbox instanceof ConnectedClient routed) {
       outbox = routed.connection();
@@ -379,16 +379,16 @@ public final class EngineLoop implements RequestHandler {
     return new Inside(this, database);
   }
 
-  CompletableFuture<byte[]> ask(Inside asking, List<Arguments> requests) {
+  CompletableFuture<byte[]> ask(Inside requester, List<Arguments> requests) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     loop.execute(() ->
         attempt(() -> {
-          if (closed || script.isCutShort()) {
+          if (closed || script.isAborted()) {
             answer.completeExceptionally(new IllegalStateException("the cache is closed"));
             return;
           }
-          if (asking.enqueue(requests, answer)) {
-            proceed(asking);
+          if (requester.enqueue(requests, answer)) {
+            proceed(requester);
           } else {
             blocked.add(answer);
           }
@@ -400,18 +400,18 @@ public final class EngineLoop implements RequestHandler {
    * Runs an in-process client's queued requests until one blocks. A queue is needed because many
    * threads share a client and {@code CLIENT PAUSE} can delay any request.
    */
-  private void proceed(Inside asking) {
+  private void proceed(Inside requester) {
     nowMs = clock.currentTimeMillis();
-    Client client = asking.client(engine);
-    Reply reply = asking.outbox.reply();
-    for (Inside.Exchange next = asking.current(); next != null; next = asking.advance()) {
+    Client client = requester.client(engine);
+    Reply reply = requester.outbox.reply();
+    for (Inside.Exchange next = requester.current(); next != null; next = requester.advance()) {
       while (!client.isBlocked() && next.hasRequest()) {
         commands++;
         engine.request(client, next.take(reply), reply, nowMs);
       }
       if (client.isBlocked()) {
         blocked.add(next.answer);
-        asking.outbox.then(() -> loop.execute(() -> attempt(() -> proceed(asking))));
+        requester.outbox.then(() -> loop.execute(() -> attempt(() -> proceed(requester))));
         break;
       }
       complete(next.answer, next.result(reply));
@@ -455,18 +455,18 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  void forget(Inside asking) {
+  void forget(Inside requester) {
     loop.execute(() ->
         attempt(() -> {
-          if (asking.client != null) {
-            engine.close(asking.client);
+          if (requester.client != null) {
+            engine.close(requester.client);
           }
         }));
   }
 
   private long deadline() {
     long next = engine.nextTick();
-    return next == Keyspace.NO_DEADLINE ? Alarm.NEVER : next;
+    return next == Keyspace.NO_EXPIRY ? Alarm.NEVER : next;
   }
 
   private void tick() {
@@ -501,7 +501,7 @@ public final class EngineLoop implements RequestHandler {
     settle();
     if (listener != null) {
       stats = Stats.of(store, listener, persistence, commands);
-      figures = engine.figures();
+      metrics = engine.metrics();
     }
   }
 
@@ -521,16 +521,16 @@ public final class EngineLoop implements RequestHandler {
   }
 
   /** Returns the {@code INFO} metrics, at most one second old. */
-  public ServerFigures figures() {
-    return figures;
+  public ServerFigures metrics() {
+    return metrics;
   }
 
   /**
    * Stops serving requests, makes all changes durable, and calls {@code done} on any thread.
    *
-   * @param sound whether the in-memory state is consistent; if not, no snapshot is written
+   * @param consistent whether the in-memory state is consistent; if not, no snapshot is written
    */
-  public void close(boolean sound, Runnable done) {
+  public void close(boolean consistent, Runnable done) {
     if (cluster != null) {
       cluster.close();
     }
@@ -542,7 +542,7 @@ public final class EngineLoop implements RequestHandler {
                 + " written");
         journal.abandon();
       }
-      script.cutShort(() -> close(sound && !isHalfWritten, done));
+      script.abort(() -> close(consistent && !isHalfWritten, done));
       return;
     }
     closed = true; // A later write would be missing from the log and from the last snapshot.
@@ -553,7 +553,7 @@ public final class EngineLoop implements RequestHandler {
     Persistence active = persistence;
     if (active == null) {
       done.run();
-    } else if (sound) {
+    } else if (consistent) {
       shutdown.close(active, () -> active.close(done, onFailure));
     } else {
       active.close(done, onFailure);

@@ -30,14 +30,14 @@ final class EntryMemory {
 
   /** Returns the store configuration for the memory settings. */
   static StoreConfig config(CacheConfig.Memory memory) {
-    StoreConfig usual = StoreConfig.defaults();
+    StoreConfig defaults = StoreConfig.defaults();
     Policy policy = Policy.of(memory.policy());
     Checks.argument(policy != null, "unknown maxmemory-policy: " + memory.policy());
     return new StoreConfig(
         memory.databases(),
         memory.maxBytes(),
-        policy == null ? usual.policy() : policy,
-        usual.samples(),
+        policy == null ? defaults.policy() : policy,
+        defaults.samples(),
         null);
   }
 
@@ -61,19 +61,19 @@ final class EntryMemory {
 
   /** Logs a warning when the share is nearly exhausted. Must be called once per second. */
   void watch() {
-    long most = databases.memory();
-    boolean nearly = databases.usedBytes() > most / 100 * 98;
+    long max = databases.memory();
+    boolean nearly = databases.usedBytes() > max / 100 * 98;
     if (nearly && !full) {
       LOG.warn(
           "entries have filled their share of the heap ({} MB), so under the policy {}, {}; give"
               + " the JVM a larger heap (-Xmx)",
-          most >> 20,
+          max >> 20,
           databases.policy().text(),
           databases.policy().text().equals("noeviction")
               ? "writes are rejected"
               : "keys are evicted");
     }
-    full = nearly || full && databases.usedBytes() > most / 10 * 9;
+    full = nearly || full && databases.usedBytes() > max / 10 * 9;
   }
 
   /**

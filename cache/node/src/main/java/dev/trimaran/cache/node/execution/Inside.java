@@ -47,7 +47,7 @@ public final class Inside implements AutoCloseable {
      * why {@code EXEC} aborted.
      */
     byte[] result(Reply reply) {
-      if (reply.isSpilled()) {
+      if (reply.hasOverflowed()) {
         reply.clear();
         reply.error("ERR the reply exceeds the maximum array size");
       }

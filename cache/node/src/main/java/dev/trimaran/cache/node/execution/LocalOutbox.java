@@ -15,7 +15,7 @@ final class LocalOutbox implements Outbox {
   /** Opens a client with full permissions, even if other clients must authenticate. */
   Client enter(CacheEngine engine) {
     Client client = engine.open(this);
-    client.session().identity(Identity.ANYBODY);
+    client.session().identity(Identity.UNRESTRICTED);
     client.session().authenticated(true);
     return client;
   }

@@ -25,13 +25,13 @@ final class Microseconds {
   /** Returns the microseconds since the epoch. */
   long now() {
     long before = clock.nanoTime() / 1000;
-    long least = clock.currentTimeMillis() * 1000;
+    long min = clock.currentTimeMillis() * 1000;
     long passed = clock.nanoTime() / 1000;
-    boolean isBehind = passed + offset < least;
-    boolean isSetBack = passed + offset >= least + 1000 + TOGETHER_MICROS;
+    boolean isBehind = passed + offset < min;
+    boolean isSetBack = passed + offset >= min + 1000 + TOGETHER_MICROS;
     boolean isTogether = passed - before < TOGETHER_MICROS || offset == Long.MIN_VALUE;
     if (isTogether && (isBehind || isSetBack)) {
-      offset = least - passed;
+      offset = min - passed;
     }
     return passed + offset;
   }

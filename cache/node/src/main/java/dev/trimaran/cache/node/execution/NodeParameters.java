@@ -23,7 +23,7 @@ final class NodeParameters {
 
   private static final String OUTPUT = "client-output-buffer-limit";
   private static final String GROWTH = "auto-aof-rewrite-percentage";
-  private static final String GROWTH_LEAST = "auto-aof-rewrite-min-size";
+  private static final String GROWTH_MIN_SIZE = "auto-aof-rewrite-min-size";
 
   private final Settings settings;
 
@@ -92,12 +92,12 @@ final class NodeParameters {
         ParameterType.special(text -> SavePoint.text(points(text))),
         () -> SavePoint.text(persistence.durability().savePoints()),
         text -> persistence.savePoints(points(text)));
-    for (String name : List.of(GROWTH, GROWTH_LEAST)) {
+    for (String name : List.of(GROWTH, GROWTH_MIN_SIZE)) {
       settings.watch(
           name,
           _ ->
               persistence.growth(
-                  new LogGrowth(settings.number(GROWTH), settings.number(GROWTH_LEAST))));
+                  new LogGrowth(settings.number(GROWTH), settings.number(GROWTH_MIN_SIZE))));
     }
   }
 
@@ -118,8 +118,8 @@ final class NodeParameters {
   }
 
   private ClientLimits limits() {
-    ClientLimits usual = ClientLimits.DEFAULT;
-    RequestLimits request = usual.request();
+    ClientLimits defaults = ClientLimits.DEFAULT;
+    RequestLimits request = defaults.request();
     Map<String, OutputLimit> outputs = outputs(settings.text(OUTPUT));
     return new ClientLimits(
         (int) settings.number("maxclients"),
@@ -129,14 +129,14 @@ final class NodeParameters {
             request.lineBytes(),
             request.unauthenticatedArguments(),
             request.unauthenticatedBulkBytes()),
-        Math.min(settings.number("client-query-buffer-limit"), usual.queryBytes()),
+        Math.min(settings.number("client-query-buffer-limit"), defaults.queryBytes()),
         (int) settings.number("timeout"),
         (int) settings.number("tcp-keepalive"),
-        usual.frameSeconds(),
-        usual.waitingBytes(),
-        usual.stuckSeconds(),
-        outputs.getOrDefault("normal", usual.normal()),
-        outputs.getOrDefault("pubsub", usual.pubsub()));
+        defaults.frameSeconds(),
+        defaults.waitingBytes(),
+        defaults.stuckSeconds(),
+        outputs.getOrDefault("normal", defaults.normal()),
+        outputs.getOrDefault("pubsub", defaults.pubsub()));
   }
 
   /** Parses groups of four words: client class, hard limit, soft limit and seconds. */

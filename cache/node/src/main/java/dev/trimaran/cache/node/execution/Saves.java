@@ -63,7 +63,7 @@ final class Saves {
     table.add(
         spec("bgsave", -1)
             .does("Starts writing a snapshot in the background.", "[SCHEDULE]")
-            .runs(this::saveBehind));
+            .runs(this::saveInBackground));
     table.add(
         spec("bgrewriteaof", 1)
             .does("Compacts the append-only log by writing a snapshot in the background.", "")
@@ -83,7 +83,7 @@ final class Saves {
             .runs(call -> call.reply().integer(required().saved().lastMs() / 1000)));
   }
 
-  private static CommandSpec.Draft spec(String name, int arity, Flag... more) {
+  private static CommandSpec.Builder spec(String name, int arity, Flag... more) {
     return CommandSpec.named(name)
         .arity(arity)
         .flags(Flag.ADMIN, Flag.NOSCRIPT, Flag.NO_ASYNC_LOADING)
@@ -108,7 +108,7 @@ final class Saves {
     }
   }
 
-  private void saveBehind(Call call) {
+  private void saveInBackground(Call call) {
     boolean schedule = call.count() == 2 && call.arguments().is(1, SCHEDULE);
     if (call.count() > 1 && !schedule) {
       throw CommandErrors.SYNTAX;
@@ -129,11 +129,11 @@ final class Saves {
 
   private void save(Call call) {
     begin();
-    Connection asking = current.get();
-    if (asking == null || !required().isSaving()) {
+    Connection requester = current.get();
+    if (requester == null || !required().isSaving()) {
       call.reply().ok();
     } else {
-      waiting.add(asking);
+      waiting.add(requester);
     }
   }
 
@@ -151,7 +151,7 @@ final class Saves {
 
   /** Handles {@code SHUTDOWN}. Returns the error that prevents the shutdown, or an empty string. */
   String shutdown(Shutdown how) {
-    return shutdown.ask(how, persistence, current.get());
+    return shutdown.request(how, persistence, current.get());
   }
 
   /** Handles {@code SHUTDOWN ABORT}. Returns false if no shutdown was in progress. */

@@ -50,7 +50,7 @@ final class SocketInfo {
         traffic.bytesOut(),
         traffic.reads(),
         traffic.writes(),
-        listener.refused(),
+        listener.rejected(),
         traffic.closedForQueries(),
         traffic.closedForOutputs(),
         traffic.closedForMemories());
@@ -106,10 +106,10 @@ final class SocketInfo {
   }
 
   private static String largest(long[] recent) {
-    long most = 0;
+    long max = 0;
     for (long each : recent) {
-      most = Math.max(most, each);
+      max = Math.max(max, each);
     }
-    return Long.toString(most);
+    return Long.toString(max);
   }
 }

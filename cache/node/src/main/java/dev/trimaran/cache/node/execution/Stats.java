@@ -14,18 +14,18 @@ final class Stats {
   static CacheStats of(
       Store store, CacheListener listener, @Nullable Persistence persistence, long commands) {
     long keys = 0;
-    long mortal = 0;
+    long volatileKeys = 0;
     for (int i = 0; i < store.count(); i++) {
       keys += store.database(i).size();
-      mortal += store.database(i).volatileSize();
+      volatileKeys += store.database(i).volatileSize();
     }
     return new CacheStats(
         listener.connections().size(),
         listener.accepted(),
-        listener.refused(),
+        listener.rejected(),
         commands,
         keys,
-        mortal,
+        volatileKeys,
         store.usedBytes(),
         store.effectiveMaxBytes(),
         store.hits(),

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class TextFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(TextFiles.class);
-  private static final int MOST_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   private final Disk disk;
 
@@ -45,7 +45,7 @@ final class TextFiles {
       }
       DiskFile file = disk.open(name, Disk.IoQueue.BULK);
       try {
-        ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MOST_BYTES, file.size()));
+        ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MAX_BYTES, file.size()));
         file.read(0, bytes);
         return UTF_8.decode(bytes.flip()).toString();
       } finally {

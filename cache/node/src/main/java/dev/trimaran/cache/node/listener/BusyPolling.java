@@ -17,13 +17,13 @@ public final class BusyPolling implements SelectStrategy {
   static final long LINGER_NANOS = 50_000;
 
   /** The cap on counted unsuccessful polls. At the cap, 127 polls are skipped between attempts. */
-  static final int MOST_COUNTED_IN_VAIN = 7;
+  static final int MAX_FAILED_POLLS = 7;
 
   private final LongSupplier nanoTime;
   private boolean lingering;
   private long sinceNanos;
-  private int inVain;
-  private int sleepsAtOnce;
+  private int failedPolls;
+  private int pollsToSkip;
 
   BusyPolling(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -44,7 +44,7 @@ public final class BusyPolling implements SelectStrategy {
   public int calculateStrategy(IntSupplier select, boolean hasTasks) throws Exception {
     int ready = select.get();
     if (ready > 0) {
-      inVain = lingering ? 0 : inVain;
+      failedPolls = lingering ? 0 : failedPolls;
       lingering = false;
       return ready;
     }
@@ -53,8 +53,8 @@ public final class BusyPolling implements SelectStrategy {
 
   private boolean lingers() {
     if (!lingering) {
-      if (sleepsAtOnce > 0) {
-        sleepsAtOnce--;
+      if (pollsToSkip > 0) {
+        pollsToSkip--;
         return false;
       }
       lingering = true;
@@ -65,8 +65,8 @@ public final class BusyPolling implements SelectStrategy {
       return true;
     }
     lingering = false;
-    inVain = Math.min(inVain + 1, MOST_COUNTED_IN_VAIN);
-    sleepsAtOnce = (1 << inVain) - 1;
+    failedPolls = Math.min(failedPolls + 1, MAX_FAILED_POLLS);
+    pollsToSkip = (1 << failedPolls) - 1;
     return false;
   }
 }

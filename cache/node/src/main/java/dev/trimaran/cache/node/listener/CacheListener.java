@@ -42,7 +42,7 @@ public final class CacheListener {
   private final Transport transport;
   private final RequestHandler commands;
   private final Consumer<Throwable> onFailure;
-  private final List<Channel> doors = new ArrayList<>();
+  private final List<Channel> serverChannels = new ArrayList<>();
   private final Set<Connection> connections = new LinkedHashSet<>();
   private final ArrayDeque<Connection> enlisted = new ArrayDeque<>();
   private final ArrayDeque<Connection> postponed = new ArrayDeque<>();
@@ -54,7 +54,7 @@ public final class CacheListener {
   private final InputPool inputs;
   private final UnsentReplies.Total unsent = new UnsentReplies.Total();
   private ClientLimits limits;
-  private long refused;
+  private long rejected;
   private long accepted;
 
   /**
@@ -107,22 +107,22 @@ public final class CacheListener {
                     accepted(channel, tls);
                   }
                 });
-    Channel door = bootstrap.bind(address).syncUninterruptibly().channel();
-    synchronized (doors) {
-      doors.add(door);
+    Channel serverChannel = bootstrap.bind(address).syncUninterruptibly().channel();
+    synchronized (serverChannels) {
+      serverChannels.add(serverChannel);
     }
-    return (InetSocketAddress) door.localAddress();
+    return (InetSocketAddress) serverChannel.localAddress();
   }
 
   /**
    * Stops accepting and closes all connections. Blocks, so it must not be called on the event loop.
    */
   public void close() {
-    synchronized (doors) {
-      for (Channel door : doors) {
-        door.close().syncUninterruptibly();
+    synchronized (serverChannels) {
+      for (Channel serverChannel : serverChannels) {
+        serverChannel.close().syncUninterruptibly();
       }
-      doors.clear();
+      serverChannels.clear();
     }
     loop.submit(
             () -> {
@@ -167,14 +167,16 @@ public final class CacheListener {
 
   /** Returns the TCP port of the first open address, or 0 if none is open. */
   public int port() {
-    synchronized (doors) {
-      return doors.isEmpty() ? 0 : ((InetSocketAddress) doors.getFirst().localAddress()).getPort();
+    synchronized (serverChannels) {
+      return serverChannels.isEmpty()
+          ? 0
+          : ((InetSocketAddress) serverChannels.getFirst().localAddress()).getPort();
     }
   }
 
   /** Returns the number of connections rejected because of the {@code maxclients} limit. */
-  public long refused() {
-    return refused;
+  public long rejected() {
+    return rejected;
   }
 
   /**
@@ -258,7 +260,7 @@ public final class CacheListener {
 
   boolean admit(Connection connection) {
     if (connections.size() >= limits.clients()) {
-      refused++;
+      rejected++;
       return false;
     }
     accepted++;
@@ -267,7 +269,7 @@ public final class CacheListener {
     return true;
   }
 
-  void gone(Connection connection) {
+  void disconnected(Connection connection) {
     if (connections.remove(connection)) {
       commands.closed(connection);
       catchUp();
@@ -316,7 +318,7 @@ public final class CacheListener {
    * covered.
    */
   int lookAhead(Connection connection, Input input) {
-    int requests = lookahead.glance(input);
+    int requests = lookahead.scan(input);
     if (lookahead.keys().count() + lookahead.members().count() > 1) {
       commands.ahead(connection, lookahead.keys(), lookahead.members());
     }

@@ -48,13 +48,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean halted;
   private boolean held;
   private boolean running;
-  private boolean over;
+  private boolean inputClosed;
   private boolean closing;
   private boolean enlisted;
   private boolean closeSent;
   private boolean listening;
-  private long lastHeardNanos;
-  private long halfwaySinceNanos;
+  private long lastReadNanos;
+  private long partialSinceNanos;
 
   Connection(CacheListener listener) {
     this.listener = listener;
@@ -201,7 +201,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   public void channelActive(ChannelHandlerContext ctx) {
     context = ctx;
     unsent = listener.unsent(ctx.channel());
-    lastHeardNanos = listener.nanoTime();
+    lastReadNanos = listener.nanoTime();
     if (!listener.admit(this)) {
       closing = true;
       reply.error("ERR max number of clients reached");
@@ -216,7 +216,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       dropInput();
     }
     unsent().closed();
-    listener.gone(this);
+    listener.disconnected(this);
   }
 
   @Override
@@ -234,7 +234,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       if (closing) {
         return;
       }
-      lastHeardNanos = listener.nanoTime();
+      lastReadNanos = listener.nanoTime();
       int length = read.readableBytes();
       listener.traffic().read(length);
       if ((long) queryBytes() + length > listener.limits().queryBytes()) {
@@ -272,7 +272,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
-      over = true;
+      inputClosed = true;
       finishBurst();
     }
   }
@@ -309,7 +309,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     Input from = input;
     if (from != null) {
       runAll(from);
-      noteHalfway(from);
+      trackPartialRequest(from);
       if (from.isEmpty() || closing) {
         dropInput();
       }
@@ -349,16 +349,16 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   private void execute(Arguments request) {
     halted = !listener.commands().request(this, request);
-    if (reply.length() >= SEND_BYTES || reply.isSpilled()) {
+    if (reply.length() >= SEND_BYTES || reply.hasOverflowed()) {
       sendBurst();
     }
   }
 
-  private void noteHalfway(Input from) {
+  private void trackPartialRequest(Input from) {
     if (!mayRun() || postponed != null || from.isEmpty()) {
-      halfwaySinceNanos = 0;
-    } else if (halfwaySinceNanos == 0) {
-      halfwaySinceNanos = lastHeardNanos;
+      partialSinceNanos = 0;
+    } else if (partialSinceNanos == 0) {
+      partialSinceNanos = lastReadNanos;
     }
   }
 
@@ -367,7 +367,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     boolean stuck = halted || held || !unsent().hasRoom();
     boolean read = frozen == null && (!stuck || queryBytes() < HALTED_BYTES);
     // Netty fails if reading is re-enabled on a socket whose input has been shut down.
-    if (!over && channel().config().isAutoRead() != read) {
+    if (!inputClosed && channel().config().isAutoRead() != read) {
       channel().config().setAutoRead(read);
     }
   }
@@ -386,7 +386,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     held = !listener.commands().burstEnds(this);
     if (!held) {
       boolean hasMore = running || postponed != null || !unsent().hasRoom();
-      closing |= over && !hasMore && !listener.commands().owesReplies(this);
+      closing |= inputClosed && !hasMore && !listener.commands().owesReplies(this);
       send();
     }
   }
@@ -399,7 +399,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       reply.clear();
       return;
     }
-    if (reply.isSpilled()) {
+    if (reply.hasOverflowed()) {
       listener.log().info("closing a client because its reply would use too much memory");
       listener.traffic().closedForOutput();
       reply.clear();
@@ -432,7 +432,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         limits.idleSeconds() > 0
             && !halted
             && !listening
-            && nowNanos - lastHeardNanos > limits.idleSeconds() * 1_000_000_000L;
+            && nowNanos - lastReadNanos > limits.idleSeconds() * 1_000_000_000L;
     boolean stuck = !closing && unsent().isStuck(input != null && !halted && !held, nowNanos);
     return silent || stuck || isTrickling(nowNanos, limits) || isSlow(nowNanos);
   }
@@ -453,11 +453,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    * KiB received.
    */
   private boolean isTrickling(long nowNanos, ClientLimits limits) {
-    if (halfwaySinceNanos == 0 || limits.frameSeconds() == 0) {
+    if (partialSinceNanos == 0 || limits.frameSeconds() == 0) {
       return false;
     }
     long allowed = limits.frameSeconds() + queryBytes() / 1024L;
-    return nowNanos - halfwaySinceNanos > allowed * 1_000_000_000L;
+    return nowNanos - partialSinceNanos > allowed * 1_000_000_000L;
   }
 
   private boolean isSlow(long nowNanos) {
@@ -472,7 +472,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     Input mine = input;
     if (mine != null) {
       input = null;
-      listener.inputs().giveBack(mine);
+      listener.inputs().release(mine);
     }
   }
 

@@ -10,14 +10,14 @@ import java.util.ArrayDeque;
  */
 final class InputPool {
 
-  private static final int MOST = 64;
+  private static final int MAX_SPARE = 64;
 
   /** Buffers up to this size are always granted, without checking the heap. */
   private static final int LARGE_BYTES = 256 * 1024;
 
   private final HeapShare heap;
   private final ArrayDeque<Input> spare = new ArrayDeque<>();
-  private int fewest;
+  private int minSpare;
 
   InputPool(HeapShare heap) {
     this.heap = heap;
@@ -25,7 +25,7 @@ final class InputPool {
 
   Input borrow() {
     Input taken = spare.pollLast();
-    fewest = Math.min(fewest, spare.size());
+    minSpare = Math.min(minSpare, spare.size());
     Input given = taken == null ? new Input() : taken;
     heap.received(given.capacity());
     return given;
@@ -47,9 +47,9 @@ final class InputPool {
     return true;
   }
 
-  void giveBack(Input input) {
+  void release(Input input) {
     heap.received(-input.capacity());
-    if (spare.size() < MOST) {
+    if (spare.size() < MAX_SPARE) {
       input.reset();
       spare.addLast(input);
     }
@@ -57,10 +57,10 @@ final class InputPool {
 
   /** Frees the buffers that were not needed since the last call. */
   void trim() {
-    for (; fewest > 0; fewest--) {
+    for (; minSpare > 0; minSpare--) {
       spare.pollFirst();
     }
-    fewest = spare.size();
+    minSpare = spare.size();
   }
 
   int size() {

@@ -40,7 +40,7 @@ public enum Transport {
   /**
    * Returns the reason why this transport is unavailable, or an empty string if it is available.
    */
-  public String obstacle() {
+  public String unavailableReason() {
     Throwable cause =
         switch (resolved()) {
           case EPOLL -> Epoll.unavailabilityCause();

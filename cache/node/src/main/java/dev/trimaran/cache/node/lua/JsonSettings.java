@@ -16,8 +16,8 @@ final class JsonSettings {
 
   private static final List<String> SWITCH = List.of("off", "on");
   private static final List<String> SWITCH_OR_NULL = List.of("off", "on", "null");
-  private static final int MOST_DIGITS = 14;
-  private static final int USUAL_DEPTH = 1000;
+  private static final int MAX_DIGITS = 14;
+  private static final int DEFAULT_DEPTH = 1000;
 
   int convertsSparse;
   int sparseRatio;
@@ -37,9 +37,9 @@ final class JsonSettings {
     convertsSparse = 0;
     sparseRatio = 2;
     sparseSafe = 10;
-    encodeDepth = USUAL_DEPTH;
-    decodeDepth = USUAL_DEPTH;
-    precision = MOST_DIGITS;
+    encodeDepth = DEFAULT_DEPTH;
+    decodeDepth = DEFAULT_DEPTH;
+    precision = MAX_DIGITS;
     encodesInvalid = 0;
     decodesInvalid = ON;
     keepsBuffer = ON;
@@ -76,7 +76,7 @@ final class JsonSettings {
         table,
         "encode_number_precision",
         1,
-        lua -> precision = integer(lua, 1, precision, 1, MOST_DIGITS));
+        lua -> precision = integer(lua, 1, precision, 1, MAX_DIGITS));
     setting(
         table, "encode_keep_buffer", 1, lua -> keepsBuffer = choice(lua, 1, keepsBuffer, SWITCH));
     setting(
@@ -108,10 +108,10 @@ final class JsonSettings {
         });
   }
 
-  private static int integer(Lua lua, int index, int before, int least, int most) {
+  private static int integer(Lua lua, int index, int before, int min, int max) {
     long value = lua.integerArgument(index, before);
-    if (value < least || value > most) {
-      throw lua.badArgument(1, "expected integer between " + least + " and " + most);
+    if (value < min || value > max) {
+      throw lua.badArgument(1, "expected integer between " + min + " and " + max);
     }
     lua.push((double) value);
     return (int) value;

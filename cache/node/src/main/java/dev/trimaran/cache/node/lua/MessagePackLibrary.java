@@ -7,7 +7,7 @@ package dev.trimaran.cache.node.lua;
 final class MessagePackLibrary {
 
   /** Tables nested deeper than this are packed as nil, which makes cyclic tables safe. */
-  private static final int MOST_NESTED = 16;
+  private static final int MAX_DEPTH = 16;
 
   private static final int NIL = 0xC0;
   private static final int FALSE = 0xC2;
@@ -117,7 +117,7 @@ final class MessagePackLibrary {
 
   /** Writes a table as an array if its keys are exactly 1 to n, and otherwise as a map. */
   private void packTable(int table, int depth) {
-    if (depth == MOST_NESTED) {
+    if (depth == MAX_DEPTH) {
       out.add(NIL);
       return;
     }

@@ -21,7 +21,7 @@ final class RedisLibrary {
 
   private static final List<String> LEVELS = List.of("DEBUG", "VERBOSE", "NOTICE", "WARNING");
   private static final int ALL_TARGETS = 3;
-  private static final double MOST_WHOLE = 1e17;
+  private static final double MAX_INTEGER = 1e17;
 
   private final ByteSink bytes;
   private final ReplyPusher replies;
@@ -125,7 +125,7 @@ final class RedisLibrary {
   }
 
   private void addNumber(double number) {
-    if (number == (long) number && number != 0 && Math.abs(number) < MOST_WHOLE) {
+    if (number == (long) number && number != 0 && Math.abs(number) < MAX_INTEGER) {
       bytes.addDecimal((long) number);
     } else {
       byte[] text = Numbers.format(number);

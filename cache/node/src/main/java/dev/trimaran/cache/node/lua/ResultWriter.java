@@ -74,7 +74,7 @@ final class ResultWriter {
 
   private void table(Reply reply, int table) {
     lua.worked(TABLE_WORK);
-    if (reply.isSpilled()) {
+    if (reply.hasOverflowed()) {
       return; // A table that contains itself twice would take exponential time.
     }
     if (!lua.reserve(12)) {

@@ -181,7 +181,7 @@ final class Sandbox implements AutoCloseable {
         lua.pushKept(handler);
         lua.pushKept(reference);
         pushArguments(request, keys);
-        int status = lua.call(isFunction ? 2 : 0, 1, HANDLER, host::goesOn);
+        int status = lua.call(isFunction ? 2 : 0, 1, HANDLER, host::mayContinue);
         mark = reply.length(); // The script may have published to its own client.
         if (status == Lua.OK && !lua.isEnded()) {
           results.write(reply, host.resp3());

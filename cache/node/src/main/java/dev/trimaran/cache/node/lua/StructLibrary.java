@@ -3,8 +3,8 @@ package dev.trimaran.cache.node.lua;
 /** The {@code struct} library: packs and unpacks C structures with the API of Lua struct 0.2. */
 final class StructLibrary {
 
-  private static final int MOST_INTEGER_BYTES = 32;
-  private static final int USUAL_ALIGNMENT = 8;
+  private static final int MAX_INTEGER_BYTES = 32;
+  private static final int DEFAULT_ALIGNMENT = 8;
 
   private final ByteSink out;
 
@@ -60,15 +60,15 @@ final class StructLibrary {
 
     private int integerSize() {
       int bytes = number(Integer.BYTES);
-      if (bytes > MOST_INTEGER_BYTES) {
+      if (bytes > MAX_INTEGER_BYTES) {
         throw LuaError.of(
-            "integral size " + bytes + " is larger than limit of " + MOST_INTEGER_BYTES);
+            "integral size " + bytes + " is larger than limit of " + MAX_INTEGER_BYTES);
       }
       return bytes;
     }
 
     private int alignment() {
-      int bytes = number(USUAL_ALIGNMENT);
+      int bytes = number(DEFAULT_ALIGNMENT);
       if (Integer.bitCount(bytes) != 1) {
         throw LuaError.of("alignment " + bytes + " is not a power of 2");
       }

@@ -89,9 +89,9 @@ public record CacheConfig(
     public Memory {
       Checks.argument(maxBytes >= 0, "the memory limit must not be negative");
       Checks.argument(
-          databases >= 1 && databases <= StoreConfig.MOST_DATABASES,
+          databases >= 1 && databases <= StoreConfig.MAX_DATABASES,
           "the number of databases must be from 1 to "
-              + StoreConfig.MOST_DATABASES
+              + StoreConfig.MAX_DATABASES
               + ", not "
               + databases);
     }

@@ -40,7 +40,7 @@ final class AppendLog {
   private Batch filling = new Batch();
 
   /** The number of pending steps that still need the files read at startup. */
-  private int unfinishedOfStart;
+  private int pendingRecoverySteps;
 
   private long lastTimeMs;
   private long firstTimeMs;
@@ -131,12 +131,12 @@ final class AppendLog {
             read.sync(all::last);
             read.close();
           };
-      unfinishedOfStart++;
-      steps.add(null, again, () -> unfinishedOfStart--);
+      pendingRecoverySteps++;
+      steps.add(null, again, () -> pendingRecoverySteps--);
     }
     long upTo = ++appended;
-    steps.add(null, this::syncNames, () -> safe(upTo));
-    steps.go();
+    steps.add(null, this::syncNames, () -> markDurable(upTo));
+    steps.runNext();
   }
 
   /** Reopens a recovered log for appending, and truncates it after its last valid frame. Blocks. */
@@ -150,20 +150,20 @@ final class AppendLog {
     Steps.Action cut =
         completion -> {
           CombinedCompletion all = new CombinedCompletion(completion);
-          if (resumed.now().size() > end) {
-            resumed.now().truncate(end, all::one);
+          if (resumed.current().size() > end) {
+            resumed.current().truncate(end, all::one);
           }
-          resumed.now().sync(all::last);
+          resumed.current().sync(all::last);
         };
-    unfinishedOfStart++;
+    pendingRecoverySteps++;
     steps.add(
         resumed,
         cut,
         () -> {
-          unfinishedOfStart--;
+          pendingRecoverySteps--;
           synced(resumed, end);
         });
-    steps.go();
+    steps.runNext();
   }
 
   /**
@@ -179,9 +179,9 @@ final class AppendLog {
     Steps.Action create =
         completion -> {
           CombinedCompletion all = new CombinedCompletion(completion);
-          next.now().truncate(0, all::one);
-          next.now().write(0, header.encode(), all::one);
-          next.now().sync(all::last);
+          next.current().truncate(0, all::one);
+          next.current().write(0, header.encode(), all::one);
+          next.current().sync(all::last);
         };
     steps.add(next, create, () -> {});
     steps.add(null, this::syncNames, () -> {});
@@ -190,12 +190,12 @@ final class AppendLog {
     position = Layout.FILE_HEADER_BYTES;
     durablePosition = position;
     dirty = false;
-    steps.go();
+    steps.runNext();
   }
 
   /** Runs a task once the files read at startup may be deleted. */
   void afterStart(Runnable task) {
-    if (unfinishedOfStart == 0) {
+    if (pendingRecoverySteps == 0) {
       task.run();
     } else {
       steps.add(null, completion -> completion.done(null), task);
@@ -213,7 +213,7 @@ final class AppendLog {
    */
   void end(long nowMs, Runnable done) {
     seal(nowMs, done);
-    steps.go();
+    steps.runNext();
   }
 
   private void seal(long nowMs, Runnable done) {
@@ -235,13 +235,13 @@ final class AppendLog {
   }
 
   private static void write(
-      LogFile to, long at, ByteBuffer frame, boolean force, Completion completion) {
-    if (force) {
+      LogFile to, long at, ByteBuffer frame, boolean sync, Completion completion) {
+    if (sync) {
       CombinedCompletion all = new CombinedCompletion(completion);
-      to.now().write(at, frame.duplicate(), all::one);
-      to.now().sync(all::last);
+      to.current().write(at, frame.duplicate(), all::one);
+      to.current().sync(all::last);
     } else {
-      to.now().write(at, frame.duplicate(), completion);
+      to.current().write(at, frame.duplicate(), completion);
     }
   }
 
@@ -289,7 +289,7 @@ final class AppendLog {
    */
   boolean settle() {
     check();
-    steps.go();
+    steps.runNext();
     return isFull()
         || (policy == SyncPolicy.ALWAYS ? durable == appended : filling.length() < BACKLOG_BYTES);
   }
@@ -301,7 +301,7 @@ final class AppendLog {
       return;
     }
     takeBatch();
-    steps.add(log, completion -> log.now().sync(completion), () -> {});
+    steps.add(log, completion -> log.current().sync(completion), () -> {});
     steps.finish();
   }
 
@@ -310,7 +310,7 @@ final class AppendLog {
    * once per second.
    */
   void everySecond() {
-    steps.again();
+    steps.retry();
     LogFile log = file;
     if (policy != SyncPolicy.EVERYSEC || !dirty || syncing || log == null) {
       return;
@@ -320,12 +320,12 @@ final class AppendLog {
     long end = position;
     steps.add(
         log,
-        completion -> log.now().sync(completion),
+        completion -> log.current().sync(completion),
         () -> {
           syncing = false;
           synced(log, end);
         });
-    steps.go();
+    steps.runNext();
   }
 
   /** Writes and syncs everything, and closes the log. */
@@ -333,7 +333,7 @@ final class AppendLog {
     LogFile log = file;
     if (log != null) {
       takeBatch();
-      steps.add(log, completion -> log.now().sync(completion), log::close);
+      steps.add(log, completion -> log.current().sync(completion), log::close);
       file = null;
     }
     steps.close(done);
@@ -352,18 +352,18 @@ final class AppendLog {
     long start = position;
     long end = start + batch.length();
     position = end;
-    boolean force = policy == SyncPolicy.ALWAYS;
+    boolean sync = policy == SyncPolicy.ALWAYS;
     ByteBuffer frame = batch.frame(Layout.REQUESTS, firstTimeMs, durablePosition);
     steps.add(
         to,
-        completion -> write(to, start, frame, force, completion),
+        completion -> write(to, start, frame, sync, completion),
         () -> {
-          if (force) {
+          if (sync) {
             synced(to, end);
           } else {
             dirty |= to == file;
           }
-          safe(upTo);
+          markDurable(upTo);
           batch.clear();
           if (free.isEmpty()) {
             free.add(batch);
@@ -378,7 +378,7 @@ final class AppendLog {
         durablePosition <= position, "durable bytes were written", durablePosition, position);
   }
 
-  private void safe(long upTo) {
+  private void markDurable(long upTo) {
     durable = Math.max(durable, upTo);
   }
 

@@ -15,20 +15,20 @@ import dev.trimaran.cache.core.store.VNodeStore;
  */
 public final class ClusterSource implements SnapshotSource {
 
-  private final StoreSource alone;
+  private final StoreSource standalone;
   private final ClusterNode node;
   private final VNodeStore store;
   private final View key = new View();
 
-  public ClusterSource(StoreSource alone, ClusterNode node, VNodeStore store) {
-    this.alone = alone;
+  public ClusterSource(StoreSource standalone, ClusterNode node, VNodeStore store) {
+    this.standalone = standalone;
     this.node = node;
     this.store = store;
   }
 
   @Override
   public Databases databases() {
-    return alone.databases();
+    return standalone.databases();
   }
 
   @Override
@@ -38,7 +38,7 @@ public final class ClusterSource implements SnapshotSource {
 
   @Override
   public long changes() {
-    return alone.changes();
+    return standalone.changes();
   }
 
   /**
@@ -49,7 +49,7 @@ public final class ClusterSource implements SnapshotSource {
   public Moment begin(EntryRequests.Sink sink) {
     node.primaries().units().commit();
     long[] versions = node.holdings().beginSnapshot(record -> write(record, sink));
-    alone.begin(sink);
+    standalone.begin(sink);
     return (keys, place) -> keys.version(place) <= versions[node.holdings().vnode(keys, place)];
   }
 

@@ -11,25 +11,25 @@ final class LogFile {
 
   private final Disk disk;
   private final long generation;
-  private DiskFile now;
+  private DiskFile current;
 
   /** Opens the file. Blocks. */
   LogFile(Disk disk, long generation) throws IOException {
     this.disk = disk;
     this.generation = generation;
-    now = disk.open(Layout.log(generation), Disk.IoQueue.LOG);
+    current = disk.open(Layout.log(generation), Disk.IoQueue.LOG);
   }
 
-  DiskFile now() {
-    return now;
+  DiskFile current() {
+    return current;
   }
 
-  void openAnew() throws IOException {
-    now.close();
-    now = disk.open(Layout.log(generation), Disk.IoQueue.LOG);
+  void reopen() throws IOException {
+    current.close();
+    current = disk.open(Layout.log(generation), Disk.IoQueue.LOG);
   }
 
   void close() {
-    now.close();
+    current.close();
   }
 }

@@ -76,7 +76,7 @@ public final class Persistence {
             context.onFailure()::accept,
             context.onProgress());
     this.run = new SnapshotRun(disk, source, context.loop(), clock, new Outcome());
-    this.saved = SnapshotStats.nothing(clock.currentTimeMillis(), 0, 0);
+    this.saved = SnapshotStats.initial(clock.currentTimeMillis(), 0, 0);
     this.obsoleteFiles = new ObsoleteFiles(disk);
   }
 
@@ -102,7 +102,7 @@ public final class Persistence {
     snapshot = found.snapshot();
     boolean ofRedis = RedisFile.read(disk, generation == 0, replayer, clock.currentTimeMillis());
     saved =
-        SnapshotStats.nothing(clock.currentTimeMillis(), source.changes(), found.snapshotBytes());
+        SnapshotStats.initial(clock.currentTimeMillis(), source.changes(), found.snapshotBytes());
     if (durability.appendOnly() && !ofRedis) {
       continueLog(found);
     } else if (durability.appendOnly() || found.log() != null) {
@@ -341,7 +341,7 @@ public final class Persistence {
     return log.isFull();
   }
 
-  private void lookForRoom() {
+  private void checkFreeSpace() {
     try {
       boolean before = full;
       full = disk.usableBytes() < RESERVE_BYTES;
@@ -377,7 +377,7 @@ public final class Persistence {
    */
   public void everySecond() {
     log.everySecond();
-    lookForRoom();
+    checkFreeSpace();
     long now = clock.currentTimeMillis();
     if (run.isActive() || !SnapshotSchedule.mayTry(saved, now)) {
       return;
@@ -434,7 +434,7 @@ public final class Persistence {
 
   private void succeeded() {
     long now = clock.currentTimeMillis();
-    saved = saved.well(startedMs, changesAtStart, now, run.bytes());
+    saved = saved.succeeded(startedMs, changesAtStart, now, run.bytes());
     hasBase = true;
     earlierBytes = 0;
     snapshot = generation;
@@ -445,7 +445,7 @@ public final class Persistence {
 
   private void failed(IOException e) {
     LOG.error("a snapshot failed; previously persisted data is not affected", e);
-    saved = saved.badly(clock.currentTimeMillis());
+    saved = saved.failed(clock.currentTimeMillis());
     if (!hasBase) {
       long abandoned = generation;
       endLog(() -> obsoleteFiles.delete(Layout.log(abandoned)));

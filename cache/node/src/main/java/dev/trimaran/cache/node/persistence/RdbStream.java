@@ -20,8 +20,8 @@ final class RdbStream {
   static final int DATABASE = 0xFE;
   static final int IDLE = 0xF8;
   static final int FREQUENCY = 0xF9;
-  static final int DEADLINE_MS = 0xFC;
-  static final int DEADLINE_S = 0xFD;
+  static final int EXPIRE_TIME_MS = 0xFC;
+  static final int EXPIRE_TIME_S = 0xFD;
   static final int END = 0xFF;
   static final int FUNCTION = 0xF5;
 
@@ -34,10 +34,10 @@ final class RdbStream {
   /** Value types that the cache does not support. */
   private static final int MODULE_VALUE = 7;
 
-  private static final int HASH_LISTPACK_WITH_DEADLINES = 25;
+  private static final int HASH_LISTPACK_WITH_TTL = 25;
 
   private static final int WINDOW_BYTES = 1 << 20;
-  private static final int MOST_BYTES = 512 << 20;
+  private static final int MAX_BYTES = 512 << 20;
 
   private final DiskFile file;
   private final String fullName;
@@ -80,7 +80,7 @@ final class RdbStream {
   }
 
   private void fill() throws IOException {
-    sum = Crc64.more(sum, window, 0, end);
+    sum = Crc64.update(sum, window, 0, end);
     position += end;
     at = 0;
     end = file.read(position, ByteBuffer.wrap(window));
@@ -179,7 +179,7 @@ final class RdbStream {
   }
 
   private int size(long length) throws IOException {
-    if (length < 0 || length > MOST_BYTES) {
+    if (length < 0 || length > MAX_BYTES) {
       throw damaged("a string exceeds the maximum length");
     }
     return (int) length;
@@ -248,14 +248,14 @@ final class RdbStream {
           skipString();
         }
       }
-      case RdbType.HASH_WITH_DEADLINES -> {
+      case RdbType.HASH_WITH_TTLS -> {
         skip(8);
         for (long fields = length(); fields > 0; fields--) {
           length();
           skipStrings(2);
         }
       }
-      case HASH_LISTPACK_WITH_DEADLINES -> {
+      case HASH_LISTPACK_WITH_TTL -> {
         skip(8);
         skipString();
         return false;
@@ -323,7 +323,7 @@ final class RdbStream {
 
   /** Verifies the checksum at the end of the file, unless it is zero (disabled). */
   void checkEnd() throws IOException {
-    long expected = Crc64.more(sum, window, 0, at);
+    long expected = Crc64.update(sum, window, 0, at);
     long stored = fixed(8);
     if (stored != 0 && stored != expected) {
       throw damaged("its checksum is wrong");

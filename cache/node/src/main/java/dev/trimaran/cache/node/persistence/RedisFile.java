@@ -26,7 +26,7 @@ final class RedisFile {
   private static final Logger LOG = LoggerFactory.getLogger(RedisFile.class);
   private static final String LOGS = "appendonlydir";
   private static final byte[] MAGIC = "REDIS".getBytes(US_ASCII);
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_REPORTED_KEYS = 5;
 
   private final RdbStream in;
   private final Replayer target;
@@ -86,14 +86,14 @@ final class RedisFile {
   private void read(String place) throws IOException {
     in.skip(MAGIC.length + 4);
     int database = 0;
-    long deadline = 0;
+    long expiryMs = 0;
     List<String> use = List.of();
     while (true) {
       int code = in.one();
       switch (code) {
         case RdbStream.DATABASE -> database = (int) in.length();
-        case RdbStream.DEADLINE_MS -> deadline = in.fixed(8);
-        case RdbStream.DEADLINE_S -> deadline = in.fixed(4) * 1000;
+        case RdbStream.EXPIRE_TIME_MS -> expiryMs = in.fixed(8);
+        case RdbStream.EXPIRE_TIME_S -> expiryMs = in.fixed(4) * 1000;
         case RdbStream.IDLE -> use = List.of("IDLETIME", Long.toString(Math.max(0, in.length())));
         case RdbStream.FREQUENCY -> use = List.of("FREQ", Integer.toString(in.one()));
         case RdbStream.FUNCTION ->
@@ -108,9 +108,9 @@ final class RedisFile {
         }
         default -> {
           if (!in.skipAside(code)) {
-            key(database, deadline, use, code);
+            key(database, expiryMs, use, code);
             use = List.of();
-            deadline = 0;
+            expiryMs = 0;
           }
         }
       }
@@ -118,23 +118,23 @@ final class RedisFile {
   }
 
   /** Reads one key. {@code use} is the IDLETIME or FREQ option for {@code RESTORE}, if any. */
-  private void key(int database, long deadline, List<String> use, int type) throws IOException {
+  private void key(int database, long expiryMs, List<String> use, int type) throws IOException {
     byte[] key = in.string();
     in.record();
     boolean known = in.value(type, key);
-    if (deadline != 0 && deadline <= nowMs) {
+    if (expiryMs != 0 && expiryMs <= nowMs) {
       return;
     }
     if (!known) {
       skipped++;
-      if (unread.size() < MOST_NAMED) {
+      if (unread.size() < MAX_REPORTED_KEYS) {
         unread.add(new String(key, UTF_8));
       }
       return;
     }
     byte[] payload = new RdbOutput().type(type).raw(in.recorded(), in.recordedLength()).finish();
     List<byte[]> words =
-        new ArrayList<>(List.of(word("RESTORE"), key, word(Long.toString(deadline)), payload));
+        new ArrayList<>(List.of(word("RESTORE"), key, word(Long.toString(expiryMs)), payload));
     words.addAll(List.of(word("REPLACE"), word("ABSTTL")));
     use.forEach(text -> words.add(word(text)));
     target.replay(nowMs, database, Arguments.of(words.toArray(byte[][]::new)));

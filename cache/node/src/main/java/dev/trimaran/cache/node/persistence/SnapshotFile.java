@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotFile {
 
-  private static final int MOST_WRITES = 8;
+  private static final int MAX_WRITES = 8;
 
   private final Disk disk;
   private final Executor loop;
@@ -69,7 +69,7 @@ final class SnapshotFile {
 
   /** Returns whether so many writes are pending that the scan should pause. */
   boolean isFull() {
-    return writes >= MOST_WRITES;
+    return writes >= MAX_WRITES;
   }
 
   long bytes() {

@@ -16,15 +16,15 @@ package dev.trimaran.cache.node.persistence;
 public record SnapshotStats(
     long lastMs, long changes, long failedMs, long tookMs, long count, long failures, long bytes) {
 
-  static SnapshotStats nothing(long nowMs, long changes, long bytes) {
+  static SnapshotStats initial(long nowMs, long changes, long bytes) {
     return new SnapshotStats(nowMs, changes, 0, -1, 0, 0, bytes);
   }
 
-  SnapshotStats well(long beganMs, long changesThen, long nowMs, long size) {
+  SnapshotStats succeeded(long beganMs, long changesThen, long nowMs, long size) {
     return new SnapshotStats(beganMs, changesThen, 0, nowMs - beganMs, count + 1, 0, size);
   }
 
-  SnapshotStats badly(long nowMs) {
+  SnapshotStats failed(long nowMs) {
     return new SnapshotStats(lastMs, changes, nowMs, tookMs, count, failures + 1, bytes);
   }
 }

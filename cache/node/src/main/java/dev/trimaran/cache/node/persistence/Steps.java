@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the disk operations of the append-only log as a sequence of steps. Each step starts when the
  * previous step has succeeded. A step that fails because the disk is full is retried by {@link
- * #again}. After any other failure, no further step runs. All methods must be called on the cache's
+ * #retry}. After any other failure, no further step runs. All methods must be called on the cache's
  * event loop.
  */
 final class Steps {
@@ -35,7 +35,7 @@ final class Steps {
   private final ArrayDeque<Step> waiting = new ArrayDeque<>();
   private CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
   private @Nullable Step running;
-  private @Nullable Step withoutRoom;
+  private @Nullable Step blockedByFullDisk;
   private @Nullable Completion closing;
   private boolean failed;
 
@@ -62,13 +62,13 @@ final class Steps {
     waiting.add(new Step(file, action, then));
   }
 
-  /** Returns whether a step has found the disk full and is waiting for {@link #again}. */
+  /** Returns whether a step has found the disk full and is waiting for {@link #retry}. */
   boolean isFull() {
-    return withoutRoom != null;
+    return blockedByFullDisk != null;
   }
 
   /** Starts the next step, unless a step is running. */
-  void go() {
+  void runNext() {
     if (running != null || failed || isFull()) {
       return;
     }
@@ -82,16 +82,16 @@ final class Steps {
   }
 
   /** Retries the step that found the disk full. */
-  void again() {
-    Step again = withoutRoom;
-    if (again != null && running == null && !failed) {
-      begin(again);
+  void retry() {
+    Step retry = blockedByFullDisk;
+    if (retry != null && running == null && !failed) {
+      begin(retry);
     }
   }
 
   /** Runs all steps. Blocks. */
   void finish() throws IOException {
-    go();
+    runNext();
     for (Step step = running; step != null; step = running) {
       ended(step, outcome.join());
     }
@@ -109,8 +109,8 @@ final class Steps {
     }
     closing = done;
     add(null, completion -> completion.done(null), () -> done.done(null));
-    again();
-    go();
+    retry();
+    runNext();
   }
 
   private void begin(Step step) {
@@ -124,8 +124,8 @@ final class Steps {
         };
     LogFile file = step.file();
     try {
-      if (step == withoutRoom && file != null) {
-        file.openAnew();
+      if (step == blockedByFullDisk && file != null) {
+        file.reopen();
       }
       step.action().begin(completion);
     } catch (IOException e) {
@@ -142,16 +142,16 @@ final class Steps {
       if (!isFull()) {
         LOG.error("the disk is full: writes are rejected until space is freed", failure);
       }
-      withoutRoom = step;
+      blockedByFullDisk = step;
     } else if (failure != null) {
       failed(failure);
     } else {
       if (isFull()) {
         LOG.info("disk space is available again, and no changes to the append-only log were lost");
       }
-      withoutRoom = null;
+      blockedByFullDisk = null;
       step.then().run();
-      go();
+      runNext();
       onProgress.run();
     }
   }

@@ -11,14 +11,14 @@ import java.net.Socket;
 /** A client that writes lines and reads what it likes, when it likes. */
 public final class PlainClient implements AutoCloseable {
 
-  private static final int PATIENCE_MS = 20_000;
+  private static final int TIMEOUT_MS = 20_000;
 
   private final Socket socket;
   private final InputStream in;
 
   public PlainClient(InetSocketAddress address) throws IOException {
     socket = new Socket(address.getAddress(), address.getPort());
-    socket.setSoTimeout(PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
   }

@@ -100,7 +100,7 @@ public final class RunningCluster implements AutoCloseable {
             new RingShape(new Slots(vnodes), 2, VOTERS),
             List.of(text("bus", 1), text("bus", 2)),
             RULES,
-            Consistency.USUAL,
+            Consistency.DEFAULT,
             discards);
     CacheConfig config =
         new CacheConfig(

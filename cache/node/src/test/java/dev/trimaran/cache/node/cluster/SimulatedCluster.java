@@ -132,7 +132,7 @@ final class SimulatedCluster {
             new RingShape(new Slots(shape.vnodes()), shape.copies(), VOTERS),
             isVoter(name) ? List.of() : List.of("n1", "n2", "n3"),
             shape.rules(),
-            Consistency.USUAL,
+            Consistency.DEFAULT,
             false);
     SimulatedCache.Directory directory =
         directories.computeIfAbsent(name, _ -> new SimulatedCache.Directory());
@@ -266,7 +266,7 @@ final class SimulatedCluster {
         + " "
         + Version.text(keys.version(place))
         + " "
-        + keys.deadline(place)
+        + keys.expiryTime(place)
         + " "
         + new Digest().value(keys, place);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 /** A client of one server by hand: requests are gathered, written in one go, answers are read. */
 final class RespConnection implements AutoCloseable {
 
-  private static final int PATIENCE_MS = 8_000;
+  private static final int TIMEOUT_MS = 8_000;
 
   private final Socket socket;
   private final InputStream input;
@@ -27,8 +27,8 @@ final class RespConnection implements AutoCloseable {
   RespConnection(InetSocketAddress address) throws IOException {
     socket = new Socket();
     socket.setTcpNoDelay(true);
-    socket.setSoTimeout(PATIENCE_MS);
-    socket.connect(address, PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
+    socket.connect(address, TIMEOUT_MS);
     input = socket.getInputStream();
   }
 

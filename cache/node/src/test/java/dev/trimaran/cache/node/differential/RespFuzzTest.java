@@ -24,7 +24,7 @@ final class RespFuzzTest {
 
   private static final long SEED = Long.getLong("fuzz.seed", 1);
   private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 400);
-  private static final int PATIENCE_MS = 10_000;
+  private static final int TIMEOUT_MS = 10_000;
   private static final long ALLOWED_BYTES = 96L << 20;
   private static final List<String> FRAMES =
       List.of(
@@ -64,7 +64,7 @@ final class RespFuzzTest {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket(node.address().getAddress(), node.address().getPort());
-    socket.setSoTimeout(PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
     return socket;
   }
 

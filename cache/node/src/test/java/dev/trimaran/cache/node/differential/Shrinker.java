@@ -9,7 +9,7 @@ import java.util.Optional;
 final class Shrinker {
 
   private static final int REPLAYS = 400;
-  private static final long PATIENCE_NS = 20_000_000_000L;
+  private static final long TIMEOUT_NS = 20_000_000_000L;
 
   /** A sequence and the difference it ends in. */
   record Found(List<Step> steps, Difference difference) {}
@@ -38,7 +38,7 @@ final class Shrinker {
   }
 
   private boolean differs(List<Step> steps) throws IOException {
-    if (steps.isEmpty() || replays++ >= REPLAYS || System.nanoTime() - start > PATIENCE_NS) {
+    if (steps.isEmpty() || replays++ >= REPLAYS || System.nanoTime() - start > TIMEOUT_NS) {
       return false;
     }
     Optional<Difference> difference = match.play(steps);

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.listener;
 
 import static dev.trimaran.cache.node.listener.BusyPolling.LINGER_NANOS;
-import static dev.trimaran.cache.node.listener.BusyPolling.MOST_COUNTED_IN_VAIN;
+import static dev.trimaran.cache.node.listener.BusyPolling.MAX_FAILED_POLLS;
 import static io.netty.channel.SelectStrategy.SELECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,10 +52,10 @@ class BusyPollingTest {
     inVain();
     assertThat(sleepsAtOnce()).isEqualTo(1);
     assertThat(sleepsAtOnce()).isEqualTo(3);
-    for (int i = 0; i < MOST_COUNTED_IN_VAIN; i++) {
+    for (int i = 0; i < MAX_FAILED_POLLS; i++) {
       sleepsAtOnce();
     }
-    assertThat(sleepsAtOnce()).isEqualTo((1 << MOST_COUNTED_IN_VAIN) - 1);
+    assertThat(sleepsAtOnce()).isEqualTo((1 << MAX_FAILED_POLLS) - 1);
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.net.Socket;
 /** A client that writes and reads bytes. */
 final class ByteClient implements AutoCloseable {
 
-  private static final int PATIENCE_MS = 10_000;
+  private static final int TIMEOUT_MS = 10_000;
 
   private final Socket socket;
   private final InputStream in;
@@ -21,7 +21,7 @@ final class ByteClient implements AutoCloseable {
 
   ByteClient(Socket socket) throws IOException {
     this.socket = socket;
-    socket.setSoTimeout(PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
     socket.setTcpNoDelay(true);
     in = socket.getInputStream();
   }

@@ -67,7 +67,7 @@ final class CacheListenerTest {
   @ParameterizedTest
   @EnumSource(Transport.class)
   void answersOverEveryTransportThereIs(Transport transport) throws IOException {
-    if (!transport.obstacle().isEmpty()) {
+    if (!transport.unavailableReason().isEmpty()) {
       assertThat(transport).isNotIn(Transport.AUTO, Transport.NIO);
       return;
     }

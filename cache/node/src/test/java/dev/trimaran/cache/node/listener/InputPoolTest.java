@@ -14,7 +14,7 @@ final class InputPoolTest {
   @Test
   void anInputIsUsedAgain() {
     Input input = inputs.borrow();
-    inputs.giveBack(input);
+    inputs.release(input);
     assertSame(input, inputs.borrow());
   }
 
@@ -41,7 +41,7 @@ final class InputPoolTest {
       lent[i] = inputs.borrow();
     }
     for (Input input : lent) {
-      inputs.giveBack(input);
+      inputs.release(input);
     }
   }
 }

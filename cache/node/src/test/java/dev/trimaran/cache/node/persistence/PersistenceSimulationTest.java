@@ -54,8 +54,8 @@ final class PersistenceSimulationTest {
     }
 
     /** Runs what waits for the loop, up to so many tasks. */
-    void tasks(int most) {
-      for (int i = 0; i < most && !tasks.isEmpty(); i++) {
+    void tasks(int max) {
+      for (int i = 0; i < max && !tasks.isEmpty(); i++) {
         tasks.remove().run();
       }
     }

@@ -65,7 +65,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
             .flags(Flag.WRITE)
             .key()
             .runs(it -> {
-              it.set(1, 2, it.count() == 5 ? it.integer(4) : Keyspace.NO_DEADLINE);
+              it.set(1, 2, it.count() == 5 ? it.integer(4) : Keyspace.NO_EXPIRY);
               it.changed(KeyEvent.STRING, "set", 1);
               it.reply().ok();
             }));
@@ -76,7 +76,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
   private static void append(Call it) {
     long place = it.find(1, dev.trimaran.cache.core.keyspace.Access.WRITE);
     if (place == Keyspace.ABSENT) {
-      it.set(1, 2, Keyspace.NO_DEADLINE);
+      it.set(1, 2, Keyspace.NO_EXPIRY);
     } else {
       int old = it.keys().length(place);
       long grown = it.keys().resize(place, old + it.arguments().length(2));
@@ -162,7 +162,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
                         prefix
                             + text(
                                 keys.keyArray(place), keys.keyOffset(place), keys.keyLength(place)),
-                        keys.deadline(place) + " " + value(keys, place)));
+                        keys.expiryTime(place) + " " + value(keys, place)));
       } while (cursor != 0);
     }
     return all;

@@ -49,8 +49,8 @@ public final class Backup {
       }
       boolean fits =
           before == null
-              ? part.header().firstIndex() == 1 && part.header().before() == 0
-              : part.header().before() == before.checksum()
+              ? part.header().firstIndex() == 1 && part.header().previousChecksum() == 0
+              : part.header().previousChecksum() == before.checksum()
                   && part.header().clusterId() == before.header().clusterId()
                   && part.header().firstIndex() == before.footer().lastIndex() + 1;
       if (!fits) {
@@ -91,8 +91,8 @@ public final class Backup {
   }
 
   /** Returns whether the last backup run completed. */
-  public boolean isWhole() {
-    return !parts.isEmpty() && parts.getLast().footer().whole();
+  public boolean isComplete() {
+    return !parts.isEmpty() && parts.getLast().footer().complete();
   }
 
   /** Returns the index of the last entry, or 0 if there is none. */
@@ -142,11 +142,11 @@ public final class Backup {
    * @throws BadBackupException if another writer is using the directory
    */
   public BackupWriter write(long partBytes) throws IOException {
-    PrivateFiles.makeDirectories(directory);
+    PrivateFiles.createDirectories(directory);
     FileChannel lock =
         FileChannel.open(
             directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (!isMine(lock)) {
+    if (!tryLock(lock)) {
       lock.close();
       throw new BadBackupException(
           directory, "another backup is writing to it", "wait for that backup to finish");
@@ -154,7 +154,7 @@ public final class Backup {
     return new BackupWriter(directory, last(), partBytes, lock);
   }
 
-  private static boolean isMine(FileChannel lock) throws IOException {
+  private static boolean tryLock(FileChannel lock) throws IOException {
     try {
       return lock.tryLock() != null;
     } catch (OverlappingFileLockException e) {

@@ -18,7 +18,7 @@ public final class BackupReader implements AutoCloseable {
    * The maximum entry size. It exceeds the size of a log segment, so a larger length indicates
    * corruption.
    */
-  private static final int LARGEST_ENTRY = 64 << 20;
+  private static final int MAX_ENTRY_BYTES = 64 << 20;
 
   private static final int BUFFER_BYTES = 1 << 18;
 
@@ -79,7 +79,7 @@ public final class BackupReader implements AutoCloseable {
   }
 
   private ArchivedEntry entry(DataInputStream open, int length) throws IOException {
-    if (length < 0 || length > LARGEST_ENTRY) {
+    if (length < 0 || length > MAX_ENTRY_BYTES) {
       throw new IllegalArgumentException("entry " + next + " has the invalid length " + length);
     }
     int kind = open.readInt();

@@ -39,18 +39,18 @@ public final class BackupTransfer {
    */
   public long run(Function<ReadLogReq, Iterator<ReadLogResp>> node) throws IOException {
     var resume = com.google.protobuf.ByteString.copyFrom(writer.resume());
-    Iterator<ReadLogResp> answers = node.apply(ReadLogReq.newBuilder().setResume(resume).build());
-    if (!answers.hasNext()) {
+    Iterator<ReadLogResp> responses = node.apply(ReadLogReq.newBuilder().setResume(resume).build());
+    if (!responses.hasNext()) {
       throw new IOException("the node sent no backup");
     }
-    Goal goal = answers.next().getGoal();
-    while (answers.hasNext()) {
-      ReadLogResp answer = answers.next();
-      if (answer.hasGoal()) {
-        goal = answer.getGoal(); // a scavenge started during the backup, so more entries follow
+    Goal goal = responses.next().getGoal();
+    while (responses.hasNext()) {
+      ReadLogResp response = responses.next();
+      if (response.hasGoal()) {
+        goal = response.getGoal(); // a scavenge started during the backup, so more entries follow
         continue;
       }
-      Entries page = answer.getEntries();
+      Entries page = response.getEntries();
       writer.add(goal.getClusterId(), entries(page), page.getResume().toByteArray());
       progress.received(writer.lastIndex(), goal.getLastIndex());
     }

@@ -78,7 +78,7 @@ public final class BackupWriter implements AutoCloseable {
     BackupPart before = last;
     PartWriter part = writing;
     if (part == null) {
-      if (before != null && before.footer().whole()) {
+      if (before != null && before.footer().complete()) {
         return;
       }
       part = new PartWriter(directory, header(clusterId));
@@ -86,8 +86,8 @@ public final class BackupWriter implements AutoCloseable {
     seal(part, true, nextPosition);
   }
 
-  private void seal(PartWriter part, boolean whole, long nextPosition) throws IOException {
-    last = part.seal(new PartFooter(whole, lastIndex, nextPosition, resume));
+  private void seal(PartWriter part, boolean complete, long nextPosition) throws IOException {
+    last = part.seal(new PartFooter(complete, lastIndex, nextPosition, resume));
     writing = null;
   }
 

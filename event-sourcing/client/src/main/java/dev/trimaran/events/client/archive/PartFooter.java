@@ -18,10 +18,10 @@ import java.io.IOException;
  *   28  100  resume point for the server, padded with zeros
  * </pre>
  *
- * @param whole whether this part completed a backup run
+ * @param complete whether this part completed a backup run
  * @param resume the resume point to send to the server
  */
-record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resume) {
+record PartFooter(boolean complete, long lastIndex, long nextPosition, byte[] resume) {
 
   static final int MARK = -1;
   static final int BYTES = 128;
@@ -33,7 +33,7 @@ record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resum
 
   void write(DataOutputStream out) throws IOException {
     out.writeInt(MARK);
-    out.writeInt(whole ? 1 : 0);
+    out.writeInt(complete ? 1 : 0);
     out.writeLong(lastIndex);
     out.writeLong(nextPosition);
     out.writeInt(resume.length);
@@ -47,7 +47,7 @@ record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resum
    * @throws IllegalArgumentException if the footer is malformed
    */
   static PartFooter read(DataInputStream in) throws IOException {
-    boolean whole = in.readInt() == 1;
+    boolean complete = in.readInt() == 1;
     long lastIndex = in.readLong();
     long nextPosition = in.readLong();
     int length = in.readInt();
@@ -56,6 +56,6 @@ record PartFooter(boolean whole, long lastIndex, long nextPosition, byte[] resum
     }
     byte[] resume = in.readNBytes(length);
     in.skipNBytes(RESUME_BYTES - length);
-    return new PartFooter(whole, lastIndex, nextPosition, resume);
+    return new PartFooter(complete, lastIndex, nextPosition, resume);
   }
 }

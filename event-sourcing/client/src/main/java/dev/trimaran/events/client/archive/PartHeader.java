@@ -17,9 +17,9 @@ import java.io.IOException;
  *   40  u64  zero
  * </pre>
  *
- * @param before the final checksum of the previous part
+ * @param previousChecksum the final checksum of the previous part
  */
-record PartHeader(int before, long clusterId, long number, long firstIndex) {
+record PartHeader(int previousChecksum, long clusterId, long number, long firstIndex) {
 
   static final int BYTES = 48;
 
@@ -29,7 +29,7 @@ record PartHeader(int before, long clusterId, long number, long firstIndex) {
   void write(DataOutputStream out) throws IOException {
     out.writeLong(MAGIC);
     out.writeInt(VERSION);
-    out.writeInt(before);
+    out.writeInt(previousChecksum);
     out.writeLong(clusterId);
     out.writeLong(number);
     out.writeLong(firstIndex);

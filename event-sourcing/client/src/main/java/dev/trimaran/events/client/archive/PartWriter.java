@@ -69,7 +69,7 @@ final class PartWriter implements AutoCloseable {
     channel.close();
     Path file = directory.resolve(Backup.name(header.number()));
     Files.move(directory.resolve(TEMPORARY), file, StandardCopyOption.ATOMIC_MOVE);
-    PrivateFiles.force(directory);
+    PrivateFiles.syncDirectory(directory);
     return new BackupPart(file, length, header, footer, checksum);
   }
 

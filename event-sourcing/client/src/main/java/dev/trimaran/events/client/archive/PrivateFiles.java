@@ -26,13 +26,13 @@ public final class PrivateFiles {
   }
 
   /** Durably creates a directory and its parents. Existing directories are left unchanged. */
-  static void makeDirectories(Path directory) throws IOException {
+  static void createDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }
-    Path above = directory.toAbsolutePath().getParent();
-    if (above != null) {
-      makeDirectories(above);
+    Path parent = directory.toAbsolutePath().getParent();
+    if (parent != null) {
+      createDirectories(parent);
     }
     try {
       Files.createDirectory(directory, permissions(directory, "rwx------"));
@@ -41,13 +41,13 @@ public final class PrivateFiles {
         throw e;
       }
     }
-    if (above != null) {
-      force(above);
+    if (parent != null) {
+      syncDirectory(parent);
     }
   }
 
   /** Syncs a directory's entries to disk. Does nothing on Windows, which has no such call. */
-  public static void force(Path directory) throws IOException {
+  public static void syncDirectory(Path directory) throws IOException {
     if (!Platform.hasWindowsRules(directory)) {
       try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
         names.force(true);

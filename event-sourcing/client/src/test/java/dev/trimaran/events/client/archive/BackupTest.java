@@ -58,7 +58,7 @@ class BackupTest {
     assertThat(Backup.open(directory.resolve("none")).isEmpty()).isTrue();
     add(30, true);
     Backup first = Backup.open(directory);
-    assertThat(first.isWhole()).isTrue();
+    assertThat(first.isComplete()).isTrue();
     assertThat(first.nextPosition()).isEqualTo(130);
     assertThat(first.resume()).containsExactly(30);
     assertThat(first.parts()).isGreaterThan(2);
@@ -73,11 +73,11 @@ class BackupTest {
   void whatWasBrokenOffSaysSoAndGoesOnBehindTheLastPart() throws IOException {
     add(30, false);
     Backup broken = Backup.open(directory);
-    assertThat(broken.isWhole()).isFalse();
+    assertThat(broken.isComplete()).isFalse();
     assertThat(broken.lastIndex()).isBetween(10L, 29L);
     assertThat(read()).isEqualTo(broken.lastIndex());
     add(broken.lastIndex(), true);
-    assertThat(Backup.open(directory).isWhole()).as("an empty part ends it").isTrue();
+    assertThat(Backup.open(directory).isComplete()).as("an empty part ends it").isTrue();
     add(40, true);
     assertThat(read()).isEqualTo(40);
   }

@@ -91,7 +91,7 @@ public final class CommandLimits {
   }
 
   private static void stream(String name, EventLimits limits) {
-    String refusal = StreamNames.refusal(name);
+    String refusal = StreamNames.rejectionReason(name);
     Checks.argument(refusal.isEmpty(), refusal);
     text("the stream name", name, limits);
   }

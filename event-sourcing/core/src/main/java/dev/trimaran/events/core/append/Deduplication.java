@@ -45,10 +45,10 @@ public final class Deduplication {
 
   // Columns of an event's row. The columns that a search reads come first, so that they usually
   // share a cache line.
-  private static final int MOST = 0;
-  private static final int LEAST = 1;
+  private static final int ID_HIGH = 0;
+  private static final int ID_LOW = 1;
   private static final int STREAM = 2;
-  private static final int BEFORE = 3; // number of the previous event in the same bucket
+  private static final int PREVIOUS = 3; // number of the previous event in the same bucket
   private static final int REVISION = 4;
   private static final int POSITION = 5;
   private static final int ROW = 6;
@@ -86,7 +86,7 @@ public final class Deduplication {
     for (int i = 1; i < events.size(); i++) {
       long number = number(key, events.get(i).id());
       known += number == NONE ? 0 : 1;
-      last = follower(last, number, key, events.get(i).id());
+      last = successor(last, number, key, events.get(i).id());
       inOrder &= last != NONE;
     }
     if (known == 0) {
@@ -120,7 +120,7 @@ public final class Deduplication {
    * Returns the number of the event that has this id and directly follows {@code before} in its
    * stream, or {@link #NONE}.
    */
-  private long follower(long before, long found, StreamKey key, EventId id) {
+  private long successor(long before, long found, StreamKey key, EventId id) {
     if (before == NONE) {
       return NONE;
     }
@@ -148,7 +148,7 @@ public final class Deduplication {
     long oldest = oldest();
     for (long number = buckets[bucket(key.low(), id)];
         number >= oldest;
-        number = get(number, BEFORE)) {
+        number = get(number, PREVIOUS)) {
       if (is(number, key, id) && (revision == ANYWHERE || get(number, REVISION) == revision)) {
         found = number;
       }
@@ -162,8 +162,8 @@ public final class Deduplication {
 
   private boolean is(long number, StreamKey key, EventId id) {
     int row = row(number);
-    return rows[row + MOST] == id.most()
-        && rows[row + LEAST] == id.least()
+    return rows[row + ID_HIGH] == id.most()
+        && rows[row + ID_LOW] == id.least()
         && rows[row + STREAM] == key.low();
   }
 
@@ -183,15 +183,15 @@ public final class Deduplication {
   }
 
   /** Adds a recorded event, and drops the oldest one when {@code capacity} is reached. */
-  public void add(StreamKey key, EventId id, long itsRevision, long itsPosition) {
+  public void add(StreamKey key, EventId id, long revision, long position) {
     int bucket = bucket(key.low(), id);
     int row = row(count);
-    rows[row + MOST] = id.most();
-    rows[row + LEAST] = id.least();
+    rows[row + ID_HIGH] = id.most();
+    rows[row + ID_LOW] = id.least();
     rows[row + STREAM] = key.low();
-    rows[row + BEFORE] = buckets[bucket];
-    rows[row + REVISION] = itsRevision;
-    rows[row + POSITION] = itsPosition;
+    rows[row + PREVIOUS] = buckets[bucket];
+    rows[row + REVISION] = revision;
+    rows[row + POSITION] = position;
     buckets[bucket] = count++;
   }
 
@@ -208,7 +208,7 @@ public final class Deduplication {
       out.varint(size);
       for (int n = 0; n < size; n++) {
         int row = row(oldest + n);
-        out.i64(now[row + MOST]).i64(now[row + LEAST]).i64(now[row + STREAM]);
+        out.i64(now[row + ID_HIGH]).i64(now[row + ID_LOW]).i64(now[row + STREAM]);
         out.varint(now[row + REVISION]).varint(now[row + POSITION]);
       }
       return out.toBuffer();

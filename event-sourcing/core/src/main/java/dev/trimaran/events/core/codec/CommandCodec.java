@@ -108,7 +108,7 @@ public final class CommandCodec {
       out.varint(write.events().size());
       for (ProposedEvent event : write.events()) {
         boolean gone = scavenged.test(number++);
-        EventBytes.encode(out, gone ? remains(write.stream(), event) : event, gone);
+        EventBytes.encode(out, gone ? withoutPayload(write.stream(), event) : event, gone);
       }
     }
     AppendCondition condition = append.condition();
@@ -127,11 +127,11 @@ public final class CommandCodec {
    * Removes an event's data and metadata. An event in a metadata stream keeps its limits, because
    * the results of later commands depend on them.
    */
-  private static ProposedEvent remains(String stream, ProposedEvent event) {
+  private static ProposedEvent withoutPayload(String stream, ProposedEvent event) {
     byte[] data =
-        StreamNames.isMetadata(stream) ? MetadataJson.limits(event.data()) : EventBytes.NOTHING;
+        StreamNames.isMetadata(stream) ? MetadataJson.limits(event.data()) : EventBytes.EMPTY;
     return new ProposedEvent(
-        event.id(), event.type(), event.contentType(), data, EventBytes.NOTHING, event.tags());
+        event.id(), event.type(), event.contentType(), data, EventBytes.EMPTY, event.tags());
   }
 
   private static void texts(Encoder out, List<String> texts) {
@@ -206,7 +206,7 @@ public final class CommandCodec {
       String stream = in.string();
       ExpectedRevision expected = expected(in);
       boolean wanted = payload.test(stream);
-      int events = in.count(EventBytes.LEAST);
+      int events = in.count(EventBytes.MIN_BYTES);
       List<ProposedEvent> decoded = new ArrayList<>(events);
       for (int n = 0; n < events; n++) {
         decoded.add(EventBytes.decode(in, stream, created, wanted).event());

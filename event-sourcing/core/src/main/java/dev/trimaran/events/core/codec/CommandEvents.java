@@ -40,7 +40,7 @@ public final class CommandEvents {
     for (int writes = in.count(3); writes > 0 && wanted.size() < count; writes--) {
       String stream = in.string();
       CommandCodec.expected(in);
-      for (int left = in.count(EventBytes.LEAST); left > 0 && wanted.size() < count; left--) {
+      for (int left = in.count(EventBytes.MIN_BYTES); left > 0 && wanted.size() < count; left--) {
         if (number++ < first) {
           EventBytes.skip(in);
         } else {

@@ -19,10 +19,10 @@ import java.util.List;
  */
 final class EventBytes {
 
-  static final byte[] NOTHING = {};
+  static final byte[] EMPTY = {};
 
   /** The minimum encoded size of an event, in bytes. */
-  static final int LEAST = 20;
+  static final int MIN_BYTES = 20;
 
   // ---- the flags
 
@@ -65,8 +65,8 @@ final class EventBytes {
             id,
             type,
             (flags & JSON) == 0 ? ContentType.BINARY : ContentType.JSON,
-            payload ? array(data) : NOTHING,
-            payload ? array(metadata) : NOTHING,
+            payload ? array(data) : EMPTY,
+            payload ? array(metadata) : EMPTY,
             tags);
     return new StoredEvent(stream, created, event, (flags & SCAVENGED) != 0);
   }

@@ -11,7 +11,7 @@ import dev.trimaran.events.core.model.StreamMetadata;
  */
 public final class MetadataJson {
 
-  private static final int DEEPEST = 64;
+  private static final int MAX_DEPTH = 64;
 
   private final String text;
   private int at;
@@ -74,8 +74,8 @@ public final class MetadataJson {
 
   /** Consumes a value, and returns it if it is an integer or 0 otherwise. */
   private long value(int depth) {
-    if (depth > DEEPEST) {
-      throw garbled();
+    if (depth > MAX_DEPTH) {
+      throw malformed();
     }
     char first = peek();
     switch (first) {
@@ -116,7 +116,7 @@ public final class MetadataJson {
     }
     String word = text.substring(from, at);
     if (word.isEmpty()) {
-      throw garbled();
+      throw malformed();
     }
     try {
       return Long.parseLong(word);
@@ -152,13 +152,13 @@ public final class MetadataJson {
 
   private char unicode() {
     if (at + 4 > text.length()) {
-      throw garbled();
+      throw malformed();
     }
     int code = 0;
     for (int i = 0; i < 4; i++) {
       int digit = Character.digit(next(), 16);
       if (digit < 0) {
-        throw garbled();
+        throw malformed();
       }
       code = code << 4 | digit;
     }
@@ -167,7 +167,7 @@ public final class MetadataJson {
 
   private void expect(char wanted) {
     if (peek() != wanted) {
-      throw garbled();
+      throw malformed();
     }
     at++;
   }
@@ -178,19 +178,19 @@ public final class MetadataJson {
       at++;
     }
     if (at == text.length()) {
-      throw garbled();
+      throw malformed();
     }
     return text.charAt(at);
   }
 
   private char next() {
     if (at == text.length()) {
-      throw garbled();
+      throw malformed();
     }
     return text.charAt(at++);
   }
 
-  private static IllegalStateException garbled() {
+  private static IllegalStateException malformed() {
     return new IllegalStateException("not a JSON object");
   }
 }

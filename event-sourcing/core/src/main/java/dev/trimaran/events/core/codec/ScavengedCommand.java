@@ -24,7 +24,7 @@ public final class ScavengedCommand {
      * @param number the event's number within its command, starting at 0
      * @param created the creation time, in milliseconds since 1970
      */
-    boolean isGone(int number, String stream, long created);
+    boolean shouldRemove(int number, String stream, long created);
   }
 
   private ScavengedCommand() {}
@@ -33,8 +33,7 @@ public final class ScavengedCommand {
    * Returns the command without the payloads of the removed events, or null if the scavenge removes
    * nothing from it.
    */
-  public static byte @Nullable [] of(ByteBuffer command, ScavengeRule question)
-      throws DecodeException {
+  public static byte @Nullable [] of(ByteBuffer command, ScavengeRule rule) throws DecodeException {
     var in = new Decoder(command.duplicate());
     if (CommandCodec.kind(in) == CommandCodec.TOMBSTONE) {
       return null;
@@ -46,9 +45,9 @@ public final class ScavengedCommand {
     for (int writes = in.count(3); writes > 0; writes--) {
       String stream = in.string();
       CommandCodec.expected(in);
-      for (int left = in.count(EventBytes.LEAST); left > 0; left--) {
+      for (int left = in.count(EventBytes.MIN_BYTES); left > 0; left--) {
         boolean before = EventBytes.skip(in);
-        boolean now = !before && question.isGone(number, stream, created);
+        boolean now = !before && rule.shouldRemove(number, stream, created);
         more |= now;
         gone.set(number++, before || now);
       }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public final class TaggedEvents {
 
   /** The maximum length of a name that is stored verbatim. Longer names are stored as a hash. */
-  private static final int LONGEST_KEPT = 100;
+  private static final int MAX_NAME_LENGTH = 100;
 
   private final Map<String, PositionList> tags = new HashMap<>();
   private final Map<String, PositionList> types = new HashMap<>();
@@ -46,7 +46,7 @@ public final class TaggedEvents {
 
   /** Returns the name, or its hash if the name is too long. */
   private String key(String name) {
-    if (name.length() <= LONGEST_KEPT) {
+    if (name.length() <= MAX_NAME_LENGTH) {
       return name;
     }
     StreamKey short128 = hash.hash(name);
@@ -124,14 +124,14 @@ public final class TaggedEvents {
     if (!item.types().isEmpty() && any.isEmpty()) {
       return -1;
     }
-    return meet(all, any, after + 1);
+    return intersect(all, any, after + 1);
   }
 
   /**
    * Returns the first position that is in every list of {@code all} and, unless {@code any} is
    * empty, in at least one list of {@code any}.
    */
-  private static long meet(
+  private static long intersect(
       List<PositionList.Cursor> all, List<PositionList.Cursor> any, long from) {
     long wanted = from;
     while (wanted != Long.MAX_VALUE) {

@@ -20,12 +20,12 @@ public sealed interface EventFilter {
     }
   }
 
-  boolean takes(RecordedEvent event);
+  boolean matches(RecordedEvent event);
 
   /** Matches every event. */
   record All() implements EventFilter {
     @Override
-    public boolean takes(RecordedEvent event) {
+    public boolean matches(RecordedEvent event) {
       return true;
     }
   }
@@ -37,7 +37,7 @@ public sealed interface EventFilter {
     }
 
     @Override
-    public boolean takes(RecordedEvent event) {
+    public boolean matches(RecordedEvent event) {
       String text = subject.of(event);
       for (String prefix : prefixes) {
         if (text.startsWith(prefix)) {
@@ -54,7 +54,7 @@ public sealed interface EventFilter {
    */
   record Matching(Subject subject, Predicate<String> test) implements EventFilter {
     @Override
-    public boolean takes(RecordedEvent event) {
+    public boolean matches(RecordedEvent event) {
       return test.test(subject.of(event));
     }
   }

@@ -9,7 +9,7 @@ final class Consumer {
   final long number;
   final int buffer;
   final long since;
-  final Set<Message> has = new LinkedHashSet<>();
+  final Set<Message> unacknowledged = new LinkedHashSet<>();
   long total;
   long recent;
 
@@ -20,16 +20,21 @@ final class Consumer {
   }
 
   boolean hasRoom() {
-    return has.size() < buffer;
+    return unacknowledged.size() < buffer;
   }
 
   /** Returns the consumer's statistics and resets {@code recent}. */
   GroupStatistics.OfConsumer measure(long now) {
     long seconds = Math.max(1, (now - since) / 1_000);
-    var figures =
+    var statistics =
         new GroupStatistics.OfConsumer(
-            number, total, recent, (int) (total / seconds), buffer - has.size(), has.size());
+            number,
+            total,
+            recent,
+            (int) (total / seconds),
+            buffer - unacknowledged.size(),
+            unacknowledged.size());
     recent = 0;
-    return figures;
+    return statistics;
   }
 }

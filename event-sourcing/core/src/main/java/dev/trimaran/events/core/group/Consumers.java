@@ -137,7 +137,7 @@ final class Consumers {
 
   void give(Message message, Consumer to) {
     message.deliveredTo(to);
-    to.has.add(message);
+    to.unacknowledged.add(message);
     to.total++;
     to.recent++;
     inFlight++;
@@ -154,7 +154,7 @@ final class Consumers {
       return;
     }
     message.consumer = null;
-    consumer.has.remove(message);
+    consumer.unacknowledged.remove(message);
     inFlight--;
     room++;
     Pin pin = pins.get(message.event.pin());

@@ -21,7 +21,7 @@ import java.util.Set;
 public final class Group {
 
   /** The group stops reading while the messages it holds total at least this many bytes. */
-  public static final long MOST_BYTES = 64L << 20;
+  public static final long MAX_BYTES = 64L << 20;
 
   /** The number of obsolete deadlines tolerated in {@link #due} before they are purged. */
   private static final int STALE = 1_000;
@@ -85,7 +85,7 @@ public final class Group {
       case GroupInput.Nack nack -> nack(nack);
       case GroupInput.Page page -> page(page);
       case GroupInput.Replay(long stop) -> parking.replay(stop);
-      case GroupInput.Forget(long stop) -> parking.forget(stop);
+      case GroupInput.DiscardParked(long stop) -> parking.discard(stop);
       case GroupInput.ParkedPage page -> parkedPage(page);
       case GroupInput.Parked(EventId id, long place) -> parked(id, place);
       case GroupInput.ParkFailed(EventId id) -> parkFailed(id);
@@ -96,17 +96,18 @@ public final class Group {
     timeOut();
     dispatch();
     parking.advance(effects);
-    readOn();
+    readMore();
     progress.checkpoint(now, effects);
     check();
     return effects;
   }
 
   /**
-   * Returns whether all messages covered by a {@link GroupInput.Forget} have been durably removed.
+   * Returns whether all messages covered by a {@link GroupInput.DiscardParked} have been durably
+   * removed.
    */
-  public boolean forgot() {
-    return parking.forgot();
+  public boolean discarded() {
+    return parking.isDiscarded();
   }
 
   /**
@@ -135,9 +136,9 @@ public final class Group {
 
   private void connect(GroupInput.Connect connect) {
     Checks.that(consumers.get(connect.consumer()) == null, "consumer numbers must be unique");
-    int most = settings.maxSubscriberCount();
-    if (most > 0 && consumers.size() >= most) {
-      effects.add(new GroupEffect.Refuse(connect.consumer()));
+    int max = settings.maxSubscriberCount();
+    if (max > 0 && consumers.size() >= max) {
+      effects.add(new GroupEffect.Reject(connect.consumer()));
       return;
     }
     consumers.add(new Consumer(connect.consumer(), Math.max(1, connect.buffer()), now));
@@ -149,7 +150,7 @@ public final class Group {
     if (consumer == null) {
       return;
     }
-    List<Message> lost = new ArrayList<>(consumer.has);
+    List<Message> lost = new ArrayList<>(consumer.unacknowledged);
     lost.sort(Comparator.comparingLong(message -> message.event.place()));
     for (Message message : lost) {
       retry(message, "its consumer went away");
@@ -309,10 +310,10 @@ public final class Group {
     parking.readTo(page.next());
   }
 
-  private void readOn() {
-    int most = live ? settings.liveBufferSize() : settings.historyBufferSize();
-    int batch = Math.min(settings.readBatchSize(), most);
-    if (!reading && bytes < MOST_BYTES && fresh.size() + batch <= most) {
+  private void readMore() {
+    int max = live ? settings.liveBufferSize() : settings.historyBufferSize();
+    int batch = Math.min(settings.readBatchSize(), max);
+    if (!reading && bytes < MAX_BYTES && fresh.size() + batch <= max) {
       reading = true;
       effects.add(new GroupEffect.Read(progress.next(), batch));
     }
@@ -393,9 +394,9 @@ public final class Group {
   /** Returns the group's statistics, and resets each consumer's count of recent messages. */
   public GroupStatistics measure(long time) {
     long oldest = Math.min(progress.oldestSince(time), parking.oldestSince(time));
-    List<GroupStatistics.OfConsumer> figures = new ArrayList<>();
+    List<GroupStatistics.OfConsumer> statistics = new ArrayList<>();
     for (Consumer consumer : consumers.all()) {
-      figures.add(consumer.measure(time));
+      statistics.add(consumer.measure(time));
     }
     return new GroupStatistics(
         live,
@@ -407,6 +408,6 @@ public final class Group {
         progress.size() + parking.size(),
         parking.count(),
         Math.max(0, time - oldest),
-        figures);
+        statistics);
   }
 }

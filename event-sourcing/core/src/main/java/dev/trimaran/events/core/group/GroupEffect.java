@@ -7,7 +7,7 @@ public sealed interface GroupEffect {
   record Accept(long consumer) implements GroupEffect {}
 
   /** Reject the consumer, because the group has reached its maximum number of consumers. */
-  record Refuse(long consumer) implements GroupEffect {}
+  record Reject(long consumer) implements GroupEffect {}
 
   /** Close the consumer's call, because the consumer was removed from the group. */
   record Drop(long consumer) implements GroupEffect {}
@@ -34,10 +34,10 @@ public sealed interface GroupEffect {
    * Read the next page, or wait for new events at the end of the stream. At most one read is
    * outstanding.
    */
-  record Read(long from, int most) implements GroupEffect {}
+  record Read(long from, int max) implements GroupEffect {}
 
   /** Read a page of parked messages. At most one such read is outstanding. */
-  record ReadParked(long from, int most) implements GroupEffect {}
+  record ReadParked(long from, int max) implements GroupEffect {}
 
   /**
    * Remove the parked messages below a place and report the outcome with {@link

@@ -47,7 +47,7 @@ public sealed interface GroupInput {
    * @param stop the exclusive end revision in the stream of parked messages, or {@link
    *     Long#MAX_VALUE} for all currently parked messages
    */
-  record Forget(long stop) implements GroupInput {}
+  record DiscardParked(long stop) implements GroupInput {}
 
   /**
    * The result of a {@link GroupEffect.ReadParked}.

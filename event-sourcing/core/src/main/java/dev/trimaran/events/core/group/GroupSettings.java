@@ -37,7 +37,7 @@ public record GroupSettings(
     ConsumerStrategy strategy) {
 
   /** The maximum size of each buffer, in messages. */
-  public static final int LARGEST_BUFFER = 100_000;
+  public static final int MAX_BUFFER_SIZE = 100_000;
 
   public GroupSettings {
     Checks.argument(start >= 0, "the start of a group must not be negative");
@@ -57,8 +57,8 @@ public record GroupSettings(
 
   private static void buffer(int size, String name) {
     Checks.argument(
-        size > 0 && size <= LARGEST_BUFFER,
-        "the " + name + " size must be between 1 and " + LARGEST_BUFFER);
+        size > 0 && size <= MAX_BUFFER_SIZE,
+        "the " + name + " size must be between 1 and " + MAX_BUFFER_SIZE);
   }
 
   /** Returns a copy of these settings with a different start. */

@@ -34,7 +34,7 @@ final class Message {
   @Nullable Consumer consumer;
   String reason = "";
 
-  private final List<Long> had = new ArrayList<>(1);
+  private final List<Long> recipients = new ArrayList<>(1);
 
   Message(GroupEvent event, int retries, long since) {
     this.event = event;
@@ -46,13 +46,13 @@ final class Message {
     consumer = to;
     phase = Phase.DELIVERED;
     deliveries++;
-    if (!had.contains(to.number)) {
-      had.add(to.number);
+    if (!recipients.contains(to.number)) {
+      recipients.add(to.number);
     }
   }
 
   /** Returns whether the message was ever delivered to the given consumer. */
   boolean wasDeliveredTo(long consumer) {
-    return had.contains(consumer);
+    return recipients.contains(consumer);
   }
 }

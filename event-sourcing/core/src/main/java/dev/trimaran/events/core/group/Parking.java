@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 final class Parking {
 
-  private final int most;
+  private final int max;
   private final int batch;
   private final TreeMap<Long, Message> held = new TreeMap<>();
 
@@ -30,7 +30,7 @@ final class Parking {
   private long stop;
 
   /** Messages before this place are removed, settled or not. */
-  private long forgotten;
+  private long discarded;
 
   private boolean reading;
   private boolean truncating;
@@ -40,7 +40,7 @@ final class Parking {
     this.end = Math.max(first, end);
     this.next = first;
     this.stop = first;
-    this.most = settings.historyBufferSize();
+    this.max = settings.historyBufferSize();
     this.batch = settings.readBatchSize();
   }
 
@@ -74,15 +74,15 @@ final class Parking {
    * Discards the parked messages below {@code upTo}. Messages that are currently in flight are not
    * delivered again.
    */
-  void forget(long upTo) {
-    forgotten = Math.max(forgotten, Math.min(upTo, end));
-    next = Math.max(next, forgotten);
+  void discard(long upTo) {
+    discarded = Math.max(discarded, Math.min(upTo, end));
+    next = Math.max(next, discarded);
     stop = Math.max(stop, next);
   }
 
   /** Returns whether the discarded messages have been durably removed. */
-  boolean forgot() {
-    return !truncating && forgotten <= first;
+  boolean isDiscarded() {
+    return !truncating && discarded <= first;
   }
 
   /** Returns whether the parked message at a place has yet to be replayed. */
@@ -118,12 +118,12 @@ final class Parking {
 
   /** Requests the next messages to replay, and the removal of settled messages. */
   void advance(List<GroupEffect> effects) {
-    if (!reading && next < stop && held.size() + batch <= most) {
+    if (!reading && next < stop && held.size() + batch <= max) {
       reading = true;
       effects.add(new GroupEffect.ReadParked(next, (int) Math.min(batch, stop - next)));
     }
-    long settled = Math.max(forgotten, held.isEmpty() ? next : held.firstKey());
-    boolean pause = held.isEmpty() || forgotten > first || settled - first >= most;
+    long settled = Math.max(discarded, held.isEmpty() ? next : held.firstKey());
+    boolean pause = held.isEmpty() || discarded > first || settled - first >= max;
     if (!reading && !truncating && settled > first && pause) {
       truncating = true;
       first = settled;

@@ -37,7 +37,7 @@ final class BloomFilter {
     }
   }
 
-  boolean mayHold(long hash) {
+  boolean mightContain(long hash) {
     int block = block(hash);
     long bits = Hashes.mix(hash);
     for (int probe = 0; probe < PROBES; probe++) {

@@ -52,7 +52,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
 
   @Override
   public void find(long streamHash, Candidates into) throws X {
-    if (!directory.mayHold(streamHash)) {
+    if (!directory.mightContain(streamHash)) {
       return;
     }
     int count = directory.blocks(Section.STREAMS);
@@ -190,7 +190,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
 
   private @Nullable Posting posting(IndexTerm term) throws X {
     long wanted = term.hash();
-    if (!directory.mayHold(wanted)) {
+    if (!directory.mightContain(wanted)) {
       return null;
     }
     int blockCount = directory.blocks(Section.TERMS);

@@ -56,10 +56,10 @@ public final class SegmentDirectory {
     Decoder in = new Decoder(bytes);
     Footer footer = new Footer(in.i32(), in.i32(), in.i64());
     long checksum = in.i64();
-    boolean sound =
+    boolean valid =
         in.i64() == SegmentWriter.MAGIC
             && checksum == Hashes.checksum(bytes.slice(bytes.position(), 16));
-    if (!sound) {
+    if (!valid) {
       throw new DecodeException("the footer of the index file is corrupt", 0);
     }
     in.end();
@@ -151,8 +151,8 @@ public final class SegmentDirectory {
     return bytes;
   }
 
-  boolean mayHold(long hash) {
-    return filter.mayHold(hash);
+  boolean mightContain(long hash) {
+    return filter.mightContain(hash);
   }
 
   /**

@@ -26,7 +26,7 @@ public record ScavengePoint(EventId id, long revision, long position, boolean st
   public static final ScavengePoint NONE = new ScavengePoint(new EventId(0, 0), -1, -1, true);
 
   /** Returns a copy of this point that is marked as stopped. */
-  public ScavengePoint off() {
+  public ScavengePoint asStopped() {
     return new ScavengePoint(id, revision, position, true);
   }
 }

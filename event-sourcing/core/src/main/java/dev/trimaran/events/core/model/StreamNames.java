@@ -27,7 +27,7 @@ public final class StreamNames {
    * Returns whether a stream contains user accounts and password hashes, which only administrators
    * may read.
    */
-  public static boolean isOfUsers(String name) {
+  public static boolean isUserStream(String name) {
     return name.startsWith("$user-") || name.equals("$users");
   }
 
@@ -60,7 +60,7 @@ public final class StreamNames {
    * stream, or an empty string if they may. The check applies only to requests; a node still
    * applies log entries that contain such a name.
    */
-  public static String refusal(String name) {
+  public static String rejectionReason(String name) {
     if (name.isEmpty()) {
       return "the stream name must not be empty";
     }

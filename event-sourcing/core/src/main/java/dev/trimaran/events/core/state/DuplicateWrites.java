@@ -25,7 +25,7 @@ final class DuplicateWrites {
   private final List<Violation> recordedBefore = new ArrayList<>();
 
   private final List<Violation> violations = new ArrayList<>();
-  private final BitSet clashing = new BitSet();
+  private final BitSet conflicting = new BitSet();
   private int writes;
   private long position = -1;
 
@@ -42,17 +42,18 @@ final class DuplicateWrites {
   /**
    * Adds a write with events.
    *
-   * @param clash the violation to report if the write is neither new nor part of a complete retry
+   * @param conflict the violation to report if the write is neither new nor part of a complete
+   *     retry
    */
-  void found(Deduplication.Finding finding, Violation clash, int events) {
+  void found(Deduplication.Finding finding, Violation conflict, int events) {
     writes++;
     switch (finding) {
       case Deduplication.Finding.New _ -> {}
-      case Deduplication.Finding.Overlapping _ -> clash(clash);
+      case Deduplication.Finding.Overlapping _ -> conflict(conflict);
       case Deduplication.Finding.Repeated(long first, long last) -> {
         position = Math.max(position, last);
-        revisions.add(new StreamRevisions(clash.stream(), first, first + events - 1));
-        recordedBefore.add(clash);
+        revisions.add(new StreamRevisions(conflict.stream(), first, first + events - 1));
+        recordedBefore.add(conflict);
       }
     }
   }
@@ -61,13 +62,13 @@ final class DuplicateWrites {
   void end() {
     if (!all()) {
       // Only some of the writes are recorded, so this is not a retry of the same command.
-      recordedBefore.forEach(this::clash);
+      recordedBefore.forEach(this::conflict);
     }
   }
 
-  private void clash(Violation violation) {
+  private void conflict(Violation violation) {
     violations.add(violation);
-    clashing.set(violation.index());
+    conflicting.set(violation.index());
   }
 
   /** Returns whether all events of the append were already recorded. */
@@ -84,7 +85,7 @@ final class DuplicateWrites {
     return violations;
   }
 
-  boolean clashes(int write) {
-    return clashing.get(write);
+  boolean conflicts(int write) {
+    return conflicting.get(write);
   }
 }

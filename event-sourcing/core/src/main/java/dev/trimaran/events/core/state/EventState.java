@@ -104,7 +104,7 @@ public final class EventState {
   }
 
   /** Returns the state of a stream's metadata stream, even if the stream itself is tombstoned. */
-  public StreamState description(String stream) {
+  public StreamState metadataStreamState(String stream) {
     return heads.state(heads.key(StreamNames.metadataOf(stream)));
   }
 
@@ -123,7 +123,7 @@ public final class EventState {
   public Scavenge scavenge() {
     Scavenge latest = scavenges.latest();
     return bugs.contains(PlantedBug.SCAVENGED_BY_THE_PRESENT)
-        ? new Scavenge(latest.point(), heads.scavenge(latest.gone(), 0))
+        ? new Scavenge(latest.point(), heads.scavenge(latest.removed(), 0))
         : latest;
   }
 
@@ -189,15 +189,15 @@ public final class EventState {
     for (StreamAppend write : append.writes()) {
       keys.add(heads.key(write.stream()));
     }
-    DuplicateWrites repeats = repeats(append.writes(), keys, version);
-    if (repeats.all()) {
-      return repeats.result();
+    DuplicateWrites duplicates = duplicates(append.writes(), keys, version);
+    if (duplicates.all()) {
+      return duplicates.result();
     }
-    List<CommandResult.Violation> violations = new ArrayList<>(repeats.violations());
+    List<CommandResult.Violation> violations = new ArrayList<>(duplicates.violations());
     for (int i = 0; i < keys.size(); i++) {
       StreamAppend write = append.writes().get(i);
       StreamState actual = stateOf(write.stream(), keys.get(i));
-      if (!met(write, actual) && !repeats.clashes(i)) {
+      if (!met(write, actual) && !duplicates.conflicts(i)) {
         violations.add(violation(i, write, actual));
       }
     }
@@ -238,25 +238,25 @@ public final class EventState {
     return new CommandResult.Violation(index, write.stream(), write.expected(), actual);
   }
 
-  private DuplicateWrites repeats(List<StreamAppend> writes, List<StreamKey> keys, int version) {
-    var repeats = new DuplicateWrites();
+  private DuplicateWrites duplicates(List<StreamAppend> writes, List<StreamKey> keys, int version) {
+    var duplicates = new DuplicateWrites();
     Map<StreamKey, Integer> events = new HashMap<>();
     for (int i = 0; i < writes.size(); i++) {
       StreamAppend write = writes.get(i);
       StreamState actual = stateOf(write.stream(), keys.get(i));
       if (write.events().isEmpty()) {
-        repeats.guard(write, actual);
+        duplicates.guard(write, actual);
       } else if (actual.kind() == StreamState.Kind.TOMBSTONED) {
-        repeats.fresh();
+        duplicates.fresh();
       } else {
         int count = write.events().size();
         int earlier = events.merge(keys.get(i), count, Integer::sum) - count;
         var found = find(write, keys.get(i), version, earlier);
-        repeats.found(found, violation(i, write, actual), count);
+        duplicates.found(found, violation(i, write, actual), count);
       }
     }
-    repeats.end();
-    return repeats;
+    duplicates.end();
+    return duplicates;
   }
 
   /**
@@ -294,7 +294,7 @@ public final class EventState {
         nextPosition++;
       }
       heads.appended(key, revision);
-      describe(write, key);
+      applyMetadata(write, key);
       written.add(new StreamRevisions(write.stream(), before + 1, revision));
     }
     return new CommandResult.Written(written, nextPosition - 1, false);
@@ -307,9 +307,9 @@ public final class EventState {
   }
 
   /** Applies new metadata to the stream that it describes. Only the last event counts. */
-  private void describe(StreamAppend write, StreamKey key) {
+  private void applyMetadata(StreamAppend write, StreamKey key) {
     if (StreamNames.isMetadata(write.stream())) {
-      heads.holdsMetadata(key);
+      heads.markAsMetadataStream(key);
       StreamKey described = heads.key(StreamNames.described(write.stream()));
       heads.described(described, write.events().getLast().data());
     }

@@ -6,6 +6,6 @@ import dev.trimaran.events.core.stream.ScavengedEvents;
 /**
  * The latest scavenge in the log. It is identical on all nodes that have applied the same entries.
  *
- * @param gone the events that this scavenge and earlier scavenges remove
+ * @param removed the events that this scavenge and earlier scavenges remove
  */
-public record Scavenge(ScavengePoint point, ScavengedEvents gone) {}
+public record Scavenge(ScavengePoint point, ScavengedEvents removed) {}

@@ -40,8 +40,9 @@ final class Scavenges {
               latest =
                   new Scavenge(
                       new ScavengePoint(event.id(), revision, written.position(), false),
-                      heads.scavenge(latest.gone(), append.created()));
-          case ScavengePoint.STOP -> latest = new Scavenge(latest.point().off(), latest.gone());
+                      heads.scavenge(latest.removed(), append.created()));
+          case ScavengePoint.STOP ->
+              latest = new Scavenge(latest.point().asStopped(), latest.removed());
           default -> {
             // An event of another type in this stream has no effect.
           }
@@ -55,7 +56,7 @@ final class Scavenges {
     Scavenge now = latest;
     return () -> {
       ScavengePoint point = now.point();
-      ByteBuffer gone = now.gone().encode();
+      ByteBuffer gone = now.removed().encode();
       return new Encoder(64 + gone.remaining())
           .i64(point.id().most())
           .i64(point.id().least())

@@ -12,9 +12,9 @@ import java.util.Arrays;
 final class HeadTable {
 
   static final int WIDTH = 4;
-  private static final int SMALLEST = 8;
+  private static final int MIN_SLOTS = 8;
 
-  private long[] slots = new long[SMALLEST * WIDTH];
+  private long[] slots = new long[MIN_SLOTS * WIDTH];
   private int used;
   private boolean shared;
 
@@ -51,7 +51,7 @@ final class HeadTable {
   }
 
   void set(StreamKey key, long revision, long state) {
-    own();
+    copyIfShared();
     int slot = find(key);
     if (slot < 0) {
       if ((used + 1) * 5L > slots.length / WIDTH * 4L) {
@@ -67,7 +67,7 @@ final class HeadTable {
     slots[slot + 3] = state;
   }
 
-  private void own() {
+  private void copyIfShared() {
     if (shared) {
       slots = slots.clone();
       shared = false;
@@ -121,7 +121,7 @@ final class HeadTable {
   }
 
   void clear() {
-    slots = new long[SMALLEST * WIDTH];
+    slots = new long[MIN_SLOTS * WIDTH];
     Arrays.fill(slots, 0);
     used = 0;
     shared = false;

@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 public final class ScavengedEvents {
 
-  /** The value in {@link #beginnings} for a tombstoned stream. */
-  private static final long ENDED = Long.MAX_VALUE;
+  /** The value in {@link #firstRetained} for a tombstoned stream. */
+  private static final long TOMBSTONED = Long.MAX_VALUE;
 
   /** Removes events that were created before a time and have a revision below a limit. */
   private record AgeLimit(long created, long revision) {}
@@ -30,7 +30,7 @@ public final class ScavengedEvents {
   private final NameHash hash;
 
   /** For each stream, the first revision that is retained. */
-  private final HeadTable beginnings;
+  private final HeadTable firstRetained;
 
   /** For each stream, its latest {@link AgeLimit}. */
   private final HeadTable aged;
@@ -43,11 +43,11 @@ public final class ScavengedEvents {
 
   private ScavengedEvents(
       NameHash hash,
-      HeadTable beginnings,
+      HeadTable firstRetained,
       HeadTable aged,
       Map<StreamKey, List<AgeLimit>> stricter) {
     this.hash = hash;
-    this.beginnings = beginnings;
+    this.firstRetained = firstRetained;
     this.aged = aged;
     this.stricter = stricter;
   }
@@ -58,18 +58,18 @@ public final class ScavengedEvents {
   }
 
   /** Returns whether an event is removed. Tombstone events are never removed. */
-  public boolean isGone(String stream, long revision, long created) {
+  public boolean isRemoved(String stream, long revision, long created) {
     StreamKey key = hash.hash(stream);
     if (revision < first(key) || isAged(key, revision, created)) {
       return true;
     }
     return StreamNames.isMetadata(stream)
-        && first(hash.hash(StreamNames.described(stream))) == ENDED;
+        && first(hash.hash(StreamNames.described(stream))) == TOMBSTONED;
   }
 
   private long first(StreamKey key) {
-    int slot = beginnings.find(key);
-    return slot < 0 ? 0 : beginnings.revision(slot);
+    int slot = firstRetained.find(key);
+    return slot < 0 ? 0 : firstRetained.revision(slot);
   }
 
   private boolean isAged(StreamKey key, long revision, long created) {
@@ -90,18 +90,18 @@ public final class ScavengedEvents {
   ScavengedEvents copy() {
     Map<StreamKey, List<AgeLimit>> copied = new TreeMap<>();
     stricter.forEach((key, list) -> copied.put(key, new ArrayList<>(list)));
-    return new ScavengedEvents(hash, beginnings.copy(), aged.copy(), copied);
+    return new ScavengedEvents(hash, firstRetained.copy(), aged.copy(), copied);
   }
 
   /** Removes all events of a tombstoned stream except the tombstone. */
-  void end(StreamKey key) {
-    before(key, ENDED);
+  void removeAll(StreamKey key) {
+    removeBefore(key, TOMBSTONED);
   }
 
   /** Removes the events before a revision. */
-  void before(StreamKey key, long revision) {
+  void removeBefore(StreamKey key, long revision) {
     if (revision > first(key)) {
-      beginnings.set(key, revision, 0);
+      firstRetained.set(key, revision, 0);
     }
   }
 
@@ -120,8 +120,8 @@ public final class ScavengedEvents {
 
   /** Encodes this set. {@link StreamHeads#scavenged(ByteBuffer)} decodes it. */
   public ByteBuffer encode() {
-    var out = new Encoder(64 + 27 * (beginnings.used() + aged.used()));
-    encode(out, beginnings);
+    var out = new Encoder(64 + 27 * (firstRetained.used() + aged.used()));
+    encode(out, firstRetained);
     encode(out, aged);
     out.varint(stricter.size());
     stricter.forEach((key, list) -> {
@@ -142,7 +142,7 @@ public final class ScavengedEvents {
   static ScavengedEvents decode(NameHash hash, ByteBuffer encoded) throws DecodeException {
     var in = new Decoder(encoded);
     ScavengedEvents decoded = none(hash);
-    for (HeadTable table : List.of(decoded.beginnings, decoded.aged)) {
+    for (HeadTable table : List.of(decoded.firstRetained, decoded.aged)) {
       for (int left = in.count(25); left > 0; left--) {
         table.set(new StreamKey(in.i64(), in.i64()), in.i64(), in.varint());
       }

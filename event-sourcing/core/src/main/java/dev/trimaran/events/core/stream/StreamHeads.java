@@ -82,7 +82,7 @@ public final class StreamHeads {
     Checks.that(last > before.revision(), "revisions must increase", last, before.revision());
     StreamMetadata limits = metadata(key);
     if (limits.truncateBefore() == StreamMetadata.DELETED) {
-      describe(key, limits.withTruncateBefore(before.revision() + 1));
+      setMetadata(key, limits.withTruncateBefore(before.revision() + 1));
     }
     set(key, StreamState.Kind.LIVE, last);
   }
@@ -99,7 +99,7 @@ public final class StreamHeads {
       return;
     }
     StreamMetadata now = MetadataJson.read(json);
-    describe(key, now);
+    setMetadata(key, now);
     boolean deleted = now.truncateBefore() == StreamMetadata.DELETED && before.revision() >= 0;
     StreamState.Kind kind =
         deleted
@@ -108,7 +108,7 @@ public final class StreamHeads {
     set(key, kind, before.revision());
   }
 
-  private void describe(StreamKey key, StreamMetadata now) {
+  private void setMetadata(StreamKey key, StreamMetadata now) {
     HeadTable part = part(key);
     int slot = part.find(key);
     long state = slot < 0 ? StreamState.Kind.ABSENT.ordinal() : part.state(slot);
@@ -130,7 +130,7 @@ public final class StreamHeads {
   }
 
   /** Marks a stream as a metadata stream, in which only the last event is visible. */
-  public void holdsMetadata(StreamKey key) {
+  public void markAsMetadataStream(StreamKey key) {
     HeadTable part = part(key);
     int slot = part.find(key);
     if (slot >= 0 && (part.state(slot) & METADATA) == 0) {
@@ -158,35 +158,35 @@ public final class StreamHeads {
    * @param nowMillis the time at which {@code $maxAge} is evaluated, in milliseconds since 1970
    */
   public ScavengedEvents scavenge(ScavengedEvents before, long nowMillis) {
-    ScavengedEvents gone = before.copy();
+    ScavengedEvents removed = before.copy();
     for (HeadTable part : parts) {
       for (int slot = part.next(0); slot >= 0; slot = part.next(slot + HeadTable.WIDTH)) {
         long state = part.state(slot);
         long last = part.revision(slot);
         switch (KINDS[(int) (state & KIND)]) {
           case ABSENT -> {}
-          case TOMBSTONED -> gone.end(part.key(slot));
-          case SOFT_DELETED -> gone.before(part.key(slot), last + 1);
+          case TOMBSTONED -> removed.removeAll(part.key(slot));
+          case SOFT_DELETED -> removed.removeBefore(part.key(slot), last + 1);
           case LIVE -> {
             if ((state & METADATA) != 0) {
-              gone.before(part.key(slot), last);
+              removed.removeBefore(part.key(slot), last);
             } else if (state >>> NUMBER_SHIFT != 0) {
               StreamMetadata limits = metadata.get((int) (state >>> NUMBER_SHIFT) - 1);
-              limit(gone, part.key(slot), limits, last, nowMillis);
+              limit(removed, part.key(slot), limits, last, nowMillis);
             }
           }
         }
       }
     }
-    return gone;
+    return removed;
   }
 
   private static void limit(
-      ScavengedEvents gone, StreamKey key, StreamMetadata limits, long last, long nowMillis) {
-    gone.before(key, Math.min(limits.first(last), last));
+      ScavengedEvents removed, StreamKey key, StreamMetadata limits, long last, long nowMillis) {
+    removed.removeBefore(key, Math.min(limits.first(last), last));
     long seconds = limits.maxAgeSeconds();
     if (seconds > 0 && seconds <= nowMillis / 1000 && last > 0) {
-      gone.aged(key, nowMillis - seconds * 1000, last);
+      removed.aged(key, nowMillis - seconds * 1000, last);
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.Set;
 public final class AllSubscription {
 
   /** The lag, in events, above which a live subscriber is considered to be catching up again. */
-  public static final int BEHIND = 4_096;
+  public static final int MAX_LIVE_LAG = 4_096;
 
   /** The maximum number of events that {@link PlantedBug#HANDOVER_WITH_GAP} skips. */
   private static final int SKIPPED = 10;
@@ -72,14 +72,14 @@ public final class AllSubscription {
   public void page(List<RecordedEvent> events, long end, long log, SubscriptionSink sink) {
     Checks.that(
         end >= next && end <= log, "a page must start at the requested position", next, end);
-    if (live && log - next > BEHIND) {
+    if (live && log - next > MAX_LIVE_LAG) {
       live = false;
       sink.fellBehind(next - 1);
     }
     for (RecordedEvent event : events) {
       Checks.that(event.position() >= next, "events must arrive in order", event.position(), next);
       checkpointBefore(event.position(), sink);
-      if (filter.takes(event)) {
+      if (filter.matches(event)) {
         sink.event(event);
       }
       next = event.position() + 1;

@@ -57,7 +57,7 @@ public final class StreamSubscription {
     if (truncated && bugs.contains(PlantedBug.TRUNCATED_AWAITED)) {
       return;
     }
-    if (live && last - next > AllSubscription.BEHIND) {
+    if (live && last - next > AllSubscription.MAX_LIVE_LAG) {
       live = false;
       sink.fellBehind(next - 1);
     }

@@ -21,9 +21,9 @@ final class TaggedEventsTest {
 
   private static final SipHash HASH = new SipHash(1, 2);
 
-  private static List<String> some(SplittableRandom random, String prefix, int kinds, int most) {
+  private static List<String> some(SplittableRandom random, String prefix, int kinds, int max) {
     List<String> words = new ArrayList<>();
-    for (int left = random.nextInt(most + 1); left > 0; left--) {
+    for (int left = random.nextInt(max + 1); left > 0; left--) {
       words.add(name(prefix, random.nextInt(kinds)));
     }
     return words;

@@ -24,17 +24,17 @@ final class EventFilterTest {
   @Test
   void prefixesOfStreamsAndTypes() {
     var streams = new EventFilter.Prefix(EventFilter.Subject.STREAM, List.of("order-", "cart-"));
-    assertThat(streams.takes(event("order-1", "x"))).isTrue();
-    assertThat(streams.takes(event("an-order-1", "x"))).isFalse();
+    assertThat(streams.matches(event("order-1", "x"))).isTrue();
+    assertThat(streams.matches(event("an-order-1", "x"))).isFalse();
     var types = new EventFilter.Prefix(EventFilter.Subject.TYPE, List.of("Order"));
-    assertThat(types.takes(event("s", "OrderPlaced"))).isTrue();
-    assertThat(types.takes(event("Order", "x"))).isFalse();
+    assertThat(types.matches(event("s", "OrderPlaced"))).isTrue();
+    assertThat(types.matches(event("Order", "x"))).isFalse();
   }
 
   @Test
   void aTestOfTheNameOrTheType() {
     var even = new EventFilter.Matching(EventFilter.Subject.STREAM, name -> name.length() % 2 == 0);
-    assertThat(even.takes(event("ab", "x"))).isTrue();
-    assertThat(even.takes(event("abc", "xy"))).isFalse();
+    assertThat(even.matches(event("ab", "x"))).isTrue();
+    assertThat(even.matches(event("abc", "xy"))).isFalse();
   }
 }

@@ -165,7 +165,7 @@ final class GroupHarness {
   /** Whether there is nothing to answer. */
   private static boolean needsNoAnswer(GroupEffect effect) {
     return switch (effect) {
-      case GroupEffect.Accept _, GroupEffect.Refuse _, GroupEffect.Drop _, GroupEffect.Deliver _ ->
+      case GroupEffect.Accept _, GroupEffect.Reject _, GroupEffect.Drop _, GroupEffect.Deliver _ ->
           true;
       case GroupEffect.Park _,
           GroupEffect.WriteCheckpoint _,
@@ -179,7 +179,7 @@ final class GroupHarness {
   void perform(GroupEffect effect) {
     switch (effect) {
       case GroupEffect.Accept(long consumer) -> with.put(consumer, new ArrayList<>());
-      case GroupEffect.Refuse(long consumer) -> refused.add(consumer);
+      case GroupEffect.Reject(long consumer) -> refused.add(consumer);
       case GroupEffect.Drop(long consumer) -> {
         with.remove(consumer);
         buffers.remove(consumer);
@@ -201,7 +201,7 @@ final class GroupHarness {
       case GroupEffect.Read read -> read(read);
       case GroupEffect.ReadParked read -> {
         int from = (int) Math.max(parkedFirst, read.from());
-        int to = Math.min(parkedStream.size(), from + read.most());
+        int to = Math.min(parkedStream.size(), from + read.max());
         step(new GroupInput.ParkedPage(parkedStream.subList(from, to), to));
       }
       case GroupEffect.TruncateParked truncate -> {
@@ -223,7 +223,7 @@ final class GroupHarness {
       return;
     }
     int from = (int) read.from();
-    int to = Math.min(stream.size(), from + read.most());
+    int to = Math.min(stream.size(), from + read.max());
     step(new GroupInput.Page(List.copyOf(stream.subList(from, to)), to, to == stream.size()));
   }
 }

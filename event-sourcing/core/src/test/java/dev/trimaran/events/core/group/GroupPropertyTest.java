@@ -171,7 +171,7 @@ final class GroupPropertyTest {
       case GroupEffect.Read _,
           GroupEffect.ReadParked _,
           GroupEffect.Accept _,
-          GroupEffect.Refuse _,
+          GroupEffect.Reject _,
           GroupEffect.Drop _,
           GroupEffect.Deliver _ ->
           shell.perform(effect);

@@ -73,8 +73,8 @@ final class MatchesPropertyTest {
     return "w" + (63 - Long.numberOfLeadingZeros(1 + random.nextInt(4000)));
   }
 
-  private static List<String> words(SeededRandomness random, int most) {
-    return Stream.generate(() -> word(random)).limit(random.nextInt(most + 1)).toList();
+  private static List<String> words(SeededRandomness random, int max) {
+    return Stream.generate(() -> word(random)).limit(random.nextInt(max + 1)).toList();
   }
 
   private static ProposedEvent event(SeededRandomness random) {

@@ -128,10 +128,10 @@ final class ScavengePropertyTest {
   }
 
   private Set<Line> gone() {
-    ScavengedEvents scavenged = life.state.scavenge().gone();
+    ScavengedEvents scavenged = life.state.scavenge().removed();
     Set<Line> gone = new HashSet<>();
     for (Line line : life.events) {
-      if (scavenged.isGone(line.stream, line.revision, line.created)) {
+      if (scavenged.isRemoved(line.stream, line.revision, line.created)) {
         gone.add(line);
       }
     }

@@ -59,9 +59,9 @@ final class AllSubscriptionTest {
     }
   }
 
-  private void read(AllSubscription subscription, int most) {
+  private void read(AllSubscription subscription, int max) {
     int from = (int) subscription.next();
-    int end = Math.min(log.size(), from + most);
+    int end = Math.min(log.size(), from + max);
     subscription.page(log.subList(from, end), end, log.size(), sink);
   }
 
@@ -111,11 +111,11 @@ final class AllSubscriptionTest {
   void farBehindItReadsHistoryAgain() {
     var subscription = new AllSubscription(-1, EventFilter.ALL, 32);
     read(subscription, 10);
-    append(AllSubscription.BEHIND + 1, "other");
+    append(AllSubscription.MAX_LIVE_LAG + 1, "other");
     read(subscription, 1);
     assertThat(received).containsExactly("live -1", "behind -1", "event 0");
     read(subscription, Integer.MAX_VALUE / 2);
-    assertThat(received.getLast()).isEqualTo("live " + AllSubscription.BEHIND);
+    assertThat(received.getLast()).isEqualTo("live " + AllSubscription.MAX_LIVE_LAG);
   }
 
   /** Row 2: from history to live under load, pages of any size: nothing lost, nothing twice. */

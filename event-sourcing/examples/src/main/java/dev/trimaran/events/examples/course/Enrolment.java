@@ -10,13 +10,13 @@ import java.util.List;
 
 /**
  * A command that enrolls a student in a course. Two rules must both hold: the course has a free
- * seat, and the student takes at most {@link #MOST_COURSES} courses. No single stream contains all
+ * seat, and the student takes at most {@link #MAX_COURSES} courses. No single stream contains all
  * relevant events, so the decision is based on a query and is retried if a matching event is
  * written concurrently.
  */
 public record Enrolment(String course, String student) {
 
-  public static final int MOST_COURSES = 3;
+  public static final int MAX_COURSES = 3;
 
   /**
    * The state needed to check both rules.
@@ -47,7 +47,7 @@ public record Enrolment(String course, String student) {
     if (places.taken() >= places.seats()) {
       throw new IllegalStateException(wish.course() + " has no seat left");
     }
-    if (places.courses() >= MOST_COURSES) {
+    if (places.courses() >= MAX_COURSES) {
       throw new IllegalStateException(wish.student() + " is in " + places.courses() + " courses");
     }
     return List.of(new Enrolled(wish.course(), wish.student()));

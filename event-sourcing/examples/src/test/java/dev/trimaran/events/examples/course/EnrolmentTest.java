@@ -46,7 +46,7 @@ class EnrolmentTest {
       announce("c" + course, 5);
       wishes.add(new Enrolment("c" + course, "ada"));
     }
-    assertThat(refusals(wishes)).isEqualTo(10 - Enrolment.MOST_COURSES);
+    assertThat(refusals(wishes)).isEqualTo(10 - Enrolment.MAX_COURSES);
   }
 
   @Test

@@ -12,36 +12,36 @@ import io.grpc.StatusRuntimeException;
  */
 final class AbortableCall<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
 
-  private boolean over;
+  private boolean closed;
 
   AbortableCall(ServerCall<Q, R> call) {
     super(call);
   }
 
   /** Closes the call with an error. */
-  void refuse(StatusRuntimeException why) {
-    Metadata trailers = why.getTrailers();
-    close(why.getStatus(), trailers == null ? new Metadata() : trailers);
+  void abort(StatusRuntimeException error) {
+    Metadata trailers = error.getTrailers();
+    close(error.getStatus(), trailers == null ? new Metadata() : trailers);
   }
 
   @Override
   public synchronized void sendHeaders(Metadata headers) {
-    if (!over) {
+    if (!closed) {
       super.sendHeaders(headers);
     }
   }
 
   @Override
   public synchronized void sendMessage(R message) {
-    if (!over) {
+    if (!closed) {
       super.sendMessage(message);
     }
   }
 
   @Override
   public synchronized void close(Status status, Metadata trailers) {
-    if (!over) {
-      over = true;
+    if (!closed) {
+      closed = true;
       super.close(status, trailers);
     }
   }

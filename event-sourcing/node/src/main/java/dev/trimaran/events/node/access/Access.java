@@ -31,12 +31,13 @@ public final class Access {
 
   private final Users users;
   private final DefaultPassword defaultPassword;
-  private final @Nullable AccessInterceptor gate;
+  private final @Nullable AccessInterceptor interceptor;
 
-  private Access(Users users, DefaultPassword defaultPassword, @Nullable AccessInterceptor gate) {
+  private Access(
+      Users users, DefaultPassword defaultPassword, @Nullable AccessInterceptor interceptor) {
     this.users = users;
     this.defaultPassword = defaultPassword;
-    this.gate = gate;
+    this.interceptor = interceptor;
   }
 
   /** Creates an instance with authentication disabled. Every caller is an administrator. */
@@ -48,10 +49,10 @@ public final class Access {
   /**
    * Creates an instance with authentication and authorization enabled.
    *
-   * @param ownPassword whether to reject remote callers until the default password of {@code admin}
-   *     has been changed
+   * @param requirePasswordChange whether to reject remote callers until the default password of
+   *     {@code admin} has been changed
    */
-  public static Access guarded(AccessContext context, boolean ownPassword) {
+  public static Access guarded(AccessContext context, boolean requirePasswordChange) {
     Users users = context.users();
     var authenticator = new Authenticator(users);
     var defaultPassword = new DefaultPassword(users, authenticator);
@@ -62,7 +63,7 @@ public final class Access {
             new StartupBarrier(context.barrier()),
             authenticator,
             new AccessRules(context.reader()),
-            ownPassword ? defaultPassword : null));
+            requirePasswordChange ? defaultPassword : null));
   }
 
   /** Returns whether {@code admin} still has the default password. This method blocks. */
@@ -77,7 +78,7 @@ public final class Access {
    *     concurrently
    */
   public void replaceDefaultPassword(String password) throws IOException {
-    if (defaultPassword.isStillThere()) {
+    if (defaultPassword.isUnchanged()) {
       PasswordHash hash = PasswordHash.of(password);
       users.change(Users.ADMIN, UsersService.PASSWORD_CHANGED, user -> user.withPassword(hash));
     }
@@ -101,7 +102,7 @@ public final class Access {
    * services that use the caller's identity are intercepted.
    */
   public List<ServerServiceDefinition> guard(List<ServerServiceDefinition> services) {
-    AccessInterceptor guarding = gate;
+    AccessInterceptor guarding = interceptor;
     return services.stream()
         .map(service ->
             guarding != null ? ServerInterceptors.intercept(service, guarding) : opened(service))
@@ -118,8 +119,8 @@ public final class Access {
    * Returns whether an {@code authorization} header contains a user's valid credentials. Always
    * true if authentication is disabled. This method blocks.
    */
-  public boolean knows(String authorization) {
-    return gate == null || gate.knows(authorization);
+  public boolean isAuthenticated(String authorization) {
+    return interceptor == null || interceptor.isAuthenticated(authorization);
   }
 
   /**

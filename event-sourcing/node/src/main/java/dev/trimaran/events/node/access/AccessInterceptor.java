@@ -2,8 +2,8 @@ package dev.trimaran.events.node.access;
 
 import com.google.protobuf.MessageLite;
 import dev.trimaran.events.node.api.Failures;
-import dev.trimaran.events.node.api.ReadRight;
-import dev.trimaran.events.node.api.WriteRight;
+import dev.trimaran.events.node.api.ReadPermission;
+import dev.trimaran.events.node.api.WritePermission;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener;
@@ -60,7 +60,7 @@ final class AccessInterceptor implements ServerInterceptor {
    * Returns whether a header contains valid credentials. Returns false until the node has caught
    * up.
    */
-  boolean knows(String authorization) {
+  boolean isAuthenticated(String authorization) {
     if (authorization.isEmpty()) {
       return false;
     }
@@ -98,15 +98,15 @@ final class AccessInterceptor implements ServerInterceptor {
     Context context =
         identity
             .in(Context.current())
-            .withValue(ReadRight.KEY, stream -> rules.mayRead(identity, stream))
-            .withValue(WriteRight.KEY, stream -> writeRefusal(identity, stream));
+            .withValue(ReadPermission.KEY, stream -> rules.mayRead(identity, stream))
+            .withValue(WritePermission.KEY, stream -> writeDenial(identity, stream));
     AbortableCall<Q, R> abortable = new AbortableCall<>(call);
     ServerCall.Listener<Q> listener = Contexts.interceptCall(context, abortable, headers, next);
     return new CheckingListener<>(abortable, listener, service, identity);
   }
 
   /** Returns the reason why the caller may not write to a stream, or an empty string if it may. */
-  private String writeRefusal(Identity identity, String stream) throws IOException {
+  private String writeDenial(Identity identity, String stream) throws IOException {
     return rules.mayWrite(identity, stream) ? "" : identity.name() + " may not write to " + stream;
   }
 
@@ -117,7 +117,7 @@ final class AccessInterceptor implements ServerInterceptor {
     private final AbortableCall<Q, ?> call;
     private final String service;
     private final Identity identity;
-    private boolean over;
+    private boolean closed;
 
     CheckingListener(
         AbortableCall<Q, ?> call,
@@ -132,16 +132,16 @@ final class AccessInterceptor implements ServerInterceptor {
 
     @Override
     public void onMessage(Q message) {
-      if (over) {
+      if (closed) {
         return;
       }
       try {
-        for (RequiredRight required : RequiredRight.of(service, (MessageLite) message)) {
+        for (RequiredPermission required : RequiredPermission.of(service, (MessageLite) message)) {
           check(required);
         }
       } catch (StatusRuntimeException e) {
-        over = true;
-        call.refuse(e);
+        closed = true;
+        call.abort(e);
         super.onCancel();
         return;
       }
@@ -150,30 +150,30 @@ final class AccessInterceptor implements ServerInterceptor {
 
     @Override
     public void onHalfClose() {
-      if (!over) {
+      if (!closed) {
         super.onHalfClose();
       }
     }
 
     @Override
     public void onCancel() {
-      if (!over) {
+      if (!closed) {
         super.onCancel();
       }
     }
 
     @Override
     public void onComplete() {
-      if (!over) {
+      if (!closed) {
         super.onComplete();
       }
     }
 
-    private void check(RequiredRight required) {
+    private void check(RequiredPermission required) {
       try {
-        String refusal = refusal(required);
-        if (!refusal.isEmpty()) {
-          throw Failures.accessDenied(identity.name() + " may not " + refusal);
+        String deniedAction = deniedAction(required);
+        if (!deniedAction.isEmpty()) {
+          throw Failures.accessDenied(identity.name() + " may not " + deniedAction);
         }
       } catch (IOException e) {
         throw Status.UNAVAILABLE
@@ -186,18 +186,18 @@ final class AccessInterceptor implements ServerInterceptor {
      * Returns a description of the denied action, or an empty string if the caller has the
      * permission.
      */
-    private String refusal(RequiredRight required) throws IOException {
+    private String deniedAction(RequiredPermission required) throws IOException {
       return switch (required) {
-        case RequiredRight.Login _ ->
+        case RequiredPermission.Login _ ->
             identity.login() != null ? "" : "perform this operation; send credentials";
-        case RequiredRight.Operate _ ->
+        case RequiredPermission.Operate _ ->
             rules.mayOperate(identity) ? "" : "manage nodes and persistent subscriptions";
-        case RequiredRight.Administer _ -> identity.isAdmin() ? "" : "perform this operation";
-        case RequiredRight.Read(String stream) ->
+        case RequiredPermission.Administer _ -> identity.isAdmin() ? "" : "perform this operation";
+        case RequiredPermission.Read(String stream) ->
             rules.mayRead(identity, stream) ? "" : "read " + stream;
-        case RequiredRight.Write(String stream) ->
+        case RequiredPermission.Write(String stream) ->
             rules.mayWrite(identity, stream) ? "" : "write to " + stream;
-        case RequiredRight.Delete(String stream) ->
+        case RequiredPermission.Delete(String stream) ->
             rules.mayDelete(identity, stream) ? "" : "delete " + stream;
       };
     }

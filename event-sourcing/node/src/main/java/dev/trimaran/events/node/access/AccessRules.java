@@ -4,7 +4,7 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
-import dev.trimaran.events.node.access.StreamAcl.Right;
+import dev.trimaran.events.node.access.StreamAcl.Permission;
 import dev.trimaran.events.node.model.EventReader;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -27,16 +27,16 @@ import java.util.Map;
 public final class AccessRules {
 
   private static final String SETTINGS = "$settings";
-  private static final int REMEMBERED = 10_000;
+  private static final int CACHE_SIZE = 10_000;
   private static final int MAX_BYTES = 1 << 20;
 
   private final EventReader reader;
 
-  private final Map<String, StreamRights> known =
+  private final Map<String, CachedAcls> cache =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, StreamRights> eldest) {
-          return size() > REMEMBERED;
+        protected boolean removeEldestEntry(Map.Entry<String, CachedAcls> eldest) {
+          return size() > CACHE_SIZE;
         }
       };
 
@@ -47,23 +47,23 @@ public final class AccessRules {
    * @param ofUsers the default ACL for user streams, from the settings
    * @param ofSystem the default ACL for system streams, from the settings
    */
-  private record StreamRights(
+  private record CachedAcls(
       StreamState state, StreamAcl own, StreamAcl ofUsers, StreamAcl ofSystem) {
 
-    static final StreamRights NOTHING =
-        new StreamRights(StreamState.ABSENT, StreamAcl.NONE, StreamAcl.NONE, StreamAcl.NONE);
+    static final CachedAcls NOTHING =
+        new CachedAcls(StreamState.ABSENT, StreamAcl.NONE, StreamAcl.NONE, StreamAcl.NONE);
 
     /** Admin-only ACLs, used when the real ACL is unreadable and might have denied access. */
-    static final StreamRights HIDDEN =
-        new StreamRights(
+    static final CachedAcls HIDDEN =
+        new CachedAcls(
             StreamState.ABSENT,
             StreamAcl.all(Identity.ADMINS),
             StreamAcl.all(Identity.ADMINS),
             StreamAcl.all(Identity.ADMINS));
 
-    static StreamRights of(StreamState state, RecordedEvent event) {
+    static CachedAcls of(StreamState state, RecordedEvent event) {
       byte[] document = event.event().data();
-      return new StreamRights(
+      return new CachedAcls(
           state,
           StreamAcl.read(document, "$acl"),
           StreamAcl.read(document, "$userStreamAcl"),
@@ -77,18 +77,18 @@ public final class AccessRules {
 
   public boolean mayRead(Identity identity, String stream) throws IOException {
     return StreamNames.isMetadata(stream)
-        ? may(identity, StreamNames.described(stream), Right.READ_METADATA)
-        : may(identity, stream, Right.READ);
+        ? may(identity, StreamNames.described(stream), Permission.READ_METADATA)
+        : may(identity, stream, Permission.READ);
   }
 
   public boolean mayWrite(Identity identity, String stream) throws IOException {
     return StreamNames.isMetadata(stream)
-        ? may(identity, StreamNames.described(stream), Right.WRITE_METADATA)
-        : may(identity, stream, Right.WRITE);
+        ? may(identity, StreamNames.described(stream), Permission.WRITE_METADATA)
+        : may(identity, stream, Permission.WRITE);
   }
 
   public boolean mayDelete(Identity identity, String stream) throws IOException {
-    return may(identity, stream, Right.DELETE);
+    return may(identity, stream, Permission.DELETE);
   }
 
   /** Returns whether a caller may manage nodes and consumer groups. */
@@ -96,52 +96,53 @@ public final class AccessRules {
     return identity.isAdmin() || identity.roles().contains(Identity.OPS);
   }
 
-  private boolean may(Identity identity, String stream, Right right) throws IOException {
+  private boolean may(Identity identity, String stream, Permission right) throws IOException {
     if (identity.isAdmin()) {
       return true;
     }
-    if (identity.login() == null || StreamNames.isOfUsers(stream)) {
+    if (identity.login() == null || StreamNames.isUserStream(stream)) {
       return false;
     }
-    StreamAcl own = rights(StreamNames.metadataOf(stream)).own();
+    StreamAcl own = acls(StreamNames.metadataOf(stream)).own();
     return own.orElse(fallback(stream)).allows(identity, right);
   }
 
   private StreamAcl fallback(String stream) throws IOException {
-    StreamRights settings = rights(SETTINGS);
+    CachedAcls settings = acls(SETTINGS);
     return StreamNames.isSystem(stream)
         ? settings.ofSystem().orElse(StreamAcl.all(Identity.ADMINS))
         : settings.ofUsers().orElse(StreamAcl.all(Identity.ALL));
   }
 
-  private StreamRights rights(String stream) throws IOException {
+  private CachedAcls acls(String stream) throws IOException {
     StreamState state = reader.state(stream);
-    boolean ended = state.kind() == StreamState.Kind.TOMBSTONED && StreamNames.isMetadata(stream);
-    if (state.kind() != StreamState.Kind.LIVE && !ended) {
-      return StreamRights.NOTHING;
+    boolean tombstoned =
+        state.kind() == StreamState.Kind.TOMBSTONED && StreamNames.isMetadata(stream);
+    if (state.kind() != StreamState.Kind.LIVE && !tombstoned) {
+      return CachedAcls.NOTHING;
     }
-    synchronized (known) {
-      StreamRights before = known.get(stream);
+    synchronized (cache) {
+      CachedAcls before = cache.get(stream);
       if (before != null && before.state().equals(state)) {
         return before;
       }
     }
     EventReader.StreamPage last =
-        ended
+        tombstoned
             ? reader.description(StreamNames.described(stream))
             : reader.readStream(stream, Long.MAX_VALUE, Direction.BACKWARDS, 1, MAX_BYTES);
     if (last.state().kind() == StreamState.Kind.ABSENT) {
-      return StreamRights.NOTHING;
+      return CachedAcls.NOTHING;
     }
     if (last.events().isEmpty()) {
-      return StreamRights.HIDDEN;
+      return CachedAcls.HIDDEN;
     }
     RecordedEvent event = last.events().getFirst();
-    StreamRights now =
-        StreamRights.of(
-            ended ? state : new StreamState(StreamState.Kind.LIVE, event.revision()), event);
-    synchronized (known) {
-      known.put(stream, now);
+    CachedAcls now =
+        CachedAcls.of(
+            tombstoned ? state : new StreamState(StreamState.Kind.LIVE, event.revision()), event);
+    synchronized (cache) {
+      cache.put(stream, now);
     }
     return now;
   }

@@ -23,23 +23,23 @@ import org.jspecify.annotations.Nullable;
 final class Authenticator {
 
   /** The maximum number of passwords hashed concurrently. Each hash occupies one processor. */
-  private static final int AT_ONCE = 2;
+  private static final int MAX_CONCURRENT_HASHES = 2;
 
   /** The maximum number of verified credentials in the cache. */
-  private static final int REMEMBERED = 1_024;
+  private static final int CACHE_SIZE = 1_024;
 
   private static final String BASIC = "basic ";
 
   private final Users users;
-  private final Semaphore hashing = new Semaphore(AT_ONCE, true);
+  private final Semaphore hashing = new Semaphore(MAX_CONCURRENT_HASHES, true);
   private final SecretKeySpec key;
 
   /** Users, keyed by an HMAC of their verified credentials. */
-  private final Map<String, User> right =
+  private final Map<String, User> verifiedUsers =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, User> eldest) {
-          return size() > REMEMBERED;
+          return size() > CACHE_SIZE;
         }
       };
 
@@ -54,13 +54,13 @@ final class Authenticator {
    * Determines the caller's identity.
    *
    * @param header the value of the {@code authorization} header, or null if there is none
-   * @return the identity, which is {@link Identity#NOBODY} if there is no header
+   * @return the identity, which is {@link Identity#ANONYMOUS} if there is no header
    * @throws StatusRuntimeException with UNAUTHENTICATED if the credentials are wrong or the header
    *     is malformed
    */
   Identity identify(@Nullable String header) {
     if (header == null) {
-      return Identity.NOBODY;
+      return Identity.ANONYMOUS;
     }
     String[] words = credentials(header);
     try {
@@ -70,14 +70,14 @@ final class Authenticator {
       }
       if (user == null) {
         // Hash anyway, so that the response time does not reveal which logins exist.
-        hash(words[1], PasswordHash.NOBODY);
+        hash(words[1], PasswordHash.DUMMY);
       }
     } catch (IOException e) {
       throw Status.UNAVAILABLE
           .withDescription("cannot read the user accounts: " + e.getMessage())
           .asRuntimeException();
     }
-    throw refused("the login or password is wrong, or the user is disabled");
+    throw unauthenticated("the login or password is wrong, or the user is disabled");
   }
 
   /** Extracts the password from a header without verifying it. */
@@ -88,7 +88,7 @@ final class Authenticator {
   private static String[] credentials(String header) {
     if (header.length() <= BASIC.length()
         || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-      throw refused(
+      throw unauthenticated(
           "the authorization header must use the 'Basic' scheme with a login and password");
     }
     try {
@@ -101,21 +101,22 @@ final class Authenticator {
     } catch (IllegalArgumentException e) {
       // Invalid base64 is rejected below.
     }
-    throw refused("the authorization header does not contain a base64-encoded login and password");
+    throw unauthenticated(
+        "the authorization header does not contain a base64-encoded login and password");
   }
 
   private boolean verified(String login, String password, User user) {
-    String print = print(login, password);
-    synchronized (right) {
-      User before = right.get(print);
+    String fingerprint = fingerprint(login, password);
+    synchronized (verifiedUsers) {
+      User before = verifiedUsers.get(fingerprint);
       if (before != null && Objects.equals(before.password(), user.password())) {
         return true;
       }
     }
     boolean matches = hash(password, user.password());
     if (matches) {
-      synchronized (right) {
-        right.put(print, user);
+      synchronized (verifiedUsers) {
+        verifiedUsers.put(fingerprint, user);
       }
     }
     return matches;
@@ -131,7 +132,7 @@ final class Authenticator {
   }
 
   /** Returns an HMAC of the credentials. The key never leaves this object. */
-  private String print(String login, String password) {
+  private String fingerprint(String login, String password) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(key);
@@ -143,7 +144,7 @@ final class Authenticator {
     }
   }
 
-  private static StatusRuntimeException refused(String why) {
+  private static StatusRuntimeException unauthenticated(String why) {
     return Status.UNAUTHENTICATED.withDescription(why).asRuntimeException();
   }
 }

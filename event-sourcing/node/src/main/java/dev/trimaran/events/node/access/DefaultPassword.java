@@ -22,7 +22,7 @@ final class DefaultPassword {
   /** The cached result for the last known hash of {@code admin}, because hashing is slow. */
   private record CheckedPassword(PasswordHash hash, boolean isDefault) {}
 
-  private volatile @Nullable CheckedPassword known;
+  private volatile @Nullable CheckedPassword cached;
 
   DefaultPassword(Users users, Authenticator authenticator) {
     this.users = users;
@@ -30,17 +30,17 @@ final class DefaultPassword {
   }
 
   /** Returns whether {@code admin} still has the default password. */
-  boolean isStillThere() throws IOException {
+  boolean isUnchanged() throws IOException {
     Users.Found found = users.find(Users.ADMIN);
     User admin = found.user();
     if (admin == null || found.state().kind() == StreamState.Kind.ABSENT) {
       return admin != null; // as in every new store
     }
-    CheckedPassword before = known;
+    CheckedPassword before = cached;
     if (before == null || !before.hash().equals(admin.password())) {
       before =
-          new CheckedPassword(admin.password(), admin.password().matches(Users.FIRST_PASSWORD));
-      known = before;
+          new CheckedPassword(admin.password(), admin.password().matches(Users.DEFAULT_PASSWORD));
+      cached = before;
     }
     return before.isDefault();
   }
@@ -48,13 +48,13 @@ final class DefaultPassword {
   /** Returns whether {@code admin} is enabled and has the default password. */
   boolean isInUse() throws IOException {
     User admin = users.find(Users.ADMIN).user();
-    return admin != null && !admin.disabled() && isStillThere();
+    return admin != null && !admin.disabled() && isUnchanged();
   }
 
   /** Returns whether an {@code authorization} header contains the default password. */
   boolean isIn(@Nullable String authorization) {
     return authorization != null
-        && authenticator.password(authorization).equals(Users.FIRST_PASSWORD);
+        && authenticator.password(authorization).equals(Users.DEFAULT_PASSWORD);
   }
 
   /**
@@ -71,7 +71,7 @@ final class DefaultPassword {
     }
     try {
       if (isInUse()) {
-        throw refused(
+        throw unauthenticated(
             "this event store rejects remote clients until the default password of admin is"
                 + " changed; start a node with --events-admin-password-file, or change the password"
                 + " from a node's own machine");
@@ -82,7 +82,7 @@ final class DefaultPassword {
           .asRuntimeException();
     }
     if (isIn(authorization)) {
-      throw refused(
+      throw unauthenticated(
           "remote clients cannot log in with the default password; change the password first");
     }
   }
@@ -97,7 +97,7 @@ final class DefaultPassword {
             || to instanceof InetSocketAddress own && caller.getAddress().equals(own.getAddress()));
   }
 
-  private static StatusRuntimeException refused(String why) {
+  private static StatusRuntimeException unauthenticated(String why) {
     return Status.UNAUTHENTICATED.withDescription(why).asRuntimeException();
   }
 }

@@ -24,12 +24,12 @@ public record Identity(@Nullable String login, Set<String> roles) {
   public static final String ALL = "$all";
 
   /** A caller without credentials. */
-  public static final Identity NOBODY = new Identity(null, Set.of());
+  public static final Identity ANONYMOUS = new Identity(null, Set.of());
 
   /** The identity of every caller when authentication is disabled. */
   public static final Identity ANY_ADMIN = new Identity("admin", Set.of(ADMINS, ALL));
 
-  private static final Context.Key<Identity> KEY = Context.keyWithDefault("identity", NOBODY);
+  private static final Context.Key<Identity> KEY = Context.keyWithDefault("identity", ANONYMOUS);
 
   public Identity {
     roles = Set.copyOf(roles);

@@ -9,7 +9,7 @@ import dev.trimaran.events.client.operations.StopScavengeReq;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.node.api.Failures;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
-import dev.trimaran.events.node.group.GroupRefusal;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.events.node.model.Scavenging;
@@ -151,7 +151,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
           try {
             groups.restart();
             done(observer);
-          } catch (GroupRefusal e) {
+          } catch (GroupException e) {
             observer.onError(Failures.of(e, cluster.leader()));
           } catch (RuntimeException e) {
             observer.onError(Failures.of(e));

@@ -25,7 +25,7 @@ record PasswordHash(int iterations, String salt, String hash) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** A dummy hash that matches no password. */
-  static final PasswordHash NOBODY =
+  static final PasswordHash DUMMY =
       new PasswordHash(
           ITERATIONS,
           Base64.getEncoder().encodeToString(new byte[SALT_BYTES]),

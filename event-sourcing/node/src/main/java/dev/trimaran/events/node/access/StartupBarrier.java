@@ -19,10 +19,10 @@ final class StartupBarrier {
    * How long a call waits. This allows for an election, or for applying the last entries after a
    * restart.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final ReadBarrier barrier;
-  private volatile boolean once;
+  private volatile boolean passed;
 
   StartupBarrier(ReadBarrier barrier) {
     this.barrier = barrier;
@@ -34,12 +34,12 @@ final class StartupBarrier {
    * @throws StatusRuntimeException with UNAVAILABLE if the wait times out
    */
   void await() {
-    if (once) {
+    if (passed) {
       return;
     }
     try {
-      barrier.reached().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-      once = true;
+      barrier.reached().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      passed = true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw behind("the node is stopping");

@@ -14,10 +14,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param roles the roles that have each permission; a permission without an entry falls back to
  *     another ACL
  */
-record StreamAcl(Map<Right, Set<String>> roles) {
+record StreamAcl(Map<Permission, Set<String>> roles) {
 
   /** A stream permission, with its JSON key in an ACL. */
-  enum Right {
+  enum Permission {
     READ("$r"),
     WRITE("$w"),
     DELETE("$d"),
@@ -26,7 +26,7 @@ record StreamAcl(Map<Right, Set<String>> roles) {
 
     private final String key;
 
-    Right(String key) {
+    Permission(String key) {
       this.key = key;
     }
   }
@@ -41,23 +41,23 @@ record StreamAcl(Map<Right, Set<String>> roles) {
 
   /** Returns an ACL that grants all permissions to one role. */
   static StreamAcl all(String role) {
-    Map<Right, Set<String>> roles = new EnumMap<>(Right.class);
-    for (Right right : Right.values()) {
-      roles.put(right, Set.of(role));
+    Map<Permission, Set<String>> roles = new EnumMap<>(Permission.class);
+    for (Permission permission : Permission.values()) {
+      roles.put(permission, Set.of(role));
     }
     return new StreamAcl(roles);
   }
 
   /** Returns this ACL with its missing entries filled in from {@code other}. */
   StreamAcl orElse(StreamAcl other) {
-    Map<Right, Set<String>> merged = new EnumMap<>(Right.class);
+    Map<Permission, Set<String>> merged = new EnumMap<>(Permission.class);
     merged.putAll(other.roles);
     merged.putAll(roles);
     return new StreamAcl(merged);
   }
 
-  boolean allows(Identity identity, Right right) {
-    return roles.getOrDefault(right, Set.of()).stream().anyMatch(identity.roles()::contains);
+  boolean allows(Identity identity, Permission permission) {
+    return roles.getOrDefault(permission, Set.of()).stream().anyMatch(identity.roles()::contains);
   }
 
   /**
@@ -74,15 +74,15 @@ record StreamAcl(Map<Right, Set<String>> roles) {
   }
 
   private static StreamAcl read(JsonNode list) {
-    Map<Right, Set<String>> roles = new EnumMap<>(Right.class);
-    for (Right right : Right.values()) {
-      JsonNode entry = list.path(right.key);
+    Map<Permission, Set<String>> roles = new EnumMap<>(Permission.class);
+    for (Permission permission : Permission.values()) {
+      JsonNode entry = list.path(permission.key);
       if (entry.isString()) {
-        roles.put(right, Set.of(entry.asString()));
+        roles.put(permission, Set.of(entry.asString()));
       } else if (entry.isArray()) {
         Set<String> several = new HashSet<>();
         entry.forEach(role -> several.add(role.asString()));
-        roles.put(right, several);
+        roles.put(permission, several);
       }
     }
     return new StreamAcl(roles);

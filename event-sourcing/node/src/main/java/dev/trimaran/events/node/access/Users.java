@@ -38,7 +38,7 @@ final class Users {
   static final String ADMIN = "admin";
 
   /** The default password of the users of a new store. */
-  static final String FIRST_PASSWORD = "changeit";
+  static final String DEFAULT_PASSWORD = "changeit";
 
   private static final String STREAM = "$user-";
   private static final String NAMES = "$users";
@@ -49,7 +49,7 @@ final class Users {
   private final EventWriter writer;
   private final Clock clock;
   private final Randomness randomness;
-  private final Map<String, CachedUser> known = new ConcurrentHashMap<>();
+  private final Map<String, CachedUser> cache = new ConcurrentHashMap<>();
   private @Nullable PasswordHash first;
 
   /** A user as of a revision of its stream. */
@@ -84,7 +84,7 @@ final class Users {
   private synchronized PasswordHash first() {
     PasswordHash hash = first;
     if (hash == null) {
-      hash = PasswordHash.of(FIRST_PASSWORD);
+      hash = PasswordHash.of(DEFAULT_PASSWORD);
       first = hash;
     }
     return hash;
@@ -99,10 +99,10 @@ final class Users {
     if (state.kind() != StreamState.Kind.LIVE) {
       return new Found(state, null);
     }
-    CachedUser before = known.get(login);
+    CachedUser before = cache.get(login);
     if (before == null || !before.state().equals(state)) {
       before = new CachedUser(state, read(login));
-      known.put(login, before);
+      cache.put(login, before);
     }
     return new Found(state, before.user());
   }

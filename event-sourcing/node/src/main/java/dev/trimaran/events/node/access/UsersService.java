@@ -49,7 +49,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     void run() throws IOException;
   }
 
-  private static <R> void answer(StreamObserver<R> observer, R response, Work work) {
+  private static <R> void respond(StreamObserver<R> observer, R response, Work work) {
     Identity identity = Identity.current();
     Thread.ofVirtual()
         .start(() -> {
@@ -69,7 +69,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   @Override
   public void create(CreateReq request, StreamObserver<CreateResp> observer) {
     CreateReq.Options options = request.getOptions();
-    answer(
+    respond(
         observer,
         CreateResp.getDefaultInstance(),
         () -> {
@@ -88,7 +88,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   @Override
   public void update(UpdateReq request, StreamObserver<UpdateResp> observer) {
     UpdateReq.Options options = request.getOptions();
-    answer(
+    respond(
         observer,
         UpdateResp.getDefaultInstance(),
         () -> {
@@ -107,7 +107,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
 
   @Override
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
-    answer(
+    respond(
         observer,
         DeleteResp.getDefaultInstance(),
         () -> users.delete(login(request.getOptions().getLoginName())));
@@ -115,7 +115,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
 
   @Override
   public void disable(DisableReq request, StreamObserver<DisableResp> observer) {
-    answer(
+    respond(
         observer,
         DisableResp.getDefaultInstance(),
         () ->
@@ -127,7 +127,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
 
   @Override
   public void enable(EnableReq request, StreamObserver<EnableResp> observer) {
-    answer(
+    respond(
         observer,
         EnableResp.getDefaultInstance(),
         () ->
@@ -140,7 +140,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   @Override
   public void resetPassword(ResetPasswordReq request, StreamObserver<ResetPasswordResp> observer) {
     ResetPasswordReq.Options options = request.getOptions();
-    answer(
+    respond(
         observer,
         ResetPasswordResp.getDefaultInstance(),
         () -> {

@@ -22,23 +22,23 @@ final class AppendCall implements StreamObserver<AppendReq> {
   private static final Empty EMPTY = Empty.getDefaultInstance();
 
   private final EventServices services;
-  private final StreamObserver<AppendResp> answer;
+  private final StreamObserver<AppendResp> observer;
   private final EventBatch batch;
   private final MemoryBudget.Reservation held;
   private @Nullable String stream;
   private ExpectedRevision expected = ExpectedRevision.ANY;
-  private boolean over;
+  private boolean closed;
 
-  AppendCall(EventServices services, MemoryBudget appends, StreamObserver<AppendResp> answer) {
+  AppendCall(EventServices services, MemoryBudget appends, StreamObserver<AppendResp> observer) {
     this.services = services;
     this.held = appends.share();
-    this.answer = answer;
+    this.observer = observer;
     this.batch = new EventBatch(services.limits());
   }
 
   @Override
   public void onNext(AppendReq request) {
-    if (over) {
+    if (closed) {
       return;
     }
     try {
@@ -75,7 +75,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
             message.getData(),
             services.limits());
     batch.add(event);
-    if (!held.take(EventBatch.bytes(event))) {
+    if (!held.tryReserve(EventBatch.bytes(event))) {
       throw Failures.busy("pending appends");
     }
   }
@@ -83,7 +83,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
   @Override
   public void onCompleted() {
     String name = stream;
-    if (over) {
+    if (closed) {
       return;
     }
     if (name == null) {
@@ -97,9 +97,9 @@ final class AppendCall implements StreamObserver<AppendReq> {
       Replies.send(
           services
               .write(command)
-              .whenComplete((_, _) -> held.giveBackAll())
+              .whenComplete((_, _) -> held.releaseAll())
               .thenApply(result -> response(write, result)),
-          answer);
+          observer);
     } catch (IllegalArgumentException e) {
       fail(Failures.of(e));
     }
@@ -158,15 +158,15 @@ final class AppendCall implements StreamObserver<AppendReq> {
   }
 
   private void fail(StatusRuntimeException failure) {
-    over = true;
+    closed = true;
     batch.clear();
-    held.giveBackAll();
-    answer.onError(failure);
+    held.releaseAll();
+    observer.onError(failure);
   }
 
   @Override
   public void onError(Throwable cancelled) {
-    over = true;
-    held.giveBackAll();
+    closed = true;
+    held.releaseAll();
   }
 }

@@ -24,7 +24,7 @@ import java.util.Set;
 final class AppendSessionCall implements StreamObserver<AppendRequest> {
 
   private final EventServices services;
-  private final StreamObserver<AppendSessionResponse> answer;
+  private final StreamObserver<AppendSessionResponse> observer;
   private final RecordBatch batch;
   private final MemoryBudget.Reservation held;
   private final List<StreamAppend> writes = new ArrayList<>();
@@ -35,23 +35,25 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
    */
   private final Set<String> streams = new HashSet<>();
 
-  private boolean over;
+  private boolean closed;
 
   AppendSessionCall(
-      EventServices services, MemoryBudget appends, StreamObserver<AppendSessionResponse> answer) {
+      EventServices services,
+      MemoryBudget appends,
+      StreamObserver<AppendSessionResponse> observer) {
     this.services = services;
     this.held = appends.share();
-    this.answer = answer;
+    this.observer = observer;
     this.batch = new RecordBatch(services);
   }
 
   @Override
   public void onNext(AppendRequest request) {
-    if (over) {
+    if (closed) {
       return;
     }
     try {
-      if (!held.take(request.getSerializedSize())) {
+      if (!held.tryReserve(request.getSerializedSize())) {
         throw Failures.busy("pending appends");
       }
       writes.add(write(request));
@@ -82,22 +84,22 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
 
   @Override
   public void onCompleted() {
-    if (over) {
+    if (closed) {
       return;
     }
     if (writes.isEmpty()) {
       fail(RecordFailures.noRequests());
       return;
     }
-    over = true;
+    closed = true;
     var command = new EventCommand.Append(services.clock().currentTimeMillis(), writes, null);
     try {
       Replies.send(
           services
               .write(command)
-              .whenComplete((_, _) -> held.giveBackAll())
+              .whenComplete((_, _) -> held.releaseAll())
               .thenApply(AppendSessionCall::response),
-          answer);
+          observer);
     } catch (IllegalArgumentException e) {
       fail(Failures.of(e));
     }
@@ -125,15 +127,15 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   }
 
   private void fail(StatusRuntimeException failure) {
-    over = true;
+    closed = true;
     writes.clear();
-    held.giveBackAll();
-    answer.onError(failure);
+    held.releaseAll();
+    observer.onError(failure);
   }
 
   @Override
   public void onError(Throwable cancelled) {
-    over = true;
-    held.giveBackAll();
+    closed = true;
+    held.releaseAll();
   }
 }

@@ -77,12 +77,12 @@ record BackupResumePoint(long clusterId, long next, long index, long term, byte[
       long term = in.getLong();
       byte[] session = new byte[in.remaining()];
       in.get(session);
-      boolean sound =
+      boolean valid =
           next >= 1
               && index >= 0
               && index < next
               && session.length == (index == 0 ? 0 : SESSION_BYTES);
-      return sound ? new BackupResumePoint(clusterId, next, index, term, session) : null;
+      return valid ? new BackupResumePoint(clusterId, next, index, term, session) : null;
     } catch (BufferUnderflowException e) {
       return null;
     }

@@ -114,7 +114,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     long scavenges;
     do {
       scavenges = scavenges(); // read first, so that the entries sent next cover these scavenges
-      resumePoint = sendWhatIsThere(resumePoint, out);
+      resumePoint = sendAvailableEntries(resumePoint, out);
     } while (scavenges != scavenges());
   }
 
@@ -126,7 +126,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     return heads.head(ScavengePoint.STREAM).state().revision();
   }
 
-  private BackupResumePoint sendWhatIsThere(
+  private BackupResumePoint sendAvailableEntries(
       BackupResumePoint from, FlowControlledSender<ReadLogResp> out)
       throws IOException, InterruptedException {
     IndexView view = index.view();
@@ -143,8 +143,8 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
             .build());
     BackupResumePoint resumePoint = from;
     while (resumePoint.next() <= last) {
-      int most = (int) Math.min(PAGE_ENTRIES, last - resumePoint.next() + 1);
-      List<Entry> entries = log.read(resumePoint.next(), most, PAGE_BYTES);
+      int max = (int) Math.min(PAGE_ENTRIES, last - resumePoint.next() + 1);
+      List<Entry> entries = log.read(resumePoint.next(), max, PAGE_BYTES);
       resumePoint = resumePoint.after(entries);
       var page =
           Entries.newBuilder().setResume(UnsafeByteOperations.unsafeWrap(resumePoint.encode()));

@@ -35,7 +35,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   private final EventServices services;
   private final MemoryBudget.Reservation held;
-  private final ServerCallStreamObserver<BatchAppendResp> answers;
+  private final ServerCallStreamObserver<BatchAppendResp> responses;
   private final boolean leaderOnly;
 
   /**
@@ -49,38 +49,39 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private final Object lock = new Object();
 
   private final AppendsInFlight writing;
-  private int asked;
+  private int requested;
   private boolean complete;
-  private boolean over;
+  private boolean closed;
 
   /** Creates the handler. Must be called before the service method returns. */
   BatchAppendCall(
       EventServices services,
       MemoryBudget appends,
-      ServerCallStreamObserver<BatchAppendResp> answers,
+      ServerCallStreamObserver<BatchAppendResp> responses,
       boolean leaderOnly) {
     this.services = services;
     this.held = appends.share();
-    this.answers = answers;
+    this.responses = responses;
     this.leaderOnly = leaderOnly;
     this.writing = new AppendsInFlight(services.clock(), this::expire);
-    answers.disableAutoRequest();
-    answers.setOnReadyHandler(this::ask);
-    answers.setOnCancelHandler(this::cancelled);
+    responses.disableAutoRequest();
+    responses.setOnReadyHandler(this::requestMore);
+    responses.setOnCancelHandler(this::cancelled);
   }
 
   /** Requests more messages when there is room. */
-  void ask() {
+  void requestMore() {
     int more;
     synchronized (lock) {
       boolean room =
           writing.count() < MAX_IN_FLIGHT && writing.bytes() < services.limits().appendBytes();
-      boolean asks = room && !over && !complete && answers.isReady() && asked < AHEAD;
-      more = asks ? AHEAD - asked : 0;
-      asked += more;
+      boolean shouldRequest =
+          room && !closed && !complete && responses.isReady() && requested < AHEAD;
+      more = shouldRequest ? AHEAD - requested : 0;
+      requested += more;
     }
     if (more > 0) {
-      answers.request(
+      responses.request(
           more); // on the socket's thread, request() delivers waiting messages within the call
     }
   }
@@ -90,8 +91,8 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   @Override
   public void onNext(BatchAppendReq request) {
     synchronized (lock) {
-      asked--;
-      if (over) {
+      requested--;
+      if (closed) {
         return;
       }
     }
@@ -103,7 +104,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     } catch (StatusRuntimeException e) {
       end(e);
     }
-    ask();
+    requestMore();
   }
 
   private void part(BatchAppendReq request) {
@@ -125,12 +126,12 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       append = new OpenAppend(services, request.getCorrelationId(), request.getOptions());
       open.put(id, append);
     } else if (request.hasOptions()) {
-      append.refuse(Failures.invalid("only the first part of an append may contain options"));
+      append.reject(Failures.invalid("only the first part of an append may contain options"));
     }
     openBytes -= before;
     append.add(request);
     if (openBytes + append.bytes() > services.limits().appendBytes()) {
-      append.refuse(Failures.appendTooLarge(services.limits().appendBytes()));
+      append.reject(Failures.appendTooLarge(services.limits().appendBytes()));
     }
     hold(append, before);
     openBytes += append.bytes();
@@ -145,10 +146,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private void hold(OpenAppend append, long before) {
     long more = append.bytes() - before;
     if (more <= 0) {
-      held.giveBack(-more);
-    } else if (!held.take(more)) {
-      held.giveBack(before);
-      append.refuse(Failures.busy("pending appends"));
+      held.release(-more);
+    } else if (!held.tryReserve(more)) {
+      held.release(before);
+      append.reject(Failures.busy("pending appends"));
     }
   }
 
@@ -182,16 +183,16 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       writing.add(append);
     }
     if (failure != null) {
-      answer(append, null, failure);
+      respond(append, null, failure);
       return;
     }
     var command =
         new EventCommand.Append(
             services.clock().currentTimeMillis(), List.of(append.write()), null);
     try {
-      services.write(command).whenComplete((result, problem) -> answer(append, result, problem));
+      services.write(command).whenComplete((result, problem) -> respond(append, result, problem));
     } catch (IllegalArgumentException e) {
-      answer(append, null, e);
+      respond(append, null, e);
     }
   }
 
@@ -201,31 +202,31 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     synchronized (lock) {
       late = writing.late(nanos);
     }
-    late.forEach(append -> answer(append, null, new TimeoutException()));
+    late.forEach(append -> respond(append, null, new TimeoutException()));
   }
 
-  private void answer(
+  private void respond(
       OpenAppend append, @Nullable CommandResult result, @Nullable Throwable failure) {
-    StatusRuntimeException gone = failure == null ? null : gone(failure);
+    StatusRuntimeException fatalError = failure == null ? null : fatalError(failure);
     synchronized (lock) {
       if (!writing.remove(append)) {
         return; // a timeout response has already been sent
       }
-      held.giveBack(append.bytes());
-      if (gone != null) {
-        end(gone);
-      } else if (!over) {
-        answers.onNext(
+      held.release(append.bytes());
+      if (fatalError != null) {
+        end(fatalError);
+      } else if (!closed) {
+        responses.onNext(
             result != null
-                ? BatchAnswers.of(append, result)
-                : BatchAnswers.failed(
+                ? BatchResponses.of(append, result)
+                : BatchResponses.failed(
                     append,
                     failure == null ? new IllegalStateException("no result") : failure,
                     services.limits().appendBytes()));
         finish();
       }
     }
-    ask();
+    requestMore();
   }
 
   /**
@@ -233,35 +234,35 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
    * append. If there is no leader, the disk is full or the node is stopping, no append can succeed
    * and the client must switch to another node.
    */
-  private static @Nullable StatusRuntimeException gone(Throwable failure) {
+  private static @Nullable StatusRuntimeException fatalError(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    return Failures.isGone(cause) ? Failures.of(cause) : null;
+    return Failures.isNodeUnavailable(cause) ? Failures.of(cause) : null;
   }
 
   /** Completes the call once the client has finished sending and every append has a response. */
   private void finish() {
-    if (complete && writing.count() == 0 && !over) {
+    if (complete && writing.count() == 0 && !closed) {
       close();
-      answers.onCompleted();
+      responses.onCompleted();
     }
   }
 
   private void end(StatusRuntimeException failure) {
     synchronized (lock) {
-      if (!over) {
+      if (!closed) {
         close();
-        answers.onError(failure);
+        responses.onError(failure);
       }
     }
   }
 
   /** Marks the call as closed and releases its resources. No more responses are sent. */
   private void close() {
-    over = true;
+    closed = true;
     writing.unwatch();
-    held.giveBackAll();
+    held.releaseAll();
   }
 }

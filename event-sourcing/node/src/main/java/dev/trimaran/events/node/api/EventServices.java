@@ -88,16 +88,16 @@ public record EventServices(
   /**
    * Same as {@link #definitions(List)}, with additional statistics.
    *
-   * @param figures supplies named statistics that {@code Monitoring.Stats} returns in addition to
-   *     the store's own
+   * @param statistics supplies named statistics that {@code Monitoring.Stats} returns in addition
+   *     to the store's own
    */
   public List<ServerServiceDefinition> definitions(
-      List<BindableService> others, Supplier<Map<String, String>> figures) {
+      List<BindableService> others, Supplier<Map<String, String>> statistics) {
     List<BindableService> all = new ArrayList<>();
     var appends = new MemoryBudget(config.heldBytes());
     all.add(new RecordsService(this, appends));
     all.add(new GossipService(this));
-    all.add(new MonitoringService(this, figures));
+    all.add(new MonitoringService(this, statistics));
     all.addAll(others);
     List<ServerServiceDefinition> definitions = new ArrayList<>();
     definitions.add(new StreamsService(this, appends).definition());

@@ -7,7 +7,7 @@ import dev.trimaran.events.node.filter.NameExpression;
 final class Expressions {
 
   /** The maximum length of an expression, in characters. */
-  static final int LONGEST = 4_096;
+  static final int MAX_LENGTH = 4_096;
 
   private Expressions() {}
 
@@ -20,10 +20,10 @@ final class Expressions {
 
   /** Parses an expression, rejecting it if it is malformed or could stall a node. */
   static NameExpression check(String expression) {
-    if (expression.length() > LONGEST) {
+    if (expression.length() > MAX_LENGTH) {
       throw Failures.invalid(
           "a regular expression can have at most "
-              + LONGEST
+              + MAX_LENGTH
               + " characters, but this one has "
               + expression.length());
     }

@@ -2,8 +2,8 @@ package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.raft.node.RaftException;
 import io.grpc.Metadata;
@@ -236,7 +236,7 @@ public final class Failures {
 
   /** Converts a rejected persistent subscription request to a client error. */
   public static StatusRuntimeException of(
-      GroupRefusal refusal, ClusterView.@Nullable Member leader) {
+      GroupException refusal, ClusterView.@Nullable Member leader) {
     String text = String.valueOf(refusal.getMessage());
     return switch (refusal.reason()) {
       case NOT_LEADER -> notLeader(leader);
@@ -328,7 +328,7 @@ public final class Failures {
   }
 
   /** Returns whether the failure affects the whole node rather than one request. */
-  static boolean isGone(Throwable failure) {
+  static boolean isNodeUnavailable(Throwable failure) {
     return failure instanceof RaftException raft
         && switch (raft.reason()) {
           case NO_LEADER, TRANSFER, STOPPED, DISK_FULL -> true;

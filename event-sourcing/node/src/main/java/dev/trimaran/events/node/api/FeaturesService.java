@@ -30,7 +30,7 @@ final class FeaturesService extends ServerFeaturesGrpc.ServerFeaturesImplBase {
           Map.entry(GROUPS + "/replayparked", List.of("stream", "all")),
           Map.entry(GROUPS + "/list", List.of("stream", "all")));
 
-  private final SupportedMethods answer;
+  private final SupportedMethods response;
 
   FeaturesService(String version, List<ServerServiceDefinition> services) {
     var methods = SupportedMethods.newBuilder().setEventStoreServerVersion(version);
@@ -39,7 +39,7 @@ final class FeaturesService extends ServerFeaturesGrpc.ServerFeaturesImplBase {
         methods.addMethods(supported(method.getMethodDescriptor()));
       }
     }
-    answer = methods.build();
+    response = methods.build();
   }
 
   private static SupportedMethod supported(MethodDescriptor<?, ?> method) {
@@ -55,7 +55,7 @@ final class FeaturesService extends ServerFeaturesGrpc.ServerFeaturesImplBase {
 
   @Override
   public void getSupportedMethods(Empty request, StreamObserver<SupportedMethods> observer) {
-    observer.onNext(answer);
+    observer.onNext(response);
     observer.onCompleted();
   }
 }

@@ -20,7 +20,7 @@ public final class FlowControlledSender<T> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final MemoryBudget held;
-  private final MemoryBudget.Reservation mine;
+  private final MemoryBudget.Reservation reservation;
 
   /** Creates a sender. Must be called before the service method returns. */
   public FlowControlledSender(ServerCallStreamObserver<T> observer) {
@@ -35,26 +35,26 @@ public final class FlowControlledSender<T> {
   FlowControlledSender(ServerCallStreamObserver<T> observer, MemoryBudget held) {
     this.observer = observer;
     this.held = held;
-    this.mine = held.share();
+    this.reservation = held.share();
     observer.setOnReadyHandler(this::signal);
     observer.setOnCancelHandler(this::signal);
-    observer.setOnCloseHandler(mine::giveBackAll);
+    observer.setOnCloseHandler(reservation::releaseAll);
   }
 
   /** Waits until the client can accept more data, and returns the number of bytes to read next. */
   int nextPage(int usual) throws InterruptedException {
     // Yield, because virtual threads are not preempted and a filtered read may rarely block.
     Thread.yield();
-    awaitTaken();
+    awaitConsumed();
     return held.page(usual);
   }
 
   /** Waits until the client has consumed the pending messages, and releases their memory. */
-  void awaitTaken() throws InterruptedException {
+  void awaitConsumed() throws InterruptedException {
     if (!observer.isReady()) {
       awaitReady();
     }
-    mine.giveBackAll();
+    reservation.releaseAll();
   }
 
   /**
@@ -62,22 +62,22 @@ public final class FlowControlledSender<T> {
    *
    * @throws StatusRuntimeException if the budget is exhausted
    */
-  void holds(List<RecordedEvent> page) {
+  void reserve(List<RecordedEvent> page) {
     long bytes = 0;
     for (RecordedEvent event : page) {
       bytes += event.event().data().length + event.event().metadata().length;
     }
-    if (!mine.take(bytes)) {
+    if (!reservation.tryReserve(bytes)) {
       throw Failures.busy("events waiting to be sent to readers");
     }
     if (isCancelled()) {
-      mine.giveBackAll();
+      reservation.releaseAll();
     }
   }
 
   private void signal() {
     if (isCancelled()) {
-      mine.giveBackAll();
+      reservation.releaseAll();
     }
     lock.lock();
     try {

@@ -10,8 +10,8 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.group.GroupConnection;
 import dev.trimaran.events.node.group.GroupConsumer;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.group.PersistentGroups;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -32,14 +32,14 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   private static final int WINDOW = 64;
 
   /** The maximum length, in characters, of the reason stored with a parked message. */
-  private static final int LONGEST_REASON = 1_000;
+  private static final int MAX_REASON_LENGTH = 1_000;
 
   private final EventServices services;
   private final PersistentGroups groups;
   private final ServerCallStreamObserver<ReadResp> out;
   private final Identity identity;
-  private final ReadRight readRight = ReadRight.KEY.get();
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final ReadPermission readPermission = ReadPermission.KEY.get();
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   // Set before the group's first message and the client's second.
   private volatile GroupKey key = new GroupKey("", "");
@@ -57,7 +57,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     this.out = out;
     this.identity = identity;
     out.disableAutoRequest();
-    out.setOnCancelHandler(this::gone);
+    out.setOnCancelHandler(this::disconnected);
     out.request(1);
   }
 
@@ -73,12 +73,12 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
         case CONTENT_NOT_SET -> throw Failures.invalid("the message is empty");
       }
     } catch (StatusRuntimeException e) {
-      refuse(e);
+      reject(e);
     }
   }
 
   /** Fails the call after the group has stopped sending to it. */
-  private void refuse(StatusRuntimeException failure) {
+  private void reject(StatusRuntimeException failure) {
     GroupConnection connected = connection;
     if (connected == null) {
       fail(failure);
@@ -117,12 +117,12 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   private void connect(int buffer) {
     try {
       connection = groups.connect(key, buffer, this);
-      if (over.get()) {
-        gone();
+      if (closed.get()) {
+        disconnected();
       } else {
         out.request(WINDOW);
       }
-    } catch (GroupRefusal e) {
+    } catch (GroupException e) {
       fail(Failures.of(e, services.cluster().leader()));
     }
   }
@@ -136,8 +136,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
           case Stop -> NackAction.STOP;
         };
     String reason = nack.getReason();
-    if (reason.length() > LONGEST_REASON) {
-      reason = reason.substring(0, LONGEST_REASON);
+    if (reason.length() > MAX_REASON_LENGTH) {
+      reason = reason.substring(0, MAX_REASON_LENGTH);
     }
     connected().nack(ids(nack.getIdsList()), action, reason, this::more);
   }
@@ -160,7 +160,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   @Override
   public void onError(Throwable cancelled) {
-    gone();
+    disconnected();
   }
 
   @Override
@@ -174,13 +174,13 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   }
 
   private void complete() {
-    if (over.compareAndSet(false, true)) {
+    if (closed.compareAndSet(false, true)) {
       out.onCompleted();
     }
   }
 
-  private void gone() {
-    over.set(true);
+  private void disconnected() {
+    closed.set(true);
     GroupConnection connected = connection;
     if (connected != null) {
       connected.disconnect(() -> {});
@@ -205,7 +205,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   @Override
   public void event(GroupEvent event, int retries) {
-    if (over.get()) {
+    if (closed.get()) {
       return;
     }
     try {
@@ -213,7 +213,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
       send(GroupMessages.event(shown, retries, structured));
     } catch (IOException e) {
       fail(Failures.of(e));
-      gone(); // otherwise the group would keep holding messages for this consumer
+      disconnected(); // otherwise the group would keep holding messages for this consumer
     }
   }
 
@@ -225,16 +225,16 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     RecordedEvent target = event.event();
     return target == null
         || event.link() == null
-        || key.all() && !StreamNames.isOfUsers(target.stream())
+        || key.all() && !StreamNames.isUserStream(target.stream())
         || target.stream().equals(key.stream())
-        || readRight.sees(target.stream());
+        || readPermission.allows(target.stream());
   }
 
   private void send(ReadResp response) {
     try {
       out.onNext(response);
     } catch (IllegalStateException e) {
-      gone(); // the access interceptor closed the call concurrently
+      disconnected(); // the access interceptor closed the call concurrently
     }
   }
 
@@ -242,18 +242,18 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   public void ended(End end) {
     fail(
         switch (end) {
-          case REFUSED -> Failures.tooManyConsumers(key);
+          case REJECTED -> Failures.tooManyConsumers(key);
           case DROPPED -> Failures.groupDropped(key);
-          case LEADER_GONE -> ReadCall.leaderChanged();
+          case LEADERSHIP_LOST -> ReadCall.leaderChanged();
         });
   }
 
   private void fail(StatusRuntimeException failure) {
-    if (over.compareAndSet(false, true) && !out.isCancelled()) {
+    if (closed.compareAndSet(false, true) && !out.isCancelled()) {
       try {
         out.onError(failure);
       } catch (IllegalStateException e) {
-        gone();
+        disconnected();
       }
     }
   }

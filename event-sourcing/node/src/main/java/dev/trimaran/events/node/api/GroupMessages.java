@@ -18,7 +18,7 @@ import java.util.Map;
 /** Converts consumer groups and their events to protocol messages. */
 final class GroupMessages {
 
-  private static final GroupConsumer.Identity NOBODY = new GroupConsumer.Identity("", "", "");
+  private static final GroupConsumer.Identity UNKNOWN = new GroupConsumer.Identity("", "", "");
 
   private GroupMessages() {}
 
@@ -72,26 +72,27 @@ final class GroupMessages {
   static SubscriptionInfo info(GroupInfo group) {
     GroupKey key = group.definition().key();
     GroupSettings settings = group.definition().settings();
-    GroupStatistics figures = group.statistics();
+    GroupStatistics statistics = group.statistics();
     var info =
         SubscriptionInfo.newBuilder()
             .setEventSource(key.stream())
             .setGroupName(key.name())
-            .setStatus(figures.live() ? "Live" : "Behind")
+            .setStatus(statistics.live() ? "Live" : "Behind")
             .setLastCheckpointedEventPosition(
-                group.hasCheckpoint() ? place(key, figures.checkpoint()) : "")
+                group.hasCheckpoint() ? place(key, statistics.checkpoint()) : "")
             .setLastKnownEventPosition(place(key, group.last()))
             .setStartFrom(group.definition().startFrom())
-            .setReadBufferCount(figures.live() ? 0 : figures.waiting())
-            .setLiveBufferCount(figures.live() ? figures.waiting() : 0)
-            .setRetryBufferCount(figures.retrying())
-            .setTotalInFlightMessages(figures.inFlight())
-            .setOutstandingMessagesCount(figures.inFlight())
-            .setParkedMessageCount(figures.parked());
+            .setReadBufferCount(statistics.live() ? 0 : statistics.waiting())
+            .setLiveBufferCount(statistics.live() ? statistics.waiting() : 0)
+            .setRetryBufferCount(statistics.retrying())
+            .setTotalInFlightMessages(statistics.inFlight())
+            .setOutstandingMessagesCount(statistics.inFlight())
+            .setParkedMessageCount(statistics.parked());
     settings(info, settings);
-    for (GroupStatistics.OfConsumer one : figures.consumers()) {
-      GroupConsumer.Identity who = group.consumers().getOrDefault(one.consumer(), NOBODY);
-      info.addConnections(connection(one, who, settings.extraStatistics(), figures.oldestMs()));
+    for (GroupStatistics.OfConsumer one : statistics.consumers()) {
+      GroupConsumer.Identity identity = group.consumers().getOrDefault(one.consumer(), UNKNOWN);
+      info.addConnections(
+          connection(one, identity, settings.extraStatistics(), statistics.oldestMs()));
       info.setAveragePerSecond(info.getAveragePerSecond() + one.perSecond());
       info.setTotalItems(info.getTotalItems() + one.total());
       info.setCountSinceLastMeasurement(info.getCountSinceLastMeasurement() + one.recent());
@@ -124,20 +125,20 @@ final class GroupMessages {
   }
 
   private static SubscriptionInfo.ConnectionInfo connection(
-      GroupStatistics.OfConsumer figures,
-      GroupConsumer.Identity who,
+      GroupStatistics.OfConsumer statistics,
+      GroupConsumer.Identity identity,
       boolean extra,
       long oldestMs) {
     var connection =
         SubscriptionInfo.ConnectionInfo.newBuilder()
-            .setFrom(who.from())
-            .setUsername(who.user())
-            .setConnectionName(who.connection())
-            .setAverageItemsPerSecond(figures.perSecond())
-            .setTotalItems(figures.total())
-            .setCountSinceLastMeasurement(figures.recent())
-            .setAvailableSlots(figures.room())
-            .setInFlightMessages(figures.inFlight());
+            .setFrom(identity.from())
+            .setUsername(identity.user())
+            .setConnectionName(identity.connection())
+            .setAverageItemsPerSecond(statistics.perSecond())
+            .setTotalItems(statistics.total())
+            .setCountSinceLastMeasurement(statistics.recent())
+            .setAvailableSlots(statistics.room())
+            .setInFlightMessages(statistics.inFlight());
     if (extra) {
       connection.addObservedMeasurements(
           SubscriptionInfo.Measurement.newBuilder()

@@ -11,9 +11,9 @@ import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.group.GroupDefinition;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupFilter;
 import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.model.Ticks;
 import java.util.List;
 import java.util.function.Function;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 final class GroupOptions {
 
   /** The maximum length of a group name, in characters. */
-  private static final int LONGEST_NAME = 1_000;
+  private static final int MAX_NAME_LENGTH = 1_000;
 
   private GroupOptions() {}
 
@@ -35,8 +35,8 @@ final class GroupOptions {
   }
 
   private static String name(String group) {
-    if (group.isEmpty() || group.length() > LONGEST_NAME) {
-      throw Failures.invalid("a group name must have 1 to " + LONGEST_NAME + " characters");
+    if (group.isEmpty() || group.length() > MAX_NAME_LENGTH) {
+      throw Failures.invalid("a group name must have 1 to " + MAX_NAME_LENGTH + " characters");
     }
     return group;
   }
@@ -57,7 +57,7 @@ final class GroupOptions {
    */
   static GroupDefinition definition(
       CreateReq.Options options, EventLimits limits, Function<GroupKey, Long> end)
-      throws GroupRefusal {
+      throws GroupException {
     GroupKey key =
         switch (options.getStreamOptionCase()) {
           case STREAM ->
@@ -74,7 +74,7 @@ final class GroupOptions {
       return new GroupDefinition(
           key, settings(options.getSettings(), start), startFrom, filter(options));
     } catch (IllegalArgumentException e) {
-      throw new GroupRefusal(GroupRefusal.Reason.FAILED, key, String.valueOf(e.getMessage()));
+      throw new GroupException(GroupException.Reason.FAILED, key, String.valueOf(e.getMessage()));
     }
   }
 

@@ -22,9 +22,9 @@ import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.group.GroupConsumer;
 import dev.trimaran.events.node.group.GroupDefinition;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.Caller;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -51,8 +51,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
 
   /** The work of a call, which runs on its own thread. */
   private interface Work<R> {
-    R done()
-        throws GroupRefusal,
+    R run()
+        throws GroupException,
             IOException,
             InterruptedException,
             ExecutionException,
@@ -64,8 +64,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         .start(() -> {
           R answer;
           try {
-            answer = work.done();
-          } catch (GroupRefusal e) {
+            answer = work.run();
+          } catch (GroupException e) {
             observer.onError(Failures.of(e, services.cluster().leader()));
             return;
           } catch (ExecutionException e) {
@@ -111,7 +111,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
    * Returns the group definition in a request, after checking that its source and start exist in
    * this store.
    */
-  private GroupDefinition definition(CreateReq.Options options) throws GroupRefusal {
+  private GroupDefinition definition(CreateReq.Options options) throws GroupException {
     groups.awaitReady(); // until then, this node may not know the true end of the log
     GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
     var views = new ReadableStreams(services);
@@ -133,8 +133,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
             if (services.cluster().leads()) {
               wait(services.barrier().reached()); // a deposed leader would miss newer groups
             }
-            return work.done();
-          } catch (GroupRefusal e) {
+            return work.run();
+          } catch (GroupException e) {
             String why = String.valueOf(e.getMessage());
             throw switch (e.reason()) {
               case NOT_LEADER -> Failures.groupsUnknown(why, services.cluster().leader());
@@ -242,8 +242,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
           String stream = stream(options);
           List<CompletableFuture<GroupInfo>> infos = groups.list(stream);
           if (stream != null && infos.isEmpty()) {
-            throw new GroupRefusal(
-                GroupRefusal.Reason.DOES_NOT_EXIST,
+            throw new GroupException(
+                GroupException.Reason.DOES_NOT_EXIST,
                 new GroupKey(stream, ""),
                 "there is no group on " + stream);
           }

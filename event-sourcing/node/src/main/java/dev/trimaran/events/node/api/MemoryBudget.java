@@ -11,18 +11,18 @@ import java.util.concurrent.atomic.AtomicLong;
 final class MemoryBudget {
 
   /** The maximum size of a small reservation, in bytes. */
-  static final int LITTLE = 64 << 10;
+  static final int SMALL_BYTES = 64 << 10;
 
-  private final long most;
+  private final long max;
   private final AtomicLong held = new AtomicLong();
 
-  MemoryBudget(long most) {
-    this.most = most;
+  MemoryBudget(long max) {
+    this.max = max;
   }
 
   /** Reserves bytes. Returns false and reserves nothing if the budget is exhausted. */
-  private boolean take(long bytes) {
-    long room = (bytes <= LITTLE ? 2 * most : most) - bytes;
+  private boolean tryReserve(long bytes) {
+    long room = (bytes <= SMALL_BYTES ? 2 * max : max) - bytes;
     return held.getAndUpdate(now -> now <= room ? now + bytes : now) <= room;
   }
 
@@ -34,30 +34,30 @@ final class MemoryBudget {
   /** The memory that one call has reserved. */
   final class Reservation {
 
-    private final AtomicLong mine = new AtomicLong();
+    private final AtomicLong reserved = new AtomicLong();
 
     /** Reserves bytes. Returns false and reserves nothing if the budget is exhausted. */
-    boolean take(long bytes) {
-      if (!MemoryBudget.this.take(bytes)) {
+    boolean tryReserve(long bytes) {
+      if (!MemoryBudget.this.tryReserve(bytes)) {
         return false;
       }
-      mine.addAndGet(bytes);
+      reserved.addAndGet(bytes);
       return true;
     }
 
     /** Releases the given number of bytes, up to the reserved amount. */
-    void giveBack(long bytes) {
-      long before = mine.getAndUpdate(now -> Math.max(0, now - bytes));
+    void release(long bytes) {
+      long before = reserved.getAndUpdate(now -> Math.max(0, now - bytes));
       held.addAndGet(-Math.min(before, bytes));
     }
 
-    void giveBackAll() {
-      held.addAndGet(-mine.getAndSet(0));
+    void releaseAll() {
+      held.addAndGet(-reserved.getAndSet(0));
     }
   }
 
   /** Returns the size of the next page in bytes, which is reduced when memory is scarce. */
   int page(int usual) {
-    return held.get() > most / 2 ? Math.min(usual, LITTLE) : usual;
+    return held.get() > max / 2 ? Math.min(usual, SMALL_BYTES) : usual;
   }
 }

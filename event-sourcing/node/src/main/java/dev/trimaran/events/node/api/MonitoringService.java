@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Sends the node's statistics periodically. */
 final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
 
-  private static final Duration LEAST = Duration.ofMillis(100);
+  private static final Duration MIN_PERIOD = Duration.ofMillis(100);
 
   private final EventServices services;
   private final Supplier<Map<String, String>> others;
@@ -26,9 +26,9 @@ final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
   public void stats(StatsReq request, StreamObserver<StatsResp> observer) {
     var out = new FlowControlledSender<StatsResp>((ServerCallStreamObserver<StatsResp>) observer);
     long millis = request.getRefreshTimePeriodInMs();
-    if (millis < LEAST.toMillis()) {
+    if (millis < MIN_PERIOD.toMillis()) {
       observer.onError(
-          Failures.invalid("the refresh period must be at least " + LEAST.toMillis() + " ms"));
+          Failures.invalid("the refresh period must be at least " + MIN_PERIOD.toMillis() + " ms"));
       return;
     }
     Thread.ofVirtual().start(() -> run(out, millis));
@@ -37,7 +37,7 @@ final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
   private void run(FlowControlledSender<StatsResp> out, long millis) {
     try {
       while (!out.isCancelled()) {
-        out.send(figures());
+        out.send(statistics());
         out.pause(Duration.ofMillis(millis));
       }
     } catch (InterruptedException e) {
@@ -47,7 +47,7 @@ final class MonitoringService extends MonitoringGrpc.MonitoringImplBase {
     }
   }
 
-  private StatsResp figures() {
+  private StatsResp statistics() {
     Runtime runtime = Runtime.getRuntime();
     return StatsResp.newBuilder()
         .putStats("es-nextPosition", Long.toString(services.reader().nextPosition()))

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenAppend {
 
-  private static final long NANOS_OF_A_MILLISECOND = 1_000_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final EventServices services;
 
@@ -41,7 +41,7 @@ final class OpenAppend {
     this.batch = new EventBatch(services.limits());
     try {
       stream = ProposedMessages.stream(options.getStreamIdentifier(), services.limits());
-      checkRight(stream);
+      checkPermission(stream);
       expected =
           Revisions.expected(
               options.getExpectedStreamPositionCase().getNumber(), options.getStreamPosition());
@@ -50,9 +50,9 @@ final class OpenAppend {
     }
   }
 
-  private static void checkRight(String stream) {
+  private static void checkPermission(String stream) {
     try {
-      String refusal = WriteRight.KEY.get().refusal(stream);
+      String refusal = WritePermission.KEY.get().denialReason(stream);
       if (!refusal.isEmpty()) {
         throw Failures.accessDenied(refusal);
       }
@@ -65,7 +65,7 @@ final class OpenAppend {
 
   /** Returns the client's timeout, capped at the node's write timeout. */
   private static Duration timeout(EventServices services, BatchAppendReq.Options options) {
-    Duration most = services.config().writeTimeout();
+    Duration max = services.config().writeTimeout();
     Duration wanted =
         switch (options.getDeadlineOptionCase()) {
           case DEADLINE ->
@@ -76,9 +76,9 @@ final class OpenAppend {
             long millis = seconds * 1_000 + options.getDeadline21100().getNanos() / 1_000_000;
             yield Duration.ofMillis(millis - services.clock().currentTimeMillis());
           }
-          case DEADLINEOPTION_NOT_SET -> most;
+          case DEADLINEOPTION_NOT_SET -> max;
         };
-    return wanted.compareTo(most) < 0 ? wanted : most;
+    return wanted.compareTo(max) < 0 ? wanted : max;
   }
 
   /** Limits seconds to the range of a protobuf timestamp, so that no sum overflows. */
@@ -107,7 +107,7 @@ final class OpenAppend {
   }
 
   /** Rejects the append and discards its events. */
-  void refuse(StatusRuntimeException why) {
+  void reject(StatusRuntimeException why) {
     failure = why;
     batch.clear();
   }
@@ -129,7 +129,7 @@ final class OpenAppend {
 
   /** Returns the milliseconds left until the deadline, or 0 if it has passed. */
   long millisLeft() {
-    return Math.max(0, (deadlineNanos - services.clock().nanoTime()) / NANOS_OF_A_MILLISECOND);
+    return Math.max(0, (deadlineNanos - services.clock().nanoTime()) / NANOS_PER_MILLI);
   }
 
   boolean isEmpty() {

@@ -32,7 +32,7 @@ final class ProposedRecords {
   /** Checks the name of a stream for a write. */
   static String stream(String name, EventLimits limits) {
     checkName(name, limits);
-    String refusal = StreamNames.refusal(name);
+    String refusal = StreamNames.rejectionReason(name);
     if (!refusal.isEmpty()) {
       throw Failures.accessDenied(refusal);
     }

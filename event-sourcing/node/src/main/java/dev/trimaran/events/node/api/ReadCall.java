@@ -21,9 +21,9 @@ final class ReadCall implements ReadThreads.ReadTask {
   /**
    * The maximum number of events in a read that is served inline, without waiting for the client.
    */
-  private static final int FEW_EVENTS = 128;
+  private static final int MAX_INLINE_EVENTS = 128;
 
-  private static final int FEW_BYTES = 64 << 10;
+  private static final int MAX_INLINE_BYTES = 64 << 10;
 
   private final EventServices services;
   private final ReadOptions options;
@@ -74,20 +74,20 @@ final class ReadCall implements ReadThreads.ReadTask {
    */
   @Override
   public boolean tryInline() {
-    boolean little =
+    boolean small =
         (!barrier || services.barrier().isReached())
             && !options.all()
             && !options.resolveLinks()
             && !services.links().isLinkStream(options.stream())
             && services.reader().isReady()
-            && options.count() <= FEW_EVENTS
+            && options.count() <= MAX_INLINE_EVENTS
             && services.config().packMark().isKnown()
             && out.isReady();
-    return little
+    return small
         && serve(() -> {
           var replies = new ReadReplies(services, options, out, Integer.MAX_VALUE);
           var stream = new StreamRead(views, options, replies);
-          StreamPage page = stream.read(FEW_EVENTS, FEW_BYTES);
+          StreamPage page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES);
           if (!stream.isLast(page)) {
             return false;
           }
@@ -143,7 +143,7 @@ final class ReadCall implements ReadThreads.ReadTask {
     boolean last;
     do {
       StreamPage page = stream.read(config.pageEvents(), out.nextPage(config.pageBytes()));
-      out.holds(page.events());
+      out.reserve(page.events());
       last = stream.isLast(page);
       stream.send(page);
       replies.send();
@@ -160,13 +160,12 @@ final class ReadCall implements ReadThreads.ReadTask {
     EventFilter filter = views.rest(options.filter());
     boolean end = forwards ? from == Long.MAX_VALUE : from < 0;
     while (!end && left > 0) {
-      int most = (int) Math.min(left, services.config().pageEvents());
+      int max = (int) Math.min(left, services.config().pageEvents());
       int bytes = out.nextPage(services.config().pageBytes());
-      EventReader.AllPage page =
-          views.all(options.filter(), from, options.direction(), most, bytes);
-      out.holds(page.events());
+      EventReader.AllPage page = views.all(options.filter(), from, options.direction(), max, bytes);
+      out.reserve(page.events());
       for (RecordedEvent event : page.events()) {
-        if (left > 0 && filter.takes(event) && replies.event(event)) {
+        if (left > 0 && filter.matches(event) && replies.event(event)) {
           left--;
         }
       }

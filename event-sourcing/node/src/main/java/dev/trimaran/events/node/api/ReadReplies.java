@@ -20,36 +20,36 @@ final class ReadReplies {
   /**
    * The buffer size that triggers a send. It is small so that a slow reader holds little memory.
    */
-  private static final int HELD_BYTES = 64 << 10;
+  private static final int FLUSH_BYTES = 64 << 10;
 
   /** The typical size of an event message, excluding data and metadata. */
-  private static final int AROUND_BYTES = 256;
+  private static final int OVERHEAD_BYTES = 256;
 
   private final EventReader reader;
   private final LinkReader links;
-  private final int heldBytes;
+  private final int flushBytes;
   private final boolean resolve;
   private final FlowControlledSender<PackedMessages> out;
   private final EventEncoder encoder;
   private final ReplyBuffer buffer;
-  private final ReadRight readRight = ReadRight.KEY.get();
+  private final ReadPermission readPermission = ReadPermission.KEY.get();
 
   ReadReplies(
       EventServices services, ReadOptions options, FlowControlledSender<PackedMessages> out) {
-    this(services, options, out, HELD_BYTES);
+    this(services, options, out, FLUSH_BYTES);
   }
 
   /**
    * Creates an instance with a custom flush threshold.
    *
-   * @param heldBytes the buffer size at which messages are sent without a call to {@link #send}
+   * @param flushBytes the buffer size at which messages are sent without a call to {@link #send}
    */
   ReadReplies(
       EventServices services,
       ReadOptions options,
       FlowControlledSender<PackedMessages> out,
-      int heldBytes) {
-    this.heldBytes = heldBytes;
+      int flushBytes) {
+    this.flushBytes = flushBytes;
     this.reader = services.reader();
     this.links = services.links();
     this.buffer = new ReplyBuffer(services.config().packMark());
@@ -62,9 +62,9 @@ final class ReadReplies {
   void expect(List<RecordedEvent> events) {
     long bytes = 0;
     for (RecordedEvent event : events) {
-      bytes += AROUND_BYTES + event.event().data().length + event.event().metadata().length;
+      bytes += OVERHEAD_BYTES + event.event().data().length + event.event().metadata().length;
     }
-    buffer.reserve((int) Math.min(bytes, heldBytes));
+    buffer.reserve((int) Math.min(bytes, flushBytes));
   }
 
   /**
@@ -74,7 +74,7 @@ final class ReadReplies {
    *     not see
    */
   boolean event(RecordedEvent event) throws IOException, InterruptedException {
-    if (StreamNames.isOfUsers(event.stream()) && !readRight.sees(event.stream())) {
+    if (StreamNames.isUserStream(event.stream()) && !readPermission.allows(event.stream())) {
       return false;
     }
     if (resolve && event.type().equals(LinkReader.Link.TYPE)) {
@@ -103,13 +103,15 @@ final class ReadReplies {
   }
 
   private void sendWhenFull() throws InterruptedException {
-    if (buffer.size() >= heldBytes) {
+    if (buffer.size() >= flushBytes) {
       send();
     }
   }
 
   private @Nullable RecordedEvent target(RecordedEvent link) throws IOException {
     LinkTarget target = LinkTarget.parse(link.event().data());
-    return target != null && readRight.sees(target.stream()) ? target.read(reader, links) : null;
+    return target != null && readPermission.allows(target.stream())
+        ? target.read(reader, links)
+        : null;
   }
 }

@@ -70,21 +70,21 @@ final class ReadThreads {
   }
 
   private void tryHere(Context context, ReadTask read) {
-    if (served.get() == 1 && isServedAtOnce(context, read)) {
+    if (served.get() == 1 && tryInline(context, read)) {
       served.decrementAndGet();
     } else {
       start(context, read);
     }
   }
 
-  private boolean isServedAtOnce(Context context, ReadTask read) {
-    long began = clock.nanoTime();
+  private boolean tryInline(Context context, ReadTask read) {
+    long startNanos = clock.nanoTime();
     Context before = context.attach();
     try {
       return read.tryInline();
     } finally {
       context.detach(before);
-      recordDuration(clock.nanoTime() - began);
+      recordDuration(clock.nanoTime() - startNanos);
     }
   }
 

@@ -100,23 +100,22 @@ final class ReadableStreams {
 
   /** Reads a page of a stream without resolving links. */
   EventReader.StreamPage stream(
-      String stream, long from, Direction direction, int most, int maxBytes) throws IOException {
+      String stream, long from, Direction direction, int max, int maxBytes) throws IOException {
     if (!links.isLinkStream(stream)) {
-      return reader.readStream(stream, from, direction, most, maxBytes);
+      return reader.readStream(stream, from, direction, max, maxBytes);
     }
-    LinkReader.LinkPage page = links.readLinks(stream, from, direction, most, maxBytes);
+    LinkReader.LinkPage page = links.readLinks(stream, from, direction, max, maxBytes);
     List<RecordedEvent> events = page.links().stream().map(LinkReader.Link::record).toList();
     return new EventReader.StreamPage(page.state(), events, page.next(), page.first(), page.end());
   }
 
   /** Reads a page of {@code $all}, or of the index that the filter names. */
-  EventReader.AllPage all(
-      EventFilter filter, long from, Direction direction, int most, int maxBytes)
+  EventReader.AllPage all(EventFilter filter, long from, Direction direction, int max, int maxBytes)
       throws IOException {
     String index = index(filter);
     return index.isEmpty()
-        ? reader.readAll(from, direction, most, maxBytes)
-        : links.readIndex(index, from, direction, most, maxBytes);
+        ? reader.readAll(from, direction, max, maxBytes)
+        : links.readIndex(index, from, direction, max, maxBytes);
   }
 
   /**

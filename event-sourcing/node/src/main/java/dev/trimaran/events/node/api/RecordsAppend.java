@@ -89,7 +89,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
                 StreamRevision.newBuilder().setStream(stream).setRevision(revision)));
         yield response.build();
       }
-      case CommandResult.Refused refused -> throw refusal(refused.violations());
+      case CommandResult.Refused refused -> throw rejection(refused.violations());
       case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };
@@ -99,7 +99,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
    * Converts violations to an error. A write can fail even without a check, if its stream is
    * tombstoned or only some of its records were already written.
    */
-  private RuntimeException refusal(List<CommandResult.Violation> violations) {
+  private RuntimeException rejection(List<CommandResult.Violation> violations) {
     List<ConsistencyViolation> failed = new ArrayList<>();
     for (CommandResult.Violation violation : violations) {
       if (violation.index() < checks) {

@@ -22,7 +22,7 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
     this.appends = appends;
   }
 
-  private boolean refused(StreamObserver<?> observer) {
+  private boolean rejectIfNotLeader(StreamObserver<?> observer) {
     if (services.cluster().leads()) {
       return false;
     }
@@ -31,23 +31,24 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
   }
 
   @Override
-  public StreamObserver<AppendRequest> appendSession(StreamObserver<AppendSessionResponse> answer) {
-    return refused(answer)
+  public StreamObserver<AppendRequest> appendSession(
+      StreamObserver<AppendSessionResponse> observer) {
+    return rejectIfNotLeader(observer)
         ? new DiscardingObserver<>()
-        : new AppendSessionCall(services, appends, answer);
+        : new AppendSessionCall(services, appends, observer);
   }
 
   @Override
   public void appendRecords(
-      AppendRecordsRequest request, StreamObserver<AppendRecordsResponse> answer) {
-    if (refused(answer)) {
+      AppendRecordsRequest request, StreamObserver<AppendRecordsResponse> observer) {
+    if (rejectIfNotLeader(observer)) {
       return;
     }
     try {
       RecordsAppend append = RecordsAppend.of(request, services);
-      Replies.send(services.write(append.command()).thenApply(append::response), answer);
+      Replies.send(services.write(append.command()).thenApply(append::response), observer);
     } catch (StatusRuntimeException | IllegalArgumentException e) {
-      answer.onError(Failures.of(e));
+      observer.onError(Failures.of(e));
     }
   }
 }

@@ -11,19 +11,19 @@ import java.util.Arrays;
 /** A buffer of response messages in wire format, each with its gRPC frame prefix. */
 final class ReplyBuffer {
 
-  private static final int FIRST_BYTES = 1 << 10;
+  private static final int INITIAL_BYTES = 1 << 10;
 
   /**
    * The array is released when it is this many times larger than needed, because ten thousand
    * subscribers may each hold one.
    */
-  private static final int TOO_LARGE = 8;
+  private static final int SHRINK_FACTOR = 8;
 
   /** An array larger than this is always released. */
-  private static final int KEPT_BYTES = 256 << 10;
+  private static final int MAX_RETAINED_BYTES = 256 << 10;
 
   private final PackMark mark;
-  private byte[] bytes = new byte[FIRST_BYTES];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
   private int begin;
 
@@ -63,9 +63,9 @@ final class ReplyBuffer {
 
   /** Drops all messages. */
   void clear() {
-    if (bytes.length > KEPT_BYTES
-        || bytes.length > FIRST_BYTES && bytes.length / TOO_LARGE > size) {
-      bytes = new byte[FIRST_BYTES];
+    if (bytes.length > MAX_RETAINED_BYTES
+        || bytes.length > INITIAL_BYTES && bytes.length / SHRINK_FACTOR > size) {
+      bytes = new byte[INITIAL_BYTES];
     }
     begin();
   }

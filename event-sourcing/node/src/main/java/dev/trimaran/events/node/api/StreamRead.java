@@ -28,8 +28,8 @@ final class StreamRead {
 
   /** Reads the next page. */
   StreamPage read(int pageEvents, int pageBytes) throws IOException {
-    int most = (int) Math.clamp(remaining, 1, pageEvents);
-    return views.stream(options.stream(), from, options.direction(), most, pageBytes);
+    int max = (int) Math.clamp(remaining, 1, pageEvents);
+    return views.stream(options.stream(), from, options.direction(), max, pageBytes);
   }
 
   /** Returns whether a page is the last page of this read. */

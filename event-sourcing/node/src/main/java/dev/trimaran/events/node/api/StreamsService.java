@@ -51,7 +51,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
    * Fails the call if it requires the leader and this node is not the leader. Returns whether it
    * failed the call.
    */
-  private boolean refused(StreamObserver<?> observer) {
+  private boolean rejectIfNotLeader(StreamObserver<?> observer) {
     if (!CallHeaders.requireLeader() || services.cluster().leads()) {
       return false;
     }
@@ -60,22 +60,24 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   }
 
   @Override
-  public StreamObserver<AppendReq> append(StreamObserver<AppendResp> answer) {
-    return refused(answer) ? new DiscardingObserver<>() : new AppendCall(services, appends, answer);
+  public StreamObserver<AppendReq> append(StreamObserver<AppendResp> observer) {
+    return rejectIfNotLeader(observer)
+        ? new DiscardingObserver<>()
+        : new AppendCall(services, appends, observer);
   }
 
   @Override
-  public StreamObserver<BatchAppendReq> batchAppend(StreamObserver<BatchAppendResp> answers) {
-    if (refused(answers)) {
+  public StreamObserver<BatchAppendReq> batchAppend(StreamObserver<BatchAppendResp> observer) {
+    if (rejectIfNotLeader(observer)) {
       return new DiscardingObserver<>();
     }
     var call =
         new BatchAppendCall(
             services,
             appends,
-            (ServerCallStreamObserver<BatchAppendResp>) answers,
+            (ServerCallStreamObserver<BatchAppendResp>) observer,
             CallHeaders.requireLeader());
-    call.ask();
+    call.requestMore();
     return call;
   }
 
@@ -132,7 +134,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
 
   @Override
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
-    if (refused(observer)) {
+    if (rejectIfNotLeader(observer)) {
       return;
     }
     DeleteReq.Options options = request.getOptions();
@@ -159,7 +161,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
 
   @Override
   public void tombstone(TombstoneReq request, StreamObserver<TombstoneResp> observer) {
-    if (refused(observer)) {
+    if (rejectIfNotLeader(observer)) {
       return;
     }
     TombstoneReq.Options options = request.getOptions();

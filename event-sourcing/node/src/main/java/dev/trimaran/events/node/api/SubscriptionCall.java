@@ -25,7 +25,7 @@ import java.util.List;
 final class SubscriptionCall implements SubscriptionSink {
 
   /** How often an idle subscription checks whether its client has disconnected. */
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final EventServices services;
   private final ReadOptions options;
@@ -77,7 +77,7 @@ final class SubscriptionCall implements SubscriptionSink {
   private void followAll(long after) throws IOException, InterruptedException {
     EventReader reader = services.reader();
     var subscription = new AllSubscription(after, views.rest(options.filter()), options.interval());
-    while (going()) {
+    while (isRunning()) {
       int bytes = out.nextPage(services.config().pageBytes());
       EventReader.AllPage page =
           views.all(
@@ -86,13 +86,13 @@ final class SubscriptionCall implements SubscriptionSink {
               Direction.FORWARDS,
               services.config().pageEvents(),
               bytes);
-      out.holds(page.events());
+      out.reserve(page.events());
       long log = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());
       subscription.page(page.events(), page.next(), log, this);
       replies.send();
       if (page.end()) {
-        out.awaitTaken();
-        reader.awaitBeyond(subscription.next(), LOOK);
+        out.awaitConsumed();
+        reader.awaitBeyond(subscription.next(), POLL_INTERVAL);
       }
     }
   }
@@ -103,7 +103,7 @@ final class SubscriptionCall implements SubscriptionSink {
       throw Failures.streamDeleted(options.stream());
     }
     var subscription = new StreamSubscription(after);
-    while (going()) {
+    while (isRunning()) {
       long log = reader.nextPosition();
       int bytes = out.nextPage(services.config().pageBytes());
       EventReader.StreamPage page =
@@ -113,7 +113,7 @@ final class SubscriptionCall implements SubscriptionSink {
               Direction.FORWARDS,
               services.config().pageEvents(),
               bytes);
-      out.holds(page.events());
+      out.reserve(page.events());
       switch (page.state().kind()) {
         case TOMBSTONED -> throw Failures.streamDeleted(options.stream());
         case ABSENT, SOFT_DELETED ->
@@ -125,13 +125,13 @@ final class SubscriptionCall implements SubscriptionSink {
       replies.send();
       boolean waits = page.end() || page.state().kind() != StreamState.Kind.LIVE;
       if (waits && views.state(options.stream()).revision() <= page.state().revision()) {
-        out.awaitTaken();
-        reader.awaitBeyond(log, LOOK);
+        out.awaitConsumed();
+        reader.awaitBeyond(log, POLL_INTERVAL);
       }
     }
   }
 
-  private boolean going() {
+  private boolean isRunning() {
     if (leaderOnly && !services.cluster().leads()) {
       throw ReadCall.leaderChanged();
     }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
-  private static final byte[] WHERE = {1};
+  private static final byte[] ADDRESS_REQUEST = {1};
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final RaftNode raft;
@@ -31,7 +31,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private final List<NodeId> nodes;
   private final Map<NodeId, NodeAddress> known = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> lastAnswers = new ConcurrentHashMap<>();
-  private final Thread asker;
+  private final Thread poller;
 
   /**
    * Starts polling.
@@ -46,7 +46,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     raft.onAsk(
         VersionNegotiation.answering(
             (_, _) -> CompletableFuture.completedFuture(this.own.encode())));
-    this.asker = Thread.ofVirtual().name("event store members").start(this::run);
+    this.poller = Thread.ofVirtual().name("event store members").start(this::run);
   }
 
   /** Sets this node's priority. The setting is lost when the node stops. */
@@ -66,7 +66,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   }
 
   private void ask(NodeId node) {
-    raft.ask(node, WHERE, PERIOD)
+    raft.ask(node, ADDRESS_REQUEST, PERIOD)
         .whenComplete((answer, failure) -> {
           // A node that does not respond is treated as down, whatever the reason.
           if (failure == null) {
@@ -115,6 +115,6 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
   @Override
   public void close() {
-    asker.interrupt();
+    poller.interrupt();
   }
 }

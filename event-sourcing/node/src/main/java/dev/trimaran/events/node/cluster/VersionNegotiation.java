@@ -31,22 +31,22 @@ public final class VersionNegotiation implements Poller {
   private static final Duration PERIOD = Duration.ofMillis(250);
 
   /** The timeout for a response, and also how long a response remains valid. */
-  private static final Duration FRESH = Duration.ofSeconds(1);
+  private static final Duration VALIDITY = Duration.ofSeconds(1);
 
-  private static final byte[] QUESTION = {2};
+  private static final byte[] REQUEST = {2};
 
   /**
    * The first byte of a version response. It is needed because the first release responds to every
    * request with a {@link NodeAddress}.
    */
-  private static final byte ANSWER = 'v';
+  private static final byte RESPONSE = 'v';
 
-  private record Answer(int version, long nanos) {}
+  private record Response(int version, long nanos) {}
 
   private final RaftNode raft;
   private final Clock clock;
   private final IntSupplier written;
-  private final Map<NodeId, Answer> answers = new ConcurrentHashMap<>();
+  private final Map<NodeId, Response> responses = new ConcurrentHashMap<>();
 
   private VersionNegotiation(RaftNode raft, Clock clock, IntSupplier written) {
     this.raft = raft;
@@ -73,8 +73,8 @@ public final class VersionNegotiation implements Poller {
   /** Returns a handler that responds to version requests and delegates all other requests. */
   static RaftNode.AskHandler answering(RaftNode.AskHandler others) {
     return (from, request) ->
-        request.length == 1 && request[0] == QUESTION[0]
-            ? CompletableFuture.completedFuture(new byte[] {ANSWER, CommandVersion.LATEST})
+        request.length == 1 && request[0] == REQUEST[0]
+            ? CompletableFuture.completedFuture(new byte[] {RESPONSE, CommandVersion.LATEST})
             : others.answer(from, request);
   }
 
@@ -85,15 +85,15 @@ public final class VersionNegotiation implements Poller {
   }
 
   private int readByAll() {
-    int least = CommandVersion.LATEST;
+    int min = CommandVersion.LATEST;
     for (NodeId member : others()) {
-      Answer answer = answers.get(member);
-      if (answer == null || clock.nanoTime() - answer.nanos >= FRESH.toNanos()) {
+      Response response = responses.get(member);
+      if (response == null || clock.nanoTime() - response.nanos >= VALIDITY.toNanos()) {
         return CommandVersion.FIRST;
       }
-      least = Math.min(least, answer.version);
+      min = Math.min(min, response.version);
     }
-    return least;
+    return min;
   }
 
   private List<NodeId> others() {
@@ -106,7 +106,7 @@ public final class VersionNegotiation implements Poller {
   @Override
   public long poll(long nowNanos) {
     if (written.getAsInt() == CommandVersion.LATEST) {
-      if (!answers.isEmpty()) {
+      if (!responses.isEmpty()) {
         LOG.info(
             "the event log now contains commands of version {}; a node that is downgraded to an"
                 + " earlier release will stop",
@@ -115,10 +115,10 @@ public final class VersionNegotiation implements Poller {
       return IDLE;
     }
     for (NodeId member : others()) {
-      raft.ask(member, QUESTION, FRESH)
-          .thenAccept(answer -> {
-            if (answer.length == 2 && answer[0] == ANSWER) {
-              answers.put(member, new Answer(answer[1], nowNanos));
+      raft.ask(member, REQUEST, VALIDITY)
+          .thenAccept(response -> {
+            if (response.length == 2 && response[0] == RESPONSE) {
+              responses.put(member, new Response(response[1], nowNanos));
             }
           });
     }

@@ -17,13 +17,13 @@ final class ExpressionReader {
   /**
    * The maximum nesting depth of groups. It is limited because RE2 processes groups recursively.
    */
-  static final int DEEPEST = 100;
+  static final int MAX_DEPTH = 100;
 
   /**
    * The maximum number of instructions in the compiled expression. In the worst case, every input
    * character executes all of them.
    */
-  static final int MOST_STEPS = 10_000;
+  static final int MAX_STEPS = 10_000;
 
   /**
    * The characters that .NET's {@code \w} and {@code \s} match. RE2's versions match only ASCII.
@@ -74,7 +74,7 @@ final class ExpressionReader {
     boolean firstBefore;
 
     /** Whether the most recent item is a flag group or a comment, and so cannot be quantified. */
-    boolean nothing;
+    boolean notRepeatable;
 
     int textBefore;
     int conditionsBefore;
@@ -87,7 +87,7 @@ final class ExpressionReader {
     }
 
     void item(Output out) {
-      nothing = false;
+      notRepeatable = false;
       firstBefore = first;
       textBefore = out.text.length();
       conditionsBefore = out.conditions.size();
@@ -106,10 +106,10 @@ final class ExpressionReader {
   }
 
   private static void checkSteps(Output out) {
-    if (out.steps > MOST_STEPS) {
+    if (out.steps > MAX_STEPS) {
       throw new IllegalArgumentException(
           "its quantifiers expand to more than "
-              + MOST_STEPS
+              + MAX_STEPS
               + " steps; use smaller repetition counts");
     }
   }
@@ -118,25 +118,25 @@ final class ExpressionReader {
    * Reads to the end of a group, and returns whether every alternative ends at the start of the
    * input.
    */
-  private boolean alternatives(Output out, GroupState place) {
-    boolean begin = place.first;
+  private boolean alternatives(Output out, GroupState state) {
+    boolean begin = state.first;
     boolean all = true;
     while (at < text.length() && text.charAt(at) != ')') {
       char c = text.charAt(at);
       if (c == '|') {
         out.text.append(c);
         at++;
-        all &= place.first;
-        place.first = begin;
-        place.item(out);
+        all &= state.first;
+        state.first = begin;
+        state.item(out);
       } else if (c == '*' || c == '+' || c == '?' || c == '{' && next(TIMES).lookingAt()) {
-        repetition(out, place);
+        repetition(out, state);
       } else {
-        place.item(out);
-        item(out, place, c);
+        state.item(out);
+        item(out, state, c);
       }
     }
-    return all && place.first;
+    return all && state.first;
   }
 
   /** Returns a matcher that starts at the current offset. */
@@ -144,22 +144,22 @@ final class ExpressionReader {
     return pattern.matcher(text).region(at, text.length());
   }
 
-  private void item(Output out, GroupState place, char c) {
+  private void item(Output out, GroupState state, char c) {
     switch (c) {
-      case '(' -> group(out, place);
+      case '(' -> group(out, state);
       case '[' -> {
         characters(out);
-        place.first = false;
+        state.first = false;
       }
-      case '\\' -> escape(out, place);
+      case '\\' -> escape(out, state);
       case '^' -> {
         copy(out, 1);
-        place.first |= !place.multiline;
+        state.first |= !state.multiline;
       }
       case '$' -> copy(out, 1);
       default -> {
         copy(out, 1);
-        place.first = false;
+        state.first = false;
       }
     }
   }
@@ -178,57 +178,57 @@ final class ExpressionReader {
 
   // ---- repetitions
 
-  private void repetition(Output out, GroupState place) {
-    if (place.nothing) {
+  private void repetition(Output out, GroupState state) {
+    if (state.notRepeatable) {
       throw new IllegalArgumentException("it has a quantifier with nothing to repeat");
     }
     long times = 1;
     Matcher counted = next(TIMES);
     char c = text.charAt(at);
     if (c == '{' && counted.lookingAt()) {
-      String most = counted.group(3);
-      times = Long.parseLong(most == null || most.isEmpty() ? counted.group(1) : most);
+      String max = counted.group(3);
+      times = Long.parseLong(max == null || max.isEmpty() ? counted.group(1) : max);
       copy(out, counted.end() - at);
     } else {
       copy(out, 1);
     }
-    if (c != '?' && out.conditions.size() > place.conditionsBefore) {
-      repeatedCondition(out, place, c);
+    if (c != '?' && out.conditions.size() > state.conditionsBefore) {
+      repeatedCondition(out, state, c);
     }
     if (at < text.length() && text.charAt(at) == '?') {
       out.text.append('?'); // a lazy quantifier
       at++;
     }
-    out.steps += Math.max(0, times - 1) * (out.steps - place.stepsBefore);
+    out.steps += Math.max(0, times - 1) * (out.steps - state.stepsBefore);
     checkSteps(out);
-    place.first &= place.firstBefore;
+    state.first &= state.firstBefore;
   }
 
   /**
    * Handles {@code ^((?!x).)*$}, the usual way to write "does not contain x", which checks a
    * condition at every character. No other condition can be repeated.
    */
-  private void repeatedCondition(Output out, GroupState place, char repetition) {
-    String repeated = out.text.substring(place.textBefore, out.text.length() - 1);
+  private void repeatedCondition(Output out, GroupState state, char repetition) {
+    String repeated = out.text.substring(state.textBefore, out.text.length() - 1);
     Condition last = out.conditions.getLast();
     boolean contains =
         (repetition == '*' || repetition == '+')
             && (repeated.equals("(.)") || repeated.equals("(?:.)"))
-            && out.conditions.size() == place.conditionsBefore + 1
-            && place.firstBefore
+            && out.conditions.size() == state.conditionsBefore + 1
+            && state.firstBefore
             && last.kind() == Kind.BEGINS
             && !last.wanted()
             && !last.of().hasConditions()
-            && !place.multiline
+            && !state.multiline
             && next(END).lookingAt();
     if (!contains) {
-      throw elsewhere("a repeated group");
+      throw misplacedLookAround("a repeated group");
     }
     out.conditions.removeLast();
     out.conditions.add(new Condition(last.at(), Kind.CONTAINS, false, last.of()));
   }
 
-  private static IllegalArgumentException elsewhere(String where) {
+  private static IllegalArgumentException misplacedLookAround(String where) {
     return new IllegalArgumentException(
         "it has a look-around in "
             + where
@@ -238,44 +238,44 @@ final class ExpressionReader {
 
   // ---- groups
 
-  private void group(Output out, GroupState place) {
+  private void group(Output out, GroupState state) {
     at++;
-    if (++depth > DEEPEST) {
+    if (++depth > MAX_DEPTH) {
       throw new IllegalArgumentException(
-          "its groups are nested more than " + DEEPEST + " levels deep");
+          "its groups are nested more than " + MAX_DEPTH + " levels deep");
     }
     Matcher name = next(NAME);
     if (name.lookingAt()) {
       at = name.end();
-      enclosed(out, place, "(", place.flags, place.multiline);
+      enclosed(out, state, "(", state.flags, state.multiline);
     } else if (text.startsWith("?=", at) || text.startsWith("?!", at)) {
-      if (!place.first) {
-        throw elsewhere("the middle");
+      if (!state.first) {
+        throw misplacedLookAround("the middle");
       }
-      condition(out, place, Kind.BEGINS, 2);
+      condition(out, state, Kind.BEGINS, 2);
     } else if (text.startsWith("?<=", at) || text.startsWith("?<!", at)) {
-      condition(out, place, Kind.ENDS, 3);
-      if (place.multiline || !next(END).lookingAt()) {
-        throw elsewhere("the middle");
+      condition(out, state, Kind.ENDS, 3);
+      if (state.multiline || !next(END).lookingAt()) {
+        throw misplacedLookAround("the middle");
       }
     } else if (text.startsWith("?#", at)) {
-      place.nothing = true;
+      state.notRepeatable = true;
       at = text.indexOf(')', at) < 0 ? text.length() : text.indexOf(')', at) + 1;
     } else if (text.startsWith("?>", at) || text.startsWith("?(", at)) {
       throw new IllegalArgumentException(
           "it has a group (" + text.substring(at, at + 2) + ", which is not supported");
     } else if (text.startsWith("?", at)) {
-      flags(out, place);
+      flags(out, state);
     } else {
-      enclosed(out, place, "(", place.flags, place.multiline);
+      enclosed(out, state, "(", state.flags, state.multiline);
     }
     depth--;
   }
 
   private void enclosed(
-      Output out, GroupState place, String open, String flags, boolean multiline) {
+      Output out, GroupState state, String open, String flags, boolean multiline) {
     out.add(open);
-    place.first = alternatives(out, new GroupState(place.first, flags, multiline));
+    state.first = alternatives(out, new GroupState(state.first, flags, multiline));
     close();
     out.add(")");
   }
@@ -287,25 +287,25 @@ final class ExpressionReader {
     at++;
   }
 
-  private void condition(Output out, GroupState place, Kind kind, int mark) {
+  private void condition(Output out, GroupState state, Kind kind, int mark) {
     boolean wanted = text.charAt(at + mark - 1) == '=';
     at += mark;
-    var asked = new Output();
-    asked.text.append(place.flags).append("(?:");
-    alternatives(asked, new GroupState(kind == Kind.BEGINS, place.flags, place.multiline));
+    var inner = new Output();
+    inner.text.append(state.flags).append("(?:");
+    alternatives(inner, new GroupState(kind == Kind.BEGINS, state.flags, state.multiline));
     close();
-    asked.text.append(kind == Kind.ENDS ? ")\\z" : ")");
-    out.steps += asked.steps;
+    inner.text.append(kind == Kind.ENDS ? ")\\z" : ")");
+    out.steps += inner.steps;
     checkSteps(out);
-    if (out.conditions.size() == NameExpression.MOST_CONDITIONS) {
+    if (out.conditions.size() == NameExpression.MAX_CONDITIONS) {
       throw new IllegalArgumentException(
-          "it has more than " + NameExpression.MOST_CONDITIONS + " look-arounds");
+          "it has more than " + NameExpression.MAX_CONDITIONS + " look-arounds");
     }
-    var of = new NameExpression(asked.text.toString(), asked.conditions);
+    var of = new NameExpression(inner.text.toString(), inner.conditions);
     out.conditions.add(new Condition(out.text.length(), kind, wanted, of));
   }
 
-  private void flags(Output out, GroupState place) {
+  private void flags(Output out, GroupState state) {
     Matcher flags = next(FLAGS);
     if (!flags.lookingAt() || flags.group(1).contains("x")) {
       throw new IllegalArgumentException(
@@ -316,14 +316,14 @@ final class ExpressionReader {
     String on = known(flags.group(1));
     String off = known(flags.group(2) == null ? "" : flags.group(2));
     String both = on + (off.isEmpty() ? "" : "-" + off);
-    boolean multiline = (place.multiline || on.contains("m")) && !off.contains("m");
-    String now = both.isEmpty() ? place.flags : place.flags + "(?" + both + ")";
+    boolean multiline = (state.multiline || on.contains("m")) && !off.contains("m");
+    String now = both.isEmpty() ? state.flags : state.flags + "(?" + both + ")";
     if (flags.group(3).equals(":")) {
-      enclosed(out, place, "(?" + both + ":", now, multiline);
+      enclosed(out, state, "(?" + both + ":", now, multiline);
     } else {
-      place.nothing = true;
-      place.flags = now;
-      place.multiline = multiline;
+      state.notRepeatable = true;
+      state.flags = now;
+      state.multiline = multiline;
       out.text.append(both.isEmpty() ? "" : "(?" + both + ")");
     }
   }
@@ -335,12 +335,12 @@ final class ExpressionReader {
 
   // ---- characters
 
-  private void escape(Output out, GroupState place) {
+  private void escape(Output out, GroupState state) {
     char c = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
     switch (c) {
       case 'A' -> {
         copy(out, 2);
-        place.first = true;
+        state.first = true;
       }
       case 'b', 'B', 'z' -> copy(out, 2);
       case 'Z' -> {
@@ -349,14 +349,14 @@ final class ExpressionReader {
       }
       case 'Q' -> {
         copyThrough(out, "\\E");
-        place.first = false;
+        state.first = false;
       }
       case 'k', '1', '2', '3', '4', '5', '6', '7', '8', '9' ->
           throw new IllegalArgumentException(
               "it has the backreference \\" + c + ", which is not supported");
       default -> {
         character(out, false);
-        place.first = false;
+        state.first = false;
       }
     }
   }

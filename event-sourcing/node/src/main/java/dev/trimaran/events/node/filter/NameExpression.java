@@ -21,7 +21,7 @@ public final class NameExpression implements Predicate<String> {
    * The maximum number of conditions in an expression. Each condition doubles the number of
    * compiled variants, which are created on demand.
    */
-  static final int MOST_CONDITIONS = 8;
+  static final int MAX_CONDITIONS = 8;
 
   private static final String MET = "(?:)";
   private static final String NOT_MET = "[^\\x00-\\x{10FFFF}]";
@@ -95,25 +95,25 @@ public final class NameExpression implements Predicate<String> {
   }
 
   private Pattern pattern(String text) {
-    int answers = 0;
+    int results = 0;
     for (int i = 0; i < conditions.size(); i++) {
-      answers |= conditions.get(i).isMet(text) ? 1 << i : 0;
+      results |= conditions.get(i).isMet(text) ? 1 << i : 0;
     }
-    return compiled(answers);
+    return compiled(results);
   }
 
-  private Pattern compiled(int answers) {
-    Pattern pattern = compiled.get(answers);
+  private Pattern compiled(int results) {
+    Pattern pattern = compiled.get(results);
     if (pattern == null) {
       var filled = new StringBuilder();
       int from = 0;
       for (int i = 0; i < conditions.size(); i++) {
         int at = conditions.get(i).at();
-        filled.append(translated, from, at).append((answers >> i & 1) == 1 ? MET : NOT_MET);
+        filled.append(translated, from, at).append((results >> i & 1) == 1 ? MET : NOT_MET);
         from = at;
       }
       pattern = Pattern.compile(filled.append(translated, from, translated.length()).toString());
-      compiled.set(answers, pattern);
+      compiled.set(results, pattern);
     }
     return pattern;
   }

@@ -19,25 +19,25 @@ public final class GroupConnection {
   /**
    * Acknowledges messages that the consumer has handled.
    *
-   * @param taken runs when the group has processed the acknowledgment, after which the client may
-   *     send more
+   * @param onProcessed runs when the group has processed the acknowledgment, after which the client
+   *     may send more
    */
-  public void ack(List<EventId> ids, Runnable taken) {
-    runner.submit(new GroupInput.Ack(number, ids), taken);
+  public void ack(List<EventId> ids, Runnable onProcessed) {
+    runner.submit(new GroupInput.Ack(number, ids), onProcessed);
   }
 
   /** Reports messages that could not be handled. */
-  public void nack(List<EventId> ids, NackAction action, String reason, Runnable taken) {
-    runner.submit(new GroupInput.Nack(number, ids, action, reason), taken);
+  public void nack(List<EventId> ids, NackAction action, String reason, Runnable onProcessed) {
+    runner.submit(new GroupInput.Nack(number, ids, action, reason), onProcessed);
   }
 
   /**
    * Disconnects the consumer.
    *
-   * @param gone runs when no more events will be sent to the consumer, unless its call was already
-   *     closed
+   * @param onDisconnected runs when no more events will be sent to the consumer, unless its call
+   *     was already closed
    */
-  public void disconnect(Runnable gone) {
-    runner.disconnect(number, gone);
+  public void disconnect(Runnable onDisconnected) {
+    runner.disconnect(number, onDisconnected);
   }
 }

@@ -23,11 +23,11 @@ public interface GroupConsumer {
   /** The reason why a consumer's call is closed. */
   enum End {
     /** The group has reached its maximum number of consumers. */
-    REFUSED,
+    REJECTED,
     /** The group was deleted or updated, or the consumer asked to stop. */
     DROPPED,
     /** This node lost leadership or must restart the group. The client should reconnect. */
-    LEADER_GONE
+    LEADERSHIP_LOST
   }
 
   /**

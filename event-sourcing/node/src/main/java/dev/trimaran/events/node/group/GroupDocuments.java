@@ -34,10 +34,10 @@ final class GroupDocuments {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** The length of a retries document with no entries. */
-  private static final int AROUND_COUNTS = 14;
+  private static final int DOCUMENT_OVERHEAD = 14;
 
   /** The maximum length of an entry apart from its key: the quotes, colon, comma and count. */
-  private static final int BESIDE_PLACE = 14;
+  private static final int ENTRY_OVERHEAD = 14;
 
   private GroupDocuments() {}
 
@@ -177,10 +177,10 @@ final class GroupDocuments {
     highest.sort(
         Map.Entry.<Long, Integer>comparingByValue(Comparator.reverseOrder())
             .thenComparing(Map.Entry.comparingByKey()));
-    int left = room - AROUND_COUNTS;
+    int left = room - DOCUMENT_OVERHEAD;
     for (Map.Entry<Long, Integer> one : highest) {
       String place = Long.toString(one.getKey());
-      left -= place.length() + BESIDE_PLACE;
+      left -= place.length() + ENTRY_OVERHEAD;
       if (left < 0) {
         break;
       }

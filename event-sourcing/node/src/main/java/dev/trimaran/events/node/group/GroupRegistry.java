@@ -33,12 +33,12 @@ final class GroupRegistry {
 
   private final GroupContext context;
   private final Map<String, GroupDefinition> definitions = new TreeMap<>();
-  private ExpectedRevision over;
+  private ExpectedRevision expectedRevision;
   private boolean inDoubt;
 
   GroupRegistry(GroupContext context) throws IOException {
     this.context = context;
-    this.over =
+    this.expectedRevision =
         context.expected(
             STREAM); // read first, so that a later change of another node is not overwritten
     Optional<RecordedEvent> last = StoredGroup.last(STREAM, context.reader());
@@ -58,11 +58,11 @@ final class GroupRegistry {
   }
 
   /** Returns the definition of a group, which must exist. */
-  GroupDefinition get(GroupKey key) throws GroupRefusal {
+  GroupDefinition get(GroupKey key) throws GroupException {
     GroupDefinition definition = definitions.get(key.id());
     if (definition == null) {
-      throw new GroupRefusal(
-          GroupRefusal.Reason.DOES_NOT_EXIST,
+      throw new GroupException(
+          GroupException.Reason.DOES_NOT_EXIST,
           key,
           "there is no group " + key.name() + " on " + key.stream());
     }
@@ -82,11 +82,11 @@ final class GroupRegistry {
    * former leader can supersede them.
    */
   boolean isCurrent() {
-    return over.equals(context.expected(STREAM));
+    return expectedRevision.equals(context.expected(STREAM));
   }
 
   /** Adds a group. */
-  void create(GroupDefinition definition) throws GroupRefusal {
+  void create(GroupDefinition definition) throws GroupException {
     GroupKey key = definition.key();
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(key.id(), definition);
@@ -103,14 +103,14 @@ final class GroupRegistry {
   }
 
   /** Replaces a group's settings. */
-  void update(GroupDefinition definition) throws GroupRefusal {
+  void update(GroupDefinition definition) throws GroupException {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(definition.key().id(), definition);
     write(definition.key(), changed, CommandVersion.FIRST, List.of());
   }
 
   /** Removes a group. */
-  void delete(GroupKey key) throws GroupRefusal {
+  void delete(GroupKey key) throws GroupException {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.remove(key.id());
     byte[] gone = GroupDocuments.truncatedBefore(StreamMetadata.DELETED);
@@ -132,18 +132,20 @@ final class GroupRegistry {
       GroupKey key,
       Map<String, GroupDefinition> changed,
       int minVersion,
-      List<StreamAppend> besides)
-      throws GroupRefusal {
+      List<StreamAppend> additional)
+      throws GroupException {
     List<StreamAppend> writes = new ArrayList<>();
     byte[] document = GroupDocuments.configuration(changed.values());
-    writes.add(new StreamAppend(STREAM, over, List.of(context.json(TYPE, document, new byte[0]))));
-    writes.addAll(besides);
+    writes.add(
+        new StreamAppend(
+            STREAM, expectedRevision, List.of(context.json(TYPE, document, new byte[0]))));
+    writes.addAll(additional);
     CommandResult result;
     try {
       result = context.writer().write(context.append(writes), minVersion).join();
     } catch (OlderMemberException e) {
-      throw new GroupRefusal(
-          GroupRefusal.Reason.NOT_READY,
+      throw new GroupException(
+          GroupException.Reason.NOT_READY,
           key,
           "release 0.1.0 cannot evaluate the regular expression in this group's filter, and a"
               + " member either still runs that release or is not responding; create the group when"
@@ -157,17 +159,17 @@ final class GroupRegistry {
           cause instanceof RaftException raft
               && raft.definite()
               && raft.reason() != RaftException.Reason.TOO_LARGE;
-      throw new GroupRefusal(
-          transitory ? GroupRefusal.Reason.NOT_READY : GroupRefusal.Reason.FAILED,
+      throw new GroupException(
+          transitory ? GroupException.Reason.NOT_READY : GroupException.Reason.FAILED,
           key,
           String.valueOf(cause.getMessage()));
     }
     if (!(result instanceof CommandResult.Written written)) {
       inDoubt = true;
-      throw new GroupRefusal(
-          GroupRefusal.Reason.NOT_READY, key, "another node changed the groups; try again");
+      throw new GroupException(
+          GroupException.Reason.NOT_READY, key, "another node changed the groups; try again");
     }
-    over = ExpectedRevision.exactly(written.written().getFirst().last());
+    expectedRevision = ExpectedRevision.exactly(written.written().getFirst().last());
     definitions.clear();
     definitions.putAll(changed);
   }

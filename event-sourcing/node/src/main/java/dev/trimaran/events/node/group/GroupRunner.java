@@ -34,7 +34,7 @@ final class GroupRunner {
   /** The maximum interval between ticks. */
   private static final long TICK_MS = 250;
 
-  private static final long AGAIN_MS = 1_000;
+  private static final long RETRY_MS = 1_000;
 
   private final GroupDefinition definition;
   private final GroupContext context;
@@ -54,22 +54,22 @@ final class GroupRunner {
   /**
    * Calls that are waiting for parked messages to be removed. Accessed only by the stepping thread.
    */
-  private final List<CompletableFuture<Void>> forgetting = new ArrayList<>();
+  private final List<CompletableFuture<Void>> pendingDiscards = new ArrayList<>();
 
   private final Thread stepping;
   private final Thread reading;
-  private volatile GroupConsumer.@Nullable End ending;
+  private volatile GroupConsumer.@Nullable End stopReason;
 
   /** Set when the group accepts no more consumers. */
   private volatile boolean closed;
 
-  private volatile boolean over;
+  private volatile boolean stopped;
 
   /** The value of {@link Group#oldestCreated} at the last tick. */
   private volatile long oldest = -1;
 
   /** The metrics as of the last tick, or null before the first tick. */
-  private volatile @Nullable GroupFigures figures;
+  private volatile @Nullable GroupMetrics metrics;
 
   // The cached end of the source, and the log length at which it was computed. Stepping thread
   // only.
@@ -81,7 +81,7 @@ final class GroupRunner {
     this.definition = definition;
     this.context = context;
     this.source = new GroupSource(definition, context);
-    this.writes = new GroupWrites(definition.key(), context, this::going);
+    this.writes = new GroupWrites(definition.key(), context, this::isRunning);
     GroupStart start = StoredGroup.start(definition, context.reader());
     this.group = new Group(definition.settings(), start, context.now());
     String name = "group-" + definition.key().id();
@@ -98,13 +98,13 @@ final class GroupRunner {
     return definition;
   }
 
-  private boolean going() {
-    return ending == null;
+  private boolean isRunning() {
+    return stopReason == null;
   }
 
   /** Returns whether the group has stopped and will write nothing more. */
-  boolean over() {
-    return over;
+  boolean stopped() {
+    return stopped;
   }
 
   /** Returns the age of the oldest unsettled message in milliseconds, or 0 if there is none. */
@@ -114,12 +114,12 @@ final class GroupRunner {
   }
 
   /** Returns the group's metrics, or null before the first tick. */
-  @Nullable GroupFigures figures() {
-    return figures;
+  @Nullable GroupMetrics metrics() {
+    return metrics;
   }
 
-  /** Waits up to five seconds for the group to stop. Call {@link #end} first. */
-  void awaitOver() {
+  /** Waits up to five seconds for the group to stop. Call {@link #requestStop} first. */
+  void awaitStopped() {
     try {
       stepping.join(Duration.ofSeconds(5));
     } catch (InterruptedException e) {
@@ -128,8 +128,8 @@ final class GroupRunner {
   }
 
   /** Requests that the group stop. If this is called more than once, the first reason applies. */
-  void end(GroupConsumer.End why) {
-    inbox.add(() -> ending = ending == null ? why : ending);
+  void requestStop(GroupConsumer.End why) {
+    inbox.add(() -> stopReason = stopReason == null ? why : stopReason);
   }
 
   // ---- requests, from any thread
@@ -138,21 +138,21 @@ final class GroupRunner {
     consumers.put(number, consumer);
     inbox.add(() -> step(new GroupInput.Connect(number, buffer)));
     if (closed) {
-      leave(number, GroupConsumer.End.LEADER_GONE);
+      leave(number, GroupConsumer.End.LEADERSHIP_LOST);
     }
   }
 
   /**
    * Removes a consumer.
    *
-   * @param gone runs when no more events will be sent to the consumer
+   * @param done runs when no more events will be sent to the consumer
    */
-  void disconnect(long number, Runnable gone) {
+  void disconnect(long number, Runnable done) {
     inbox.add(() -> {
       boolean was = consumers.remove(number) != null;
       step(new GroupInput.Disconnect(number));
       if (was) {
-        gone.run();
+        done.run();
       }
     });
   }
@@ -160,12 +160,12 @@ final class GroupRunner {
   /**
    * Queues an input for the group.
    *
-   * @param taken runs when the group has processed the input
+   * @param onProcessed runs when the group has processed the input
    */
-  void submit(GroupInput input, Runnable taken) {
+  void submit(GroupInput input, Runnable onProcessed) {
     inbox.add(() -> {
       step(input);
-      taken.run();
+      onProcessed.run();
     });
   }
 
@@ -176,20 +176,20 @@ final class GroupRunner {
    * @return a future that completes when the messages are durably removed; it never completes if
    *     the group stops first
    */
-  CompletableFuture<Void> forget(long stop) {
-    CompletableFuture<Void> gone = new CompletableFuture<>();
+  CompletableFuture<Void> discardParked(long stop) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
     inbox.add(() -> {
-      forgetting.add(gone);
-      step(new GroupInput.Forget(stop));
-      forgot();
+      pendingDiscards.add(done);
+      step(new GroupInput.DiscardParked(stop));
+      completeDiscards();
     });
-    return gone;
+    return done;
   }
 
-  private void forgot() {
-    if (group.forgot()) {
-      forgetting.forEach(gone -> gone.complete(null));
-      forgetting.clear();
+  private void completeDiscards() {
+    if (group.discarded()) {
+      pendingDiscards.forEach(done -> done.complete(null));
+      pendingDiscards.clear();
     }
   }
 
@@ -216,7 +216,7 @@ final class GroupRunner {
     try {
       long ticked = context.now();
       step(new GroupInput.Tick());
-      while (going()) {
+      while (isRunning()) {
         Runnable next = inbox.poll(untilTick(), TimeUnit.MILLISECONDS);
         if (next != null) {
           next.run();
@@ -247,8 +247,8 @@ final class GroupRunner {
     } catch (IOException e) {
       LOG.debug("cannot determine the end of the source of group {}", definition.key().id(), e);
     }
-    figures =
-        new GroupFigures(
+    metrics =
+        new GroupMetrics(
             definition.key(),
             consumers.size(),
             group.inFlight(),
@@ -264,13 +264,13 @@ final class GroupRunner {
   }
 
   private void finish() {
-    GroupConsumer.End why = ending == null ? GroupConsumer.End.LEADER_GONE : ending;
-    ending = why;
+    GroupConsumer.End why = stopReason == null ? GroupConsumer.End.LEADERSHIP_LOST : stopReason;
+    stopReason = why;
     closed = true;
     reading.interrupt();
     consumers.keySet().forEach(number -> leave(number, why));
     writes.awaitCheckpoint();
-    over = true;
+    stopped = true;
   }
 
   private void leave(long number, GroupConsumer.End why) {
@@ -281,9 +281,9 @@ final class GroupRunner {
   }
 
   private void fault(String what, Throwable why) {
-    if (going()) {
+    if (isRunning()) {
       LOG.warn("restarting group {}: {}", definition.key().id(), what, why);
-      end(GroupConsumer.End.LEADER_GONE);
+      requestStop(GroupConsumer.End.LEADERSHIP_LOST);
     }
   }
 
@@ -302,7 +302,7 @@ final class GroupRunner {
   private void perform(GroupEffect effect) {
     switch (effect) {
       case GroupEffect.Accept(long number) -> with(number, GroupConsumer::accepted);
-      case GroupEffect.Refuse(long number) -> leave(number, GroupConsumer.End.REFUSED);
+      case GroupEffect.Reject(long number) -> leave(number, GroupConsumer.End.REJECTED);
       case GroupEffect.Drop(long number) -> leave(number, GroupConsumer.End.DROPPED);
       case GroupEffect.Deliver(long number, GroupEvent event, int retries) -> {
         delivered++;
@@ -323,7 +323,7 @@ final class GroupRunner {
               writes.checkpoint(checkpoint),
               this::checkpointDone);
       case GroupEffect.Read read -> reads.add(read);
-      case GroupEffect.ReadParked(long from, int most) -> inbox.add(() -> readParked(from, most));
+      case GroupEffect.ReadParked(long from, int max) -> inbox.add(() -> readParked(from, max));
       case GroupEffect.TruncateParked(long before) ->
           after(
               "parked messages could not be removed",
@@ -360,16 +360,16 @@ final class GroupRunner {
   private void truncateDone(boolean written) {
     if (written) {
       step(new GroupInput.TruncateDone(true));
-      forgot();
+      completeDiscards();
     } else {
-      CompletableFuture.delayedExecutor(AGAIN_MS, TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
           .execute(() -> inbox.add(() -> step(new GroupInput.TruncateDone(false))));
     }
   }
 
-  private void readParked(long from, int most) {
+  private void readParked(long from, int max) {
     try {
-      step(source.parked(from, most));
+      step(source.parked(from, max));
     } catch (IOException e) {
       fault("its parked messages cannot be read", e);
     }
@@ -379,9 +379,9 @@ final class GroupRunner {
 
   private void read() {
     try {
-      while (going()) {
+      while (isRunning()) {
         GroupEffect.Read read = reads.take();
-        GroupInput.Page page = source.read(read.from(), read.most(), this::going);
+        GroupInput.Page page = source.read(read.from(), read.max(), this::isRunning);
         if (page != null) {
           inbox.add(() -> step(page));
         }

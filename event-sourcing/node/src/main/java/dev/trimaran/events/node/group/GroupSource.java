@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupSource {
 
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int PAGE_BYTES = 1 << 20;
   private static final int SCANNED = 512;
 
@@ -61,33 +61,34 @@ final class GroupSource {
    *
    * @return the page, or null if the group has stopped
    */
-  GroupInput.@Nullable Page read(long from, int most, BooleanSupplier going)
+  GroupInput.@Nullable Page read(long from, int max, BooleanSupplier isRunning)
       throws IOException, InterruptedException {
-    while (going.getAsBoolean()) {
+    while (isRunning.getAsBoolean()) {
       long log = reader.nextPosition();
       GroupInput.Page page =
           definition.key().all()
-              ? all(from, most)
+              ? all(from, max)
               : links.isLinkStream(definition.key().stream())
-                  ? linked(from, most)
-                  : stream(from, most);
+                  ? linked(from, max)
+                  : stream(from, max);
       if (page.next() > from) {
         return page;
       }
-      reader.awaitBeyond(log, LOOK);
+      reader.awaitBeyond(log, POLL_INTERVAL);
     }
     return null;
   }
 
-  private GroupInput.Page all(long from, int most) throws IOException {
+  private GroupInput.Page all(long from, int max) throws IOException {
     // Scan more events than requested, because a selective filter drops most of them.
     EventReader.AllPage page = reader.readAll(from, Direction.FORWARDS, SCANNED, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>();
     for (RecordedEvent event : page.events()) {
-      boolean kept = GroupKey.isOfGroup(event.stream()) || StreamNames.isOfUsers(event.stream());
-      if (!kept && filter.takes(event)) {
+      boolean excluded =
+          GroupKey.isOfGroup(event.stream()) || StreamNames.isUserStream(event.stream());
+      if (!excluded && filter.matches(event)) {
         events.add(resolved(event, event.position()));
-        if (events.size() == most) {
+        if (events.size() == max) {
           long next = event.position() + 1;
           return new GroupInput.Page(events, next, page.end() && next == page.next());
         }
@@ -96,9 +97,9 @@ final class GroupSource {
     return new GroupInput.Page(events, page.next(), page.end());
   }
 
-  private GroupInput.Page stream(long from, int most) throws IOException {
+  private GroupInput.Page stream(long from, int max) throws IOException {
     EventReader.StreamPage page =
-        reader.readStream(definition.key().stream(), from, Direction.FORWARDS, most, PAGE_BYTES);
+        reader.readStream(definition.key().stream(), from, Direction.FORWARDS, max, PAGE_BYTES);
     if (page.state().kind() != StreamState.Kind.LIVE) {
       return new GroupInput.Page(List.of(), from, true);
     }
@@ -109,9 +110,9 @@ final class GroupSource {
     return new GroupInput.Page(events, Math.max(from, page.next()), page.end());
   }
 
-  private GroupInput.Page linked(long from, int most) throws IOException {
+  private GroupInput.Page linked(long from, int max) throws IOException {
     LinkReader.LinkPage page =
-        links.readLinks(definition.key().stream(), from, Direction.FORWARDS, most, PAGE_BYTES);
+        links.readLinks(definition.key().stream(), from, Direction.FORWARDS, max, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.links().size());
     for (LinkReader.Link link : page.links()) {
       // Resolve the target by stream and revision, like any other link, so that hidden events stay
@@ -139,9 +140,9 @@ final class GroupSource {
    *
    * @param from the start revision in the stream of parked messages
    */
-  GroupInput.ParkedPage parked(long from, int most) throws IOException {
+  GroupInput.ParkedPage parked(long from, int max) throws IOException {
     EventReader.StreamPage page =
-        reader.readStream(definition.key().parked(), from, Direction.FORWARDS, most, PAGE_BYTES);
+        reader.readStream(definition.key().parked(), from, Direction.FORWARDS, max, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.events().size());
     for (RecordedEvent parked : page.events()) {
       RecordedEvent target = target(parked);
@@ -151,8 +152,9 @@ final class GroupSource {
                 parked.event().id(), parked.revision(), true, pin(target), target, parked));
       }
     }
-    long asked = page.end() || page.state().kind() != StreamState.Kind.LIVE ? from + most : from;
-    return new GroupInput.ParkedPage(events, Math.max(asked, page.next()));
+    long requestedEnd =
+        page.end() || page.state().kind() != StreamState.Kind.LIVE ? from + max : from;
+    return new GroupInput.ParkedPage(events, Math.max(requestedEnd, page.next()));
   }
 
   /** Returns the target of a link, or null if the target no longer exists. */

@@ -32,8 +32,8 @@ import java.util.function.BooleanSupplier;
  */
 final class GroupWrites {
 
-  private static final long AGAIN_MS = 1_000;
-  private static final long PATIENCE_MS = 2_000;
+  private static final long RETRY_MS = 1_000;
+  private static final long TIMEOUT_MS = 2_000;
 
   /**
    * A constant used to derive a parked message's id from the original id, so that parking the same
@@ -45,8 +45,8 @@ final class GroupWrites {
 
   private final GroupKey key;
   private final GroupContext context;
-  private final BooleanSupplier going;
-  private final Executor later = CompletableFuture.delayedExecutor(AGAIN_MS, TimeUnit.MILLISECONDS);
+  private final BooleanSupplier isRunning;
+  private final Executor later = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
 
   /**
    * Distinguishes this group from deleted groups with the same name, so that their parked messages
@@ -55,17 +55,17 @@ final class GroupWrites {
   private final long incarnation;
 
   /** The expected state of the checkpoint stream for the next write. */
-  private volatile ExpectedRevision over;
+  private volatile ExpectedRevision expectedRevision;
 
   private CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
 
-  GroupWrites(GroupKey key, GroupContext context, BooleanSupplier going) {
+  GroupWrites(GroupKey key, GroupContext context, BooleanSupplier isRunning) {
     this.key = key;
     this.context = context;
-    this.going = going;
+    this.isRunning = isRunning;
     // This metadata changes only when a group is created or deleted.
     this.incarnation = context.reader().state(StreamNames.metadataOf(key.checkpoints())).revision();
-    this.over = context.expected(key.checkpoints());
+    this.expectedRevision = context.expected(key.checkpoints());
   }
 
   /**
@@ -82,9 +82,9 @@ final class GroupWrites {
             GroupDocuments.checkpoint(key, checkpoint.place()),
             GroupDocuments.retries(checkpoint.retries(), context.eventBytes() / 2));
     CompletableFuture<Boolean> done =
-        write(new StreamAppend(key.checkpoints(), over, List.of(event)))
+        write(new StreamAppend(key.checkpoints(), expectedRevision, List.of(event)))
             .thenApply(written -> {
-              written.ifPresent(last -> over = ExpectedRevision.exactly(last));
+              written.ifPresent(last -> expectedRevision = ExpectedRevision.exactly(last));
               return written.isPresent();
             });
     latest = done;
@@ -94,7 +94,7 @@ final class GroupWrites {
   /** Waits briefly for the latest checkpoint write to complete. */
   void awaitCheckpoint() {
     try {
-      latest.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+      latest.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
@@ -156,7 +156,7 @@ final class GroupWrites {
                   : failure;
           if (cause instanceof RaftException raft
               && raft.reason() != RaftException.Reason.STOPPED
-              && going.getAsBoolean()) {
+              && isRunning.getAsBoolean()) {
             return CompletableFuture.supplyAsync(() -> write(command), later)
                 .thenCompose(again -> again);
           }

@@ -31,7 +31,7 @@ public final class PersistentGroups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PersistentGroups.class);
 
   /** How often this node checks for a leader change. */
-  private static final long LOOK_MS = 100;
+  private static final long POLL_MS = 100;
 
   private static final long BARRIER_MS = 5_000;
 
@@ -39,7 +39,7 @@ public final class PersistentGroups implements AutoCloseable {
   private static final long READY_MS = 5_000;
 
   /** The maximum number of groups. */
-  public static final int MOST = 10_000;
+  public static final int MAX_GROUPS = 10_000;
 
   private final GroupContext context;
   private final ReentrantLock lock = new ReentrantLock();
@@ -51,7 +51,7 @@ public final class PersistentGroups implements AutoCloseable {
   private final Map<String, GroupRunner> runners = new ConcurrentHashMap<>();
 
   /** Groups that are stopping and may still write a final checkpoint. */
-  private final List<GroupRunner> leaving = new ArrayList<>();
+  private final List<GroupRunner> stopping = new ArrayList<>();
 
   private @Nullable GroupRegistry registry;
 
@@ -77,10 +77,10 @@ public final class PersistentGroups implements AutoCloseable {
   private void watch() {
     try {
       while (true) {
-        look(context.cluster().leadingTerm());
+        checkLeadership(context.cluster().leadingTerm());
         lock.lock();
         try {
-          if (closed || changed.await(LOOK_MS, TimeUnit.MILLISECONDS) && closed) {
+          if (closed || changed.await(POLL_MS, TimeUnit.MILLISECONDS) && closed) {
             return;
           }
         } finally {
@@ -92,16 +92,16 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  private void look(long leading) throws InterruptedException {
+  private void checkLeadership(long leading) throws InterruptedException {
     lock.lock();
     try {
       GroupRegistry loaded = current(leading);
       if (leading > 0 && loaded != null) {
-        loaded.all().forEach(this::begin);
+        loaded.all().forEach(this::startGroup);
         return;
       }
       if (registry != null) {
-        unload(GroupConsumer.End.LEADER_GONE);
+        unload(GroupConsumer.End.LEADERSHIP_LOST);
       }
       if (leading > 0 && !closed) {
         load(leading);
@@ -127,11 +127,11 @@ public final class PersistentGroups implements AutoCloseable {
     try {
       // Wait for the old runners. Otherwise a group could start before its final checkpoint is
       // written and then conflict with that checkpoint.
-      leaving.forEach(GroupRunner::awaitOver);
-      leaving.clear();
+      stopping.forEach(GroupRunner::awaitStopped);
+      stopping.clear();
       context.barrier().reached().get(BARRIER_MS, TimeUnit.MILLISECONDS);
       GroupRegistry read = new GroupRegistry(context);
-      read.all().forEach(this::begin);
+      read.all().forEach(this::startGroup);
       registry = read;
       term = leading;
       changed.signalAll();
@@ -139,7 +139,7 @@ public final class PersistentGroups implements AutoCloseable {
     } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
       LOG.warn(
           "the persistent subscriptions could not be read: {}; trying again soon", e.toString());
-      unload(GroupConsumer.End.LEADER_GONE); // stop any groups that were already started
+      unload(GroupConsumer.End.LEADERSHIP_LOST); // stop any groups that were already started
     }
   }
 
@@ -147,9 +147,9 @@ public final class PersistentGroups implements AutoCloseable {
    * Starts a group unless it is already running. If the checkpoint cannot be read, the definition
    * stays valid and the start is retried at the next leadership check.
    */
-  private void begin(GroupDefinition definition) {
+  private void startGroup(GroupDefinition definition) {
     GroupRunner before = runners.get(definition.key().id());
-    if (before != null && !before.over()) {
+    if (before != null && !before.stopped()) {
       return;
     }
     try {
@@ -166,8 +166,8 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       registry = null;
-      runners.values().forEach(runner -> runner.end(why));
-      leaving.addAll(runners.values());
+      runners.values().forEach(runner -> runner.requestStop(why));
+      stopping.addAll(runners.values());
       runners.clear();
     } finally {
       lock.unlock();
@@ -175,7 +175,7 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /** Returns the registry, waiting for it to load if necessary. The caller must hold the lock. */
-  private GroupRegistry registry(GroupKey key) throws GroupRefusal {
+  private GroupRegistry registry(GroupKey key) throws GroupException {
     long left = TimeUnit.MILLISECONDS.toNanos(READY_MS);
     long leading = context.cluster().leadingTerm();
     while (leading > 0 && current(leading) == null && left > 0 && !closed) {
@@ -189,16 +189,17 @@ public final class PersistentGroups implements AutoCloseable {
     }
     GroupRegistry loaded = current(leading);
     if (leading == 0 || closed) {
-      throw new GroupRefusal(GroupRefusal.Reason.NOT_LEADER, key, "this node is not the leader");
+      throw new GroupException(
+          GroupException.Reason.NOT_LEADER, key, "this node is not the leader");
     }
     if (loaded == null) {
-      throw new GroupRefusal(
-          GroupRefusal.Reason.NOT_READY, key, "this node has just become the leader; try again");
+      throw new GroupException(
+          GroupException.Reason.NOT_READY, key, "this node has just become the leader; try again");
     }
     return loaded;
   }
 
-  private GroupRunner runner(GroupKey key) throws GroupRefusal {
+  private GroupRunner runner(GroupKey key) throws GroupException {
     lock.lock();
     try {
       return running(registry(key).get(key));
@@ -208,13 +209,13 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /** Returns the runner of an existing group. The caller must hold the lock. */
-  private GroupRunner running(GroupDefinition definition) throws GroupRefusal {
-    begin(definition);
+  private GroupRunner running(GroupDefinition definition) throws GroupException {
+    startGroup(definition);
     GroupKey key = definition.key();
     GroupRunner runner = runners.get(key.id());
-    if (runner == null || runner.over()) {
-      throw new GroupRefusal(
-          GroupRefusal.Reason.NOT_READY,
+    if (runner == null || runner.stopped()) {
+      throw new GroupException(
+          GroupException.Reason.NOT_READY,
           key,
           "this node cannot read the group " + key.id() + "; try again");
     }
@@ -223,16 +224,16 @@ public final class PersistentGroups implements AutoCloseable {
 
   /** A change to the registry. */
   private interface Change {
-    void write() throws GroupRefusal;
+    void write() throws GroupException;
   }
 
   /** Writes a change. When its outcome is unknown, all groups restart from the log. */
-  private void change(GroupRegistry loaded, Change change) throws GroupRefusal {
+  private void change(GroupRegistry loaded, Change change) throws GroupException {
     try {
       change.write();
     } finally {
       if (loaded.isInDoubt()) {
-        unload(GroupConsumer.End.LEADER_GONE);
+        unload(GroupConsumer.End.LEADERSHIP_LOST);
       }
     }
   }
@@ -242,7 +243,7 @@ public final class PersistentGroups implements AutoCloseable {
   /**
    * Blocks until this node, as the leader, has applied everything that earlier leaders committed.
    */
-  public void awaitReady() throws GroupRefusal {
+  public void awaitReady() throws GroupException {
     lock.lock();
     try {
       registry(new GroupKey("", ""));
@@ -259,23 +260,25 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /** Creates a group. */
-  public void create(GroupDefinition definition) throws GroupRefusal {
+  public void create(GroupDefinition definition) throws GroupException {
     GroupKey key = definition.key();
     lock.lock();
     try {
       GroupRegistry loaded = registry(key);
       if (loaded.has(key)) {
-        throw new GroupRefusal(
-            GroupRefusal.Reason.EXISTS,
+        throw new GroupException(
+            GroupException.Reason.EXISTS,
             key,
             "the group " + key.name() + " already exists on " + key.stream());
       }
-      if (loaded.all().size() >= MOST) {
-        throw new GroupRefusal(
-            GroupRefusal.Reason.FAILED, key, "the maximum of " + MOST + " groups has been reached");
+      if (loaded.all().size() >= MAX_GROUPS) {
+        throw new GroupException(
+            GroupException.Reason.FAILED,
+            key,
+            "the maximum of " + MAX_GROUPS + " groups has been reached");
       }
       change(loaded, () -> loaded.create(definition));
-      begin(definition);
+      startGroup(definition);
     } finally {
       lock.unlock();
     }
@@ -287,7 +290,7 @@ public final class PersistentGroups implements AutoCloseable {
    * @param definition the new definition; its filter is ignored, because a group's filter cannot be
    *     changed
    */
-  public void update(GroupDefinition definition) throws GroupRefusal {
+  public void update(GroupDefinition definition) throws GroupException {
     GroupKey key = definition.key();
     lock.lock();
     try {
@@ -302,14 +305,14 @@ public final class PersistentGroups implements AutoCloseable {
       var now = new GroupDefinition(key, settings, definition.startFrom(), before.filter());
       change(loaded, () -> loaded.update(now));
       drop(key);
-      begin(now);
+      startGroup(now);
     } finally {
       lock.unlock();
     }
   }
 
   /** Deletes a group with its checkpoints and parked messages. */
-  public void delete(GroupKey key) throws GroupRefusal {
+  public void delete(GroupKey key) throws GroupException {
     lock.lock();
     try {
       GroupRegistry loaded = registry(key);
@@ -324,9 +327,9 @@ public final class PersistentGroups implements AutoCloseable {
   private void drop(GroupKey key) {
     GroupRunner before = runners.remove(key.id());
     if (before != null) {
-      before.end(GroupConsumer.End.DROPPED);
+      before.requestStop(GroupConsumer.End.DROPPED);
       // Wait, or a new group with the same name could inherit this group's final checkpoint.
-      before.awaitOver();
+      before.awaitStopped();
     }
   }
 
@@ -336,7 +339,7 @@ public final class PersistentGroups implements AutoCloseable {
    * @param buffer the maximum number of unacknowledged messages that the consumer accepts
    */
   public GroupConnection connect(GroupKey key, int buffer, GroupConsumer consumer)
-      throws GroupRefusal {
+      throws GroupException {
     GroupRunner runner = runner(key);
     long number = consumers.incrementAndGet();
     runner.connect(number, buffer, consumer);
@@ -344,7 +347,7 @@ public final class PersistentGroups implements AutoCloseable {
   }
 
   /** Returns the current state of a group. */
-  public CompletableFuture<GroupInfo> info(GroupKey key) throws GroupRefusal {
+  public CompletableFuture<GroupInfo> info(GroupKey key) throws GroupException {
     return runner(key).info();
   }
 
@@ -353,7 +356,7 @@ public final class PersistentGroups implements AutoCloseable {
    *
    * @param stream the stream whose groups to list, or null for all groups
    */
-  public List<CompletableFuture<GroupInfo>> list(@Nullable String stream) throws GroupRefusal {
+  public List<CompletableFuture<GroupInfo>> list(@Nullable String stream) throws GroupException {
     lock.lock();
     try {
       GroupRegistry loaded = registry(new GroupKey(stream == null ? "" : stream, ""));
@@ -383,8 +386,8 @@ public final class PersistentGroups implements AutoCloseable {
    * Returns the metrics of all groups as of their last tick. The list is empty if this node is not
    * the leader. Never blocks.
    */
-  public List<GroupFigures> figures() {
-    return runners.values().stream().map(GroupRunner::figures).filter(Objects::nonNull).toList();
+  public List<GroupMetrics> metrics() {
+    return runners.values().stream().map(GroupRunner::metrics).filter(Objects::nonNull).toList();
   }
 
   /**
@@ -395,7 +398,7 @@ public final class PersistentGroups implements AutoCloseable {
    * @return a future that completes when the replay has started; it never completes if the group
    *     stops first
    */
-  public CompletableFuture<Void> replayParked(GroupKey key, long stop) throws GroupRefusal {
+  public CompletableFuture<Void> replayParked(GroupKey key, long stop) throws GroupException {
     var begun = new CompletableFuture<Void>();
     runner(key).submit(new GroupInput.Replay(stop), () -> begun.complete(null));
     return begun;
@@ -408,12 +411,12 @@ public final class PersistentGroups implements AutoCloseable {
    * @return a future that completes when the messages are durably removed; it never completes if
    *     this node loses leadership first
    */
-  public CompletableFuture<Void> truncateParked(GroupKey key, long stop) throws GroupRefusal {
-    return runner(key).forget(stop);
+  public CompletableFuture<Void> truncateParked(GroupKey key, long stop) throws GroupException {
+    return runner(key).discardParked(stop);
   }
 
   /** Restarts all groups from their checkpoints and disconnects their consumers. */
-  public void restart() throws GroupRefusal {
+  public void restart() throws GroupException {
     lock.lock();
     try {
       registry(new GroupKey("", ""));
@@ -428,7 +431,7 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      unload(GroupConsumer.End.LEADER_GONE);
+      unload(GroupConsumer.End.LEADERSHIP_LOST);
       changed.signalAll();
     } finally {
       lock.unlock();

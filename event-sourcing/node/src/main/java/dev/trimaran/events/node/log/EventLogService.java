@@ -32,7 +32,7 @@ import java.util.function.Function;
 public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
   /** The maximum time that a call may wait for events. */
-  public static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+  public static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   /** How long a read waits for this node to catch up before the client must try another node. */
   private static final Duration CONSISTENCY_WAIT = Duration.ofSeconds(10);
@@ -56,7 +56,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
   @Override
   public void appendEvents(
-      AppendEventsRequest request, StreamObserver<AppendEventsResponse> answer) {
+      AppendEventsRequest request, StreamObserver<AppendEventsResponse> observer) {
     try {
       EventCommand command = AppendMessages.command(request, context.clock().currentTimeMillis());
       context
@@ -64,21 +64,21 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
           .write(command)
           .whenComplete((result, failure) -> {
             if (failure == null) {
-              answer.onNext(AppendMessages.response(result));
-              answer.onCompleted();
+              observer.onNext(AppendMessages.response(result));
+              observer.onCompleted();
             } else {
-              answer.onError(EventLogFailures.ofAppend(failure));
+              observer.onError(EventLogFailures.ofAppend(failure));
             }
           });
     } catch (RuntimeException e) {
-      answer.onError(EventLogFailures.ofAppend(e));
+      observer.onError(EventLogFailures.ofAppend(e));
     }
   }
 
   @Override
-  public void readEvents(ReadEventsRequest request, StreamObserver<ReadEventsResponse> answer) {
+  public void readEvents(ReadEventsRequest request, StreamObserver<ReadEventsResponse> observer) {
     onThread(
-        answer,
+        observer,
         EventLogFailures::ofRead,
         () -> {
           if (request.getLatest()) {
@@ -90,15 +90,16 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   }
 
   @Override
-  public void awaitEvents(AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> answer) {
+  public void awaitEvents(
+      AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> observer) {
     Duration wanted = Duration.ofMillis(Math.max(0, request.getTimeoutMs()));
-    Duration most = wanted.compareTo(LONGEST_WAIT) < 0 ? wanted : LONGEST_WAIT;
+    Duration max = wanted.compareTo(MAX_WAIT) < 0 ? wanted : MAX_WAIT;
     onThread(
-        answer,
+        observer,
         EventLogFailures::ofRead,
         () -> {
           if (context.reader().nextPosition() < request.getApplied()) {
-            context.reader().awaitBeyond(request.getApplied() - 1, most);
+            context.reader().awaitBeyond(request.getApplied() - 1, max);
           }
           return AwaitEventsResponse.newBuilder()
               .setApplied(context.reader().nextPosition())
@@ -108,9 +109,9 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
   @Override
   public void deleteStream(
-      DeleteStreamRequest request, StreamObserver<AppendEventsResponse> answer) {
+      DeleteStreamRequest request, StreamObserver<AppendEventsResponse> observer) {
     onThread(
-        answer,
+        observer,
         EventLogFailures::ofAppend,
         () -> {
           awaitLatest();
@@ -121,9 +122,9 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
   @Override
   public void truncateStream(
-      TruncateStreamRequest request, StreamObserver<TruncateStreamResponse> answer) {
+      TruncateStreamRequest request, StreamObserver<TruncateStreamResponse> observer) {
     onThread(
-        answer,
+        observer,
         EventLogFailures::ofAppend,
         () -> {
           awaitLatest();
@@ -136,15 +137,15 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
   @Override
   public void reportProjection(
-      ReportProjectionRequest request, StreamObserver<ReportProjectionResponse> answer) {
+      ReportProjectionRequest request, StreamObserver<ReportProjectionResponse> observer) {
     try {
-      reports.take(request);
+      reports.add(request);
     } catch (StatusRuntimeException e) {
-      answer.onError(e);
+      observer.onError(e);
       return;
     }
-    answer.onNext(ReportProjectionResponse.getDefaultInstance());
-    answer.onCompleted();
+    observer.onNext(ReportProjectionResponse.getDefaultInstance());
+    observer.onCompleted();
   }
 
   /** Waits until this node has applied every event that has been acknowledged to any client. */
@@ -170,7 +171,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
    * access interceptor stored in the gRPC context.
    */
   private static <R> void onThread(
-      StreamObserver<R> answer, Function<Throwable, Throwable> failure, Callable<R> task) {
+      StreamObserver<R> observer, Function<Throwable, Throwable> failure, Callable<R> task) {
     Thread.ofVirtual()
         .start(
             Context.current()
@@ -180,14 +181,14 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
                     response = task.call();
                   } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    answer.onError(EventLogFailures.unavailable("this node is stopping"));
+                    observer.onError(EventLogFailures.unavailable("this node is stopping"));
                     return;
                   } catch (Exception e) {
-                    answer.onError(failure.apply(e));
+                    observer.onError(failure.apply(e));
                     return;
                   }
-                  answer.onNext(response);
-                  answer.onCompleted();
+                  observer.onNext(response);
+                  observer.onCompleted();
                 }));
   }
 }

@@ -8,7 +8,7 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
-import dev.trimaran.events.node.api.ReadRight;
+import dev.trimaran.events.node.api.ReadPermission;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.QueryReader;
 import java.io.IOException;
@@ -23,7 +23,7 @@ final class PageReads {
    */
   private static final int PAGE_BYTES = 1 << 20;
 
-  private static final long ENDED = Long.MAX_VALUE;
+  private static final long TOMBSTONED = Long.MAX_VALUE;
 
   private final EventLogContext context;
 
@@ -77,10 +77,10 @@ final class PageReads {
         context
             .queries()
             .readMatching(query, request.getFrom(), direction(request), events, PAGE_BYTES);
-    ReadRight readRight = ReadRight.KEY.get();
+    ReadPermission readPermission = ReadPermission.KEY.get();
     ReadEventsResponse.Builder response = ReadEventsResponse.newBuilder();
     for (RecordedEvent event : page.events()) {
-      if (readRight.sees(event.stream())) {
+      if (readPermission.allows(event.stream())) {
         response.addEvents(EventMessages.recorded(event));
       }
     }
@@ -92,7 +92,7 @@ final class PageReads {
     return switch (state.kind()) {
       case LIVE -> state.revision();
       case ABSENT, SOFT_DELETED -> -1;
-      case TOMBSTONED -> ENDED;
+      case TOMBSTONED -> TOMBSTONED;
     };
   }
 }

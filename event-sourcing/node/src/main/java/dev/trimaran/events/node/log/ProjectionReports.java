@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 public final class ProjectionReports {
 
   /** The maximum number of projections. Reports from additional projections are rejected. */
-  static final int MOST = 1_000;
+  static final int MAX_PROJECTIONS = 1_000;
 
   /** How long a report is kept. */
-  static final Duration KEPT = Duration.ofMinutes(1);
+  static final Duration RETENTION = Duration.ofMinutes(1);
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,99}");
 
@@ -47,7 +47,7 @@ public final class ProjectionReports {
 
   /** Returns the reports received in the last minute, sorted by name. */
   public synchronized List<Report> all() {
-    forgetOld();
+    removeExpired();
     return latest.values().stream().map(Kept::report).toList();
   }
 
@@ -57,15 +57,15 @@ public final class ProjectionReports {
    * @throws io.grpc.StatusRuntimeException if the report is invalid or there are too many
    *     projections
    */
-  synchronized void take(ReportProjectionRequest request) {
+  synchronized void add(ReportProjectionRequest request) {
     check(request);
     if (!latest.containsKey(request.getName())) {
-      forgetOld();
-      if (latest.size() >= MOST) {
+      removeExpired();
+      if (latest.size() >= MAX_PROJECTIONS) {
         throw Status.RESOURCE_EXHAUSTED
             .withDescription(
                 "this node already tracks the maximum of "
-                    + MOST
+                    + MAX_PROJECTIONS
                     + " projections; try another node")
             .asRuntimeException();
       }
@@ -99,8 +99,8 @@ public final class ProjectionReports {
     }
   }
 
-  private void forgetOld() {
+  private void removeExpired() {
     long now = clock.nanoTime();
-    latest.values().removeIf(kept -> now - kept.sinceNanos() >= KEPT.toNanos());
+    latest.values().removeIf(kept -> now - kept.sinceNanos() >= RETENTION.toNanos());
   }
 }

@@ -50,7 +50,7 @@ final class Truncations {
   }
 
   private static void check(String stream) {
-    String refusal = StreamNames.refusal(stream);
+    String refusal = StreamNames.rejectionReason(stream);
     Checks.argument(refusal.isEmpty(), refusal);
   }
 

@@ -160,7 +160,7 @@ public final class EventMachine implements StateMachine, Heads {
   public StreamState description(String stream) {
     long stamp = lock.readLock();
     try {
-      return state.description(stream);
+      return state.metadataStreamState(stream);
     } finally {
       lock.unlockRead(stamp);
     }

@@ -34,10 +34,10 @@ public final class NameKey {
    * Returns the hash function for a data directory, creating the key if necessary. This method
    * blocks.
    *
-   * @param drawn generates a key if the directory has none
+   * @param generator generates a key if the directory has none
    * @param failed called if writing or syncing the key file fails, in which case the node must stop
    */
-  public static SipHash of(Disk disk, Supplier<SipHash> drawn, Consumer<IOException> failed)
+  public static SipHash of(Disk disk, Supplier<SipHash> generator, Consumer<IOException> failed)
       throws IOException {
     DiskFile file = disk.open(PATH, Disk.IoQueue.BULK);
     ByteBuffer stored = ByteBuffer.allocate(BYTES);
@@ -46,15 +46,16 @@ public final class NameKey {
       file.close();
       return new SipHash(stored.getLong(8), stored.getLong(16));
     }
-    SipHash hash = drawn.get();
+    SipHash hash = generator.get();
     file.write(
         0,
         encode(hash),
-        lost -> {
-          if (lost == null) {
+        writeFailure -> {
+          if (writeFailure == null) {
             file.sync(failure -> report(failure, failed));
-          } else if (!(lost instanceof DiskFullException)) { // the next start generates a new key
-            failed.accept(lost);
+          } else if (!(writeFailure
+              instanceof DiskFullException)) { // the next start generates a new key
+            failed.accept(writeFailure);
           }
           file.close();
         });

@@ -45,15 +45,15 @@ public record ScavengeStatus(
   }
 
   /** Returns the status as named values, for monitoring. */
-  public Map<String, Object> figures() {
-    Map<String, Object> figures = new LinkedHashMap<>();
-    figures.put("id", id);
-    figures.put("state", state.name().toLowerCase(Locale.ROOT));
-    figures.put("segments", segments);
-    figures.put("done", done);
-    figures.put("savedBytes", savedBytes);
-    figures.put("takenMs", taken.toMillis());
-    figures.put("trouble", trouble);
-    return figures;
+  public Map<String, Object> statistics() {
+    Map<String, Object> statistics = new LinkedHashMap<>();
+    statistics.put("id", id);
+    statistics.put("state", state.name().toLowerCase(Locale.ROOT));
+    statistics.put("segments", segments);
+    statistics.put("done", done);
+    statistics.put("savedBytes", savedBytes);
+    statistics.put("takenMs", taken.toMillis());
+    statistics.put("trouble", trouble);
+    return statistics;
   }
 }

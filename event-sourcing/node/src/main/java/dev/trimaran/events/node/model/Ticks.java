@@ -6,15 +6,15 @@ package dev.trimaran.events.node.model;
  */
 public final class Ticks {
 
-  private static final long OF_A_MILLISECOND = 10_000;
+  private static final long TICKS_PER_MILLI = 10_000;
 
   private Ticks() {}
 
   public static long ofMillis(long millis) {
-    return millis * OF_A_MILLISECOND;
+    return millis * TICKS_PER_MILLI;
   }
 
   public static long toMillis(long ticks) {
-    return ticks / OF_A_MILLISECOND;
+    return ticks / TICKS_PER_MILLI;
   }
 }

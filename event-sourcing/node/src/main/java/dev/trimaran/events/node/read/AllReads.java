@@ -11,7 +11,7 @@ import java.util.List;
 final class AllReads {
 
   /** How many positions a backwards read fetches at a time. */
-  private static final int BACK = 256;
+  private static final int BACKWARD_BATCH = 256;
 
   private final EventFetcher fetcher;
 
@@ -38,7 +38,7 @@ final class AllReads {
   AllPage backwards(IndexView view, long from, int maxEvents, int maxBytes) throws IOException {
     long at = Math.min(from, view.next() - 1);
     long end = Math.max(-1, at - maxEvents);
-    int step = BACK;
+    int step = BACKWARD_BATCH;
     long bytes = 0;
     List<RecordedEvent> events = new ArrayList<>();
     while (at > end) {

@@ -15,12 +15,12 @@ import java.util.List;
 final class EventFetcher {
 
   /** The largest gap, in entries, that is read through because a second read would cost more. */
-  private static final int NEAR = 8;
+  private static final int MAX_GAP = 8;
 
   private static final int MAX_PLACES = 512;
 
   /** How many events a backwards read fetches at a time. */
-  private static final int BACK = 64;
+  private static final int BACKWARD_BATCH = 64;
 
   private final EventIndex index;
   private final LogReader log;
@@ -89,7 +89,7 @@ final class EventFetcher {
     while (i < locations.length) {
       near = Math.max(near, i);
       while (near + 1 < locations.length
-          && locations[near + 1].entry() - locations[near].entry() <= NEAR) {
+          && locations[near + 1].entry() - locations[near].entry() <= MAX_GAP) {
         near++;
       }
       EventLocation place = locations[i];
@@ -115,7 +115,7 @@ final class EventFetcher {
   List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
     List<FetchedEvent> found = new ArrayList<>();
     long bytes = 0;
-    int step = BACK;
+    int step = BACKWARD_BATCH;
     int at = positions.length;
     while (at > 0) {
       int start = Math.max(0, at - step);

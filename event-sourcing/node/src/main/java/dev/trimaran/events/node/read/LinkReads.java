@@ -49,29 +49,29 @@ final class LinkReads {
    */
   record Limits(StreamMetadata metadata, long oldest, long deletedBefore) {}
 
-  LinkPage byRevision(IndexView view, LinkRequest asked, Limits limits) throws IOException {
-    StreamState state = state(view, asked.term);
+  LinkPage byRevision(IndexView view, LinkRequest request, Limits limits) throws IOException {
+    StreamState state = state(view, request.term);
     long last = state.revision();
     long hidden = Math.max(limits.deletedBefore, view.expiredBefore(limits.oldest));
     long first =
-        Math.max(limits.metadata.first(last), hidden == 0 ? 0 : rank(view, asked.term, hidden));
+        Math.max(limits.metadata.first(last), hidden == 0 ? 0 : rank(view, request.term, hidden));
     if (last >= 0
         && limits.deletedBefore > 0
-        && rank(view, asked.term, limits.deletedBefore) > last) {
+        && rank(view, request.term, limits.deletedBefore) > last) {
       state = new StreamState(StreamState.Kind.SOFT_DELETED, last);
     }
-    boolean forwards = asked.direction == Direction.FORWARDS;
+    boolean forwards = request.direction == Direction.FORWARDS;
     // A $tb beyond the end must not move the reader past links that a later $tb may show.
-    long from = forwards ? Math.max(asked.from, Math.min(first, last + 1)) : asked.from;
-    Piece piece = piece(view, asked, from, last);
+    long from = forwards ? Math.max(request.from, Math.min(first, last + 1)) : request.from;
+    Piece piece = piece(view, request, from, last);
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < piece.fetched.size(); i++) {
       FetchedEvent one = piece.fetched.get(i);
       long revision = forwards ? piece.first + i : piece.first - i;
       // A stream whose first events were scavenged still exists and has its link.
-      boolean exists = !one.scavenged() || asked.term.equals(IndexTerm.STREAM_START);
+      boolean exists = !one.scavenged() || request.term.equals(IndexTerm.STREAM_START);
       if (exists && revision >= first && one.event().created() >= limits.oldest) {
-        links.add(new Link(asked.name, revision, one.event()));
+        links.add(new Link(request.name, revision, one.event()));
       }
     }
     long next = forwards ? piece.first + piece.fetched.size() : piece.first - piece.fetched.size();
@@ -79,15 +79,15 @@ final class LinkReads {
     return new LinkPage(state, links, end && !forwards ? -1 : next, first, end);
   }
 
-  AllPage byPosition(IndexView view, LinkRequest asked) throws IOException {
-    long last = rank(view, asked.term, view.next()) - 1;
-    boolean forwards = asked.direction == Direction.FORWARDS;
-    long below = rank(view, asked.term, Math.min(view.next(), asked.from));
+  AllPage byPosition(IndexView view, LinkRequest request) throws IOException {
+    long last = rank(view, request.term, view.next()) - 1;
+    boolean forwards = request.direction == Direction.FORWARDS;
+    long below = rank(view, request.term, Math.min(view.next(), request.from));
     long from = below;
     if (!forwards) {
-      from = asked.from >= view.next() ? last : rank(view, asked.term, asked.from + 1) - 1;
+      from = request.from >= view.next() ? last : rank(view, request.term, request.from + 1) - 1;
     }
-    Piece piece = piece(view, asked, from, last);
+    Piece piece = piece(view, request, from, last);
     List<RecordedEvent> events = new ArrayList<>();
     for (FetchedEvent one : piece.fetched) {
       if (!one.scavenged()) {
@@ -98,7 +98,7 @@ final class LinkReads {
     boolean end = forwards ? from + read > last : from - read < 0;
     long next;
     if (end) {
-      next = forwards ? Math.max(asked.from, view.next()) : -1;
+      next = forwards ? Math.max(request.from, view.next()) : -1;
     } else {
       next = piece.fetched.getLast().event().position() + (forwards ? 1 : -1);
     }
@@ -112,23 +112,24 @@ final class LinkReads {
    */
   private record Piece(long first, List<FetchedEvent> fetched) {}
 
-  private Piece piece(IndexView view, LinkRequest asked, long from, long last) throws IOException {
-    int max = Math.min(asked.maxEvents, MAX_PAGE);
-    if (asked.direction == Direction.FORWARDS) {
+  private Piece piece(IndexView view, LinkRequest request, long from, long last)
+      throws IOException {
+    int max = Math.min(request.maxEvents, MAX_PAGE);
+    if (request.direction == Direction.FORWARDS) {
       if (from > last) {
         return new Piece(from, List.of());
       }
       int count = (int) Math.min(max, last - from + 1);
-      long[] positions = positions(view, asked.term, from, count);
-      return new Piece(from, fetcher.list(view, positions, 0, count, asked.maxBytes));
+      long[] positions = positions(view, request.term, from, count);
+      return new Piece(from, fetcher.list(view, positions, 0, count, request.maxBytes));
     }
     long high = Math.min(from, last);
     if (high < 0) {
       return new Piece(-1, List.of());
     }
     int count = (int) Math.min(max, high + 1);
-    long[] positions = positions(view, asked.term, high - count + 1, count);
-    return new Piece(high, fetcher.reversed(view, positions, asked.maxBytes));
+    long[] positions = positions(view, request.term, high - count + 1, count);
+    return new Piece(high, fetcher.reversed(view, positions, request.maxBytes));
   }
 
   private long rank(IndexView view, IndexTerm term, long position) throws IOException {

@@ -34,32 +34,32 @@ final class QueryReads {
   record QueryRequest(
       EventQuery query, long from, Direction direction, int maxEvents, int maxBytes) {}
 
-  MatchPage read(IndexView view, QueryRequest asked) throws IOException {
+  MatchPage read(IndexView view, QueryRequest request) throws IOException {
     long last = view.next() - 1;
-    return switch (asked.direction) {
+    return switch (request.direction) {
       case FORWARDS -> {
-        if (asked.from > last) {
-          yield new MatchPage(List.of(), asked.from, true, last);
+        if (request.from > last) {
+          yield new MatchPage(List.of(), request.from, true, last);
         }
-        MatchedPositions found = search(view, asked, asked.from);
+        MatchedPositions found = search(view, request, request.from);
         List<FetchedEvent> fetched =
             found.positions.length == 0
                 ? List.of()
-                : fetcher.list(view, found.positions, 0, found.positions.length, asked.maxBytes);
+                : fetcher.list(view, found.positions, 0, found.positions.length, request.maxBytes);
         long next = found.next(fetched.size());
         yield new MatchPage(events(fetched), next, next > last, last);
       }
       case BACKWARDS -> {
-        long from = Math.min(asked.from, last);
+        long from = Math.min(request.from, last);
         if (from < 0) {
           yield new MatchPage(List.of(), -1, true, last);
         }
-        MatchedPositions found = search(view, asked, from);
+        MatchedPositions found = search(view, request, from);
         long[] ascending = new long[found.positions.length];
         for (int i = 0; i < ascending.length; i++) {
           ascending[i] = found.positions[ascending.length - 1 - i];
         }
-        List<FetchedEvent> fetched = fetcher.reversed(view, ascending, asked.maxBytes);
+        List<FetchedEvent> fetched = fetcher.reversed(view, ascending, request.maxBytes);
         long next = found.next(fetched.size());
         yield new MatchPage(events(fetched), next, next < 0, last);
       }
@@ -79,16 +79,16 @@ final class QueryReads {
     }
   }
 
-  private static MatchedPositions search(IndexView view, QueryRequest asked, long from)
+  private static MatchedPositions search(IndexView view, QueryRequest request, long from)
       throws IOException {
-    int step = asked.direction == Direction.FORWARDS ? 1 : -1;
+    int step = request.direction == Direction.FORWARDS ? 1 : -1;
     long[] positions = new long[16];
-    int most = Math.min(asked.maxEvents, MAX_PAGE);
+    int max = Math.min(request.maxEvents, MAX_PAGE);
     int count = 0;
     long next = from;
     for (int i = 0; i < MAX_SEGMENTS && next >= 0 && next < view.next(); i++) {
       Segment<IOException> segment = view.of(next);
-      var matches = new Matches<>(segment, asked.query, asked.direction);
+      var matches = new Matches<>(segment, request.query, request.direction);
       long at = matches.next(next);
       // The newest segment may have events that were added after this view.
       while (at != Matches.NONE && at < view.next()) {
@@ -96,7 +96,7 @@ final class QueryReads {
           positions = Arrays.copyOf(positions, count * 2);
         }
         positions[count++] = at;
-        if (count == most) {
+        if (count == max) {
           return new MatchedPositions(Arrays.copyOf(positions, count), at + step);
         }
         at = matches.next(at + step);

@@ -27,7 +27,7 @@ final class StreamReads {
   private static final int MAX_PAGE = 4096;
 
   /** How many revisions a backwards read fetches at a time. */
-  private static final int BACK = 64;
+  private static final int BACKWARD_BATCH = 64;
 
   private static final long NONE = -1;
 
@@ -53,20 +53,21 @@ final class StreamReads {
   record StreamRequest(
       String stream, long from, Direction direction, int maxEvents, int maxBytes) {}
 
-  StreamPage read(StreamRequest asked) throws IOException {
-    Head head = heads.head(asked.stream);
+  StreamPage read(StreamRequest request) throws IOException {
+    Head head = heads.head(request.stream);
     StreamState state = head.state();
     if (state.kind() != StreamState.Kind.LIVE) {
-      return new StreamPage(state, List.of(), asked.from, 0, true);
+      return new StreamPage(state, List.of(), request.from, 0, true);
     }
     IndexView view = index.view(); // taken after the head, so that the index has the whole stream
     StreamMetadata metadata = head.metadata();
     long oldest = oldest(metadata);
-    long first = firstYoung(view, asked.stream, metadata.first(state.revision()), state, oldest);
+    long first =
+        firstUnexpired(view, request.stream, metadata.first(state.revision()), state, oldest);
     VisibleRange visible = new VisibleRange(first, state, oldest);
-    return switch (asked.direction) {
-      case FORWARDS -> forwards(view, asked, visible);
-      case BACKWARDS -> backwards(view, asked, visible);
+    return switch (request.direction) {
+      case FORWARDS -> forwards(view, request, visible);
+      case BACKWARDS -> backwards(view, request, visible);
     };
   }
 
@@ -119,18 +120,18 @@ final class StreamReads {
     }
   }
 
-  private StreamPage forwards(IndexView view, StreamRequest asked, VisibleRange visible)
+  private StreamPage forwards(IndexView view, StreamRequest request, VisibleRange visible)
       throws IOException {
     long last = visible.state.revision();
-    long low = Math.max(asked.from, visible.first);
+    long low = Math.max(request.from, visible.first);
     if (low > last) {
-      return visible.page(List.of(), Math.max(asked.from, last + 1), true);
+      return visible.page(List.of(), Math.max(request.from, last + 1), true);
     }
-    long high = Math.min(last, low + Math.min(asked.maxEvents, MAX_PAGE) - 1);
-    Page page = new Page(view, asked.stream, low, high);
+    long high = Math.min(last, low + Math.min(request.maxEvents, MAX_PAGE) - 1);
+    Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long next = low;
-    for (FetchedEvent one : page.fetch(0, page.size(), asked.maxBytes)) {
+    for (FetchedEvent one : page.fetch(0, page.size(), request.maxBytes)) {
       if (one == null) {
         return visible.page(events, next, true); // applied but not published yet
       }
@@ -142,28 +143,28 @@ final class StreamReads {
     return visible.page(events, next, next > last);
   }
 
-  private StreamPage backwards(IndexView view, StreamRequest asked, VisibleRange visible)
+  private StreamPage backwards(IndexView view, StreamRequest request, VisibleRange visible)
       throws IOException {
-    long high = Math.min(asked.from, visible.state.revision());
+    long high = Math.min(request.from, visible.state.revision());
     if (high < visible.first) {
       return visible.page(List.of(), NONE, true);
     }
-    long low = Math.max(visible.first, high - Math.min(asked.maxEvents, MAX_PAGE) + 1);
-    Page page = new Page(view, asked.stream, low, high);
+    long low = Math.max(visible.first, high - Math.min(request.maxEvents, MAX_PAGE) + 1);
+    Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long bytes = 0;
-    int step = BACK;
+    int step = BACKWARD_BATCH;
     int at = page.size() - 1;
     while (at >= 0) {
       int start = Math.max(0, at - step + 1);
-      List<@Nullable FetchedEvent> fetched = page.fetch(start, at + 1, asked.maxBytes);
+      List<@Nullable FetchedEvent> fetched = page.fetch(start, at + 1, request.maxBytes);
       if (fetched.size() < at + 1 - start) {
         step = (at + 1 - start) / 2; // large events: fetch fewer at a time, down to one
         continue;
       }
       for (FetchedEvent one : fetched.reversed()) {
         bytes += one == null ? 0 : one.bytes();
-        if (bytes > asked.maxBytes && !events.isEmpty()) {
+        if (bytes > request.maxBytes && !events.isEmpty()) {
           return visible.page(events, low + at, false);
         }
         if (one != null && !one.scavenged() && !isExpired(one, visible.oldest)) {
@@ -184,7 +185,8 @@ final class StreamReads {
    * Returns the first revision that is not in a fully expired index segment. Revisions increase
    * with position, so a binary search finds it without reading every expired event.
    */
-  private long firstYoung(IndexView view, String stream, long first, StreamState state, long oldest)
+  private long firstUnexpired(
+      IndexView view, String stream, long first, StreamState state, long oldest)
       throws IOException {
     long position = view.expiredBefore(oldest);
     long low = first;

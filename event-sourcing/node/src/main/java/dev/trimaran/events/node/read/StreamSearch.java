@@ -53,9 +53,9 @@ final class StreamSearch {
     if (segment < 0 || segment >= view.segments().size()) {
       return false;
     }
-    Segment<IOException> asked = view.segments().get(segment);
+    Segment<IOException> searched = view.segments().get(segment);
     segment += step;
-    asked.find(hash, candidates);
+    searched.find(hash, candidates);
     return true;
   }
 }

@@ -33,10 +33,10 @@ public final class IndexRepair {
    * @param empty creates an empty state, configured like the state of the node's own machine
    */
   public static void start(RaftNode raft, EventIndex index, Supplier<EventState> empty) {
-    index.onDamage(new IndexRepair(raft, index, empty)::want);
+    index.onDamage(new IndexRepair(raft, index, empty)::schedule);
   }
 
-  private void want(long first) {
+  private void schedule(long first) {
     Thread.ofVirtual()
         .name("index repair")
         .start(() -> {

@@ -23,8 +23,8 @@ public record ScavengeConfig(long bytesPerSecond, Duration retry, String endpoin
     Checks.argument(retry.toMillis() > 0, "retry must be positive");
   }
 
-  public ScavengeConfig withEndpoint(String itsEndpoint) {
-    return new ScavengeConfig(bytesPerSecond, retry, itsEndpoint);
+  public ScavengeConfig withEndpoint(String newEndpoint) {
+    return new ScavengeConfig(bytesPerSecond, retry, newEndpoint);
   }
 
   public ScavengeConfig withBytesPerSecond(long bytes) {

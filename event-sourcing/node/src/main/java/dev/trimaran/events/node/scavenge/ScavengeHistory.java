@@ -45,17 +45,17 @@ public final class ScavengeHistory {
   private static final long RETRY_NANOS = 1_000_000_000;
 
   /** A pending event. Its id stays the same across retries. */
-  private record Note(EventId run, String type, EventId id, byte[] data) {}
+  private record PendingEvent(EventId run, String type, EventId id, byte[] data) {}
 
   private final EventWriter writer;
   private final Heads heads;
   private final Clock clock;
   private final NodeId node;
   private final String endpoint;
-  private final Deque<Note> waiting = new ArrayDeque<>();
+  private final Deque<PendingEvent> waiting = new ArrayDeque<>();
 
   /** The outcomes of writing the first waiting event. */
-  private final Queue<Boolean> answers = new ConcurrentLinkedQueue<>();
+  private final Queue<Boolean> outcomes = new ConcurrentLinkedQueue<>();
 
   private boolean writing;
   private int attempts;
@@ -88,7 +88,7 @@ public final class ScavengeHistory {
     Map<String, Object> more = new LinkedHashMap<>();
     more.put("result", result);
     more.put("error", null);
-    more.put("timeTaken", span(Duration.ofNanos(progress.nanos())));
+    more.put("timeTaken", formatTimeSpan(Duration.ofNanos(progress.nanos())));
     more.put("spaceSaved", progress.saved());
     note(progress.run(), "$scavengeCompleted", more);
   }
@@ -100,7 +100,7 @@ public final class ScavengeHistory {
     data.putAll(more);
     long own = SeededRandomness.mix(run.least() ^ node.value() << 8 ^ type.length());
     waiting.add(
-        new Note(
+        new PendingEvent(
             run,
             type,
             new EventId(run.most(), own),
@@ -114,11 +114,11 @@ public final class ScavengeHistory {
    * @return the time of the next poll, as for {@link Poller#poll}
    */
   long poll(long now, Runnable wake) {
-    for (Boolean written = answers.poll(); written != null; written = answers.poll()) {
+    for (Boolean written = outcomes.poll(); written != null; written = outcomes.poll()) {
       writing = false;
       attempts++;
       if (written || attempts == ATTEMPTS) {
-        Note note = waiting.remove();
+        PendingEvent note = waiting.remove();
         attempts = 0;
         if (!written) {
           LOG.warn(
@@ -140,7 +140,7 @@ public final class ScavengeHistory {
     writer
         .write(command(waiting.element()))
         .whenComplete((result, failure) -> {
-          answers.add(failure == null && result instanceof CommandResult.Written);
+          outcomes.add(failure == null && result instanceof CommandResult.Written);
           wake.run();
         });
     return Poller.IDLE;
@@ -150,7 +150,7 @@ public final class ScavengeHistory {
    * Builds the command that writes an event and its link. The link contains the event's predicted
    * revision, so the append must fail if another event is written first.
    */
-  private EventCommand command(Note note) {
+  private EventCommand command(PendingEvent note) {
     String stream = ALL + "-" + Scavenger.text(note.run);
     long last = heads.head(stream).state().revision();
     var link = new LinkTarget(stream, last + 1);
@@ -171,7 +171,7 @@ public final class ScavengeHistory {
   }
 
   /** Formats a duration like a .NET {@code TimeSpan}, in hours, minutes and seconds. */
-  private static String span(Duration time) {
+  private static String formatTimeSpan(Duration time) {
     return String.format(
         Locale.ROOT,
         "%02d:%02d:%02d.%07d",

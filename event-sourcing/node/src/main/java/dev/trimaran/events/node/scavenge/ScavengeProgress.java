@@ -30,7 +30,7 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
   private static final int BYTES = 64;
   private static final int CRC_AT = 8;
 
-  static ScavengeProgress begun(EventId run) {
+  static ScavengeProgress started(EventId run) {
     return new ScavengeProgress(run, 0, 0, 0, false);
   }
 
@@ -68,21 +68,21 @@ record ScavengeProgress(EventId run, long entry, long saved, long nanos, boolean
     file.write(
         0,
         encode(),
-        lost -> {
-          if (lost == null) {
-            force(file, failed);
+        writeFailure -> {
+          if (writeFailure == null) {
+            sync(file, failed);
           } else {
             file.close();
-            if (lost instanceof DiskFullException) { // the next save writes it again
-              disk.delete(PATH, Disk.IoQueue.BULK, kept -> report(kept, failed));
+            if (writeFailure instanceof DiskFullException) { // the next save writes it again
+              disk.delete(PATH, Disk.IoQueue.BULK, deleteFailure -> report(deleteFailure, failed));
             } else {
-              failed.accept(lost);
+              failed.accept(writeFailure);
             }
           }
         });
   }
 
-  private static void force(DiskFile file, Consumer<IOException> failed) {
+  private static void sync(DiskFile file, Consumer<IOException> failed) {
     file.sync(failure -> {
       file.close();
       report(failure, failed);

@@ -55,15 +55,15 @@ public final class ScavengeRuns implements Scavenging {
 
   @Override
   public Run start() {
-    return begin(ATTEMPTS).join();
+    return startAsync(ATTEMPTS).join();
   }
 
   /** Same as {@link #start}, but does not block. */
-  public CompletableFuture<Run> begin() {
-    return begin(ATTEMPTS);
+  public CompletableFuture<Run> startAsync() {
+    return startAsync(ATTEMPTS);
   }
 
-  private CompletableFuture<Run> begin(int attempts) {
+  private CompletableFuture<Run> startAsync(int attempts) {
     long last = last();
     ScavengePoint point = latest.get().point();
     if (scavenger.isRunning(point)) {
@@ -81,28 +81,28 @@ public final class ScavengeRuns implements Scavenging {
         .thenCompose(written ->
             written
                 ? CompletableFuture.completedFuture(new Run(Scavenger.text(id), true))
-                : begin(attempts - 1));
+                : startAsync(attempts - 1));
   }
 
   @Override
   public boolean stop(String id) {
-    return end(id, ATTEMPTS).join();
+    return stopAsync(id, ATTEMPTS).join();
   }
 
   /** Same as {@link #stop}, but does not block. */
-  public CompletableFuture<Boolean> end(String id) {
-    return end(id, ATTEMPTS);
+  public CompletableFuture<Boolean> stopAsync(String id) {
+    return stopAsync(id, ATTEMPTS);
   }
 
-  private CompletableFuture<Boolean> end(String id, int attempts) {
+  private CompletableFuture<Boolean> stopAsync(String id, int attempts) {
     long last = last();
     ScavengePoint point = latest.get().point();
     if (attempts == 0 || !scavenger.isRunning(point) || !Scavenger.text(point.id()).equals(id)) {
       return CompletableFuture.completedFuture(false);
     }
     return write(last, EventId.random(world.randomness()), ScavengePoint.STOP)
-        .thenCompose(
-            written -> written ? CompletableFuture.completedFuture(true) : end(id, attempts - 1));
+        .thenCompose(written ->
+            written ? CompletableFuture.completedFuture(true) : stopAsync(id, attempts - 1));
   }
 
   /**

@@ -10,13 +10,13 @@ final class ScavengeThrottle {
   private static final long SECOND = 1_000_000_000;
 
   /** The minimum sleep, in nanoseconds. Shorter delays are accumulated. */
-  private static final long LEAST_WAIT = 5_000_000;
+  private static final long MIN_WAIT = 5_000_000;
 
   /**
    * The maximum length of a single sleep, in nanoseconds, so that this thread does not delay
    * shutdown.
    */
-  private static final long LONGEST_WAIT = 50_000_000;
+  private static final long MAX_WAIT = 50_000_000;
 
   private final Clock clock;
   private final long bytesPerSecond;
@@ -39,7 +39,7 @@ final class ScavengeThrottle {
    *
    * @throws CancellationException if the node is stopping
    */
-  void passed(int bytes) {
+  void acquire(int bytes) {
     if (stopped) {
       throw new CancellationException("the node is stopping");
     }
@@ -48,8 +48,8 @@ final class ScavengeThrottle {
     }
     long now = clock.nanoTime();
     due = Math.max(due, now) + bytes * SECOND / bytesPerSecond;
-    while (due - now > LEAST_WAIT && !stopped) {
-      LockSupport.parkNanos(this, Math.min(due - now, LONGEST_WAIT));
+    while (due - now > MIN_WAIT && !stopped) {
+      LockSupport.parkNanos(this, Math.min(due - now, MAX_WAIT));
       now = clock.nanoTime();
     }
   }

@@ -57,7 +57,7 @@ public final class Scavenger implements Poller {
   private final Clock clock;
   private final ScavengeThrottle throttle;
   private final ConcurrentLinkedQueue<Runnable> outcomes = new ConcurrentLinkedQueue<>();
-  private final Deque<FullSegment> ahead = new ArrayDeque<>();
+  private final Deque<FullSegment> pending = new ArrayDeque<>();
   private volatile Loops.@Nullable Loop loop;
   private ScavengeProgress progress;
   private int done;
@@ -170,7 +170,7 @@ public final class Scavenger implements Poller {
       return progress.entry() < until ? notBefore : IDLE;
     } catch (IOException | UncheckedIOException | IllegalStateException e) {
       working = false;
-      return later(e);
+      return retryLater(e);
     }
   }
 
@@ -178,9 +178,9 @@ public final class Scavenger implements Poller {
     if (!progress.ended()) {
       context.history().ended(progress, "Interrupted");
     }
-    progress = ScavengeProgress.begun(point.id());
+    progress = ScavengeProgress.started(point.id());
     until = UNKNOWN;
-    forgetAhead();
+    clearPending();
     done = 0;
     save();
     if (!point.stopped()) {
@@ -219,35 +219,36 @@ public final class Scavenger implements Poller {
   private @Nullable FullSegment next() throws IOException {
     long full = context.log().lastFull();
     boolean more = progress.entry() < until && full > listed;
-    if (ahead.isEmpty() && (more || listed == UNKNOWN)) {
+    if (pending.isEmpty() && (more || listed == UNKNOWN)) {
       list();
       listed = full;
     }
-    return ahead.poll();
+    return pending.poll();
   }
 
   private void list() throws IOException {
     done = 0;
     for (FullSegment each : context.log().segments()) {
       if (each.firstIndex() > progress.entry() && each.firstIndex() <= until) {
-        ahead.add(each);
+        pending.add(each);
       } else if (each.firstIndex() > 0 && each.firstIndex() <= until) {
         done++;
       }
     }
   }
 
-  private void forgetAhead() {
-    ahead.clear();
+  private void clearPending() {
+    pending.clear();
     listed = UNKNOWN;
   }
 
   private void rewrite(FullSegment segment, Scavenge latest) throws IOException {
     working = true;
     publishStatus(state(), "");
-    long began = clock.nanoTime();
+    long startNanos = clock.nanoTime();
     var cleaner =
-        new SegmentCleaner(context.index().view(), latest.gone(), throttle, segment.firstIndex());
+        new SegmentCleaner(
+            context.index().view(), latest.removed(), throttle, segment.firstIndex());
     context
         .log()
         .start(segment.number(), cleaner)
@@ -255,20 +256,20 @@ public final class Scavenger implements Poller {
           outcomes.add(() -> {
             working = false;
             if (failure == null) {
-              rewritten(segment, cleaner.changed(), segment.bytes() - bytes, began);
+              rewritten(segment, cleaner.changed(), segment.bytes() - bytes, startNanos);
             } else {
-              later(failure);
+              retryLater(failure);
             }
           });
           wake();
         });
   }
 
-  private void rewritten(FullSegment segment, boolean changed, long saved, long began) {
+  private void rewritten(FullSegment segment, boolean changed, long saved, long startNanos) {
     if (changed) {
-      context.index().forgetRecent(segment.lastIndex());
+      context.index().evictRecent(segment.lastIndex());
     }
-    progress = progress.with(segment.lastIndex(), saved, clock.nanoTime() - began);
+    progress = progress.with(segment.lastIndex(), saved, clock.nanoTime() - startNanos);
     done++;
     save();
     publishStatus(state(), "");
@@ -282,12 +283,12 @@ public final class Scavenger implements Poller {
    * Schedules a retry after a failure, such as a full disk, a corrupt segment, or another rewrite
    * in progress.
    */
-  private long later(Throwable failure) {
+  private long retryLater(Throwable failure) {
     String why = String.valueOf(failure.getMessage());
     if (!status.trouble().equals(why)) {
       LOG.warn("the scavenge is paused: {}", why);
     }
-    forgetAhead();
+    clearPending();
     notBefore = clock.nanoTime() + config.retry().toNanos();
     status = status.withTrouble(why);
     return notBefore;
@@ -298,7 +299,7 @@ public final class Scavenger implements Poller {
         new ScavengeStatus(
             text(progress.run()),
             state,
-            done + ahead.size() + (working ? 1 : 0),
+            done + pending.size() + (working ? 1 : 0),
             done,
             progress.saved(),
             Duration.ofNanos(progress.nanos()),

@@ -23,7 +23,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
   private static final int PAGE = 4096;
 
   private final IndexView view;
-  private final ScavengedEvents gone;
+  private final ScavengedEvents removed;
   private final ScavengeThrottle throttle;
   private long position;
   private @Nullable EventLocations known;
@@ -34,10 +34,11 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
    *
    * @param firstEntry the index of the segment's first entry
    */
-  SegmentCleaner(IndexView view, ScavengedEvents gone, ScavengeThrottle throttle, long firstEntry)
+  SegmentCleaner(
+      IndexView view, ScavengedEvents removed, ScavengeThrottle throttle, long firstEntry)
       throws IOException {
     this.view = view;
-    this.gone = gone;
+    this.removed = removed;
     this.throttle = throttle;
     this.position = firstOf(firstEntry);
   }
@@ -74,7 +75,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
 
   @Override
   public Entry apply(Entry entry) {
-    throttle.passed(entry.data().length);
+    throttle.acquire(entry.data().length);
     try {
       while (position < view.next() && locations(position, PAGE).entry(position) < entry.index()) {
         position++;
@@ -83,13 +84,13 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
       if (first == view.next() || locations(first, PAGE).entry(first) != entry.index()) {
         return entry;
       }
-      byte[] remains =
+      byte[] rewritten =
           ScavengedCommand.of(
               LogReader.command(entry),
               (number, stream, created) ->
-                  gone.isGone(stream, revision(first + number, entry), created));
-      changed |= remains != null;
-      return remains == null ? entry : LogRewriter.withCommand(entry, remains);
+                  removed.isRemoved(stream, revision(first + number, entry), created));
+      changed |= rewritten != null;
+      return rewritten == null ? entry : LogRewriter.withCommand(entry, rewritten);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (DecodeException e) {

@@ -85,7 +85,7 @@ public final class EventIndex implements IndexSink {
    *
    * @param last the last entry to evict
    */
-  public void forgetRecent(long last) {
+  public void evictRecent(long last) {
     recent.removeThrough(last);
     rewrites.incrementAndGet();
   }
@@ -183,7 +183,7 @@ public final class EventIndex implements IndexSink {
 
   @Override
   public boolean restore(long events, ByteBuffer captured) throws IOException {
-    forget();
+    clear();
     try {
       load(events, captured);
       newEvents.published(events);
@@ -197,7 +197,7 @@ public final class EventIndex implements IndexSink {
 
   @Override
   public void reset() throws IOException {
-    forget();
+    clear();
     removeFrom(0);
   }
 
@@ -208,7 +208,7 @@ public final class EventIndex implements IndexSink {
     files.close();
   }
 
-  private synchronized void forget() {
+  private synchronized void clear() {
     sealer.reset();
     batch.clear();
     recent.clear();
@@ -305,7 +305,7 @@ public final class EventIndex implements IndexSink {
   private void sealed(long first) {
     Segment<IOException> file;
     try {
-      files.forget(first);
+      files.evict(first);
       file = files.open(first);
     } catch (IOException | DecodeException e) {
       throw new IllegalStateException("cannot open an index file that was just written", e);

@@ -76,7 +76,7 @@ final class IndexFiles {
    *     position
    */
   SealedSegment<IOException> open(long first) throws IOException, DecodeException {
-    SharedFile opened = take(first);
+    SharedFile opened = acquire(first);
     try {
       long size = opened.file.size();
       if (size < SegmentDirectory.FOOTER_BYTES) {
@@ -107,7 +107,7 @@ final class IndexFiles {
       }
       return new SealedSegment<>(directory, block -> block(first, block));
     } finally {
-      giveBack(opened);
+      release(opened);
     }
   }
 
@@ -135,7 +135,7 @@ final class IndexFiles {
 
   /** Removes the file of a segment, and closes it. */
   void delete(long first) {
-    forget(first);
+    evict(first);
     disk.delete(IndexFileNames.path(first), Disk.IoQueue.BULK, this::check);
   }
 
@@ -146,7 +146,7 @@ final class IndexFiles {
   }
 
   /** Closes the file of a segment, because it was replaced. */
-  synchronized void forget(long first) {
+  synchronized void evict(long first) {
     damaged.remove(first);
     SharedFile opened = open.remove(first);
     if (opened != null && opened.users == 0) {
@@ -170,7 +170,7 @@ final class IndexFiles {
     if (cached != null) {
       return cached;
     }
-    SharedFile opened = take(first);
+    SharedFile opened = acquire(first);
     try {
       ByteBuffer content = SegmentDirectory.verified(read(opened.file, block.at(), block.bytes()));
       cache.put(first, block.at(), content);
@@ -181,7 +181,7 @@ final class IndexFiles {
       throw new DamagedFileException(
           disk.describe(path), block.at(), String.valueOf(e.getMessage()), IndexFileNames.REMEDY);
     } finally {
-      giveBack(opened);
+      release(opened);
     }
   }
 
@@ -209,7 +209,7 @@ final class IndexFiles {
     }
   }
 
-  private synchronized SharedFile take(long first) throws IOException {
+  private synchronized SharedFile acquire(long first) throws IOException {
     if (closed) {
       throw new IOException("the index is closed because the node has stopped");
     }
@@ -231,7 +231,7 @@ final class IndexFiles {
     return opened;
   }
 
-  private synchronized void giveBack(SharedFile opened) {
+  private synchronized void release(SharedFile opened) {
     opened.users--;
     if (opened.users == 0 && !open.containsValue(opened)) {
       opened.file.close();

@@ -14,12 +14,12 @@ final class RecentCommands {
   /** The memory used per command in addition to its bytes. */
   private static final int OVERHEAD = 32;
 
-  private static final int FEWEST = 1024;
+  private static final int INITIAL_CAPACITY = 1024;
   private static final byte[] NONE = {};
 
   private final long maxBytes;
-  private long[] entries = new long[FEWEST];
-  private byte[][] commands = new byte[FEWEST][];
+  private long[] entries = new long[INITIAL_CAPACITY];
+  private byte[][] commands = new byte[INITIAL_CAPACITY][];
   private int oldest;
   private int size;
   private long bytes;

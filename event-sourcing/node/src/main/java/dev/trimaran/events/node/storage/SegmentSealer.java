@@ -109,12 +109,12 @@ final class SegmentSealer implements Poller {
     DiskFile file;
     try {
       if (disk.usableBytes() < bytes.remaining()) {
-        later(segment, "the disk is full");
+        retryLater(segment, "the disk is full");
         return;
       }
       file = disk.open(TEMPORARY, Disk.IoQueue.BULK);
     } catch (DiskFullException e) {
-      later(segment, String.valueOf(e.getMessage()));
+      retryLater(segment, String.valueOf(e.getMessage()));
       return;
     } catch (IOException e) {
       fail(e);
@@ -126,20 +126,22 @@ final class SegmentSealer implements Poller {
         bytes,
         failure -> {
           if (failure == null) {
-            force(file, segment.first());
+            sync(file, segment.first());
           } else if (!(failure instanceof DiskFullException)) {
             check(failure);
           } else {
             file.close();
             String why = String.valueOf(failure.getMessage());
             disk.delete(
-                TEMPORARY, Disk.IoQueue.BULK, kept -> after(kept, () -> later(segment, why)));
+                TEMPORARY,
+                Disk.IoQueue.BULK,
+                deleteFailure -> after(deleteFailure, () -> retryLater(segment, why)));
           }
         });
   }
 
   /** Schedules a retry. This is safe because nothing depends on the file until it is durable. */
-  private void later(MemorySegment segment, String why) {
+  private void retryLater(MemorySegment segment, String why) {
     if (!diskFull) {
       LOG.warn("keeping the index in memory until there is disk space for it: {}", why);
     }
@@ -149,7 +151,7 @@ final class SegmentSealer implements Poller {
     writing = false;
   }
 
-  private void force(DiskFile file, long first) {
+  private void sync(DiskFile file, long first) {
     file.sync(failure ->
         after(
             failure,

@@ -37,18 +37,18 @@ final class AesGcm {
    * Encrypts a plaintext.
    *
    * @param header the number of bytes to leave free at the start of the result
-   * @param bound the additional authenticated data, which must be the same for decryption
+   * @param associatedData the additional authenticated data, which must be the same for decryption
    */
-  static byte[] encrypt(SecretKey key, byte[] text, byte[] bound, int header) {
+  static byte[] encrypt(SecretKey key, byte[] plaintext, byte[] associatedData, int header) {
     try {
       byte[] nonce = random(NONCE_BYTES);
       Cipher cipher = Cipher.getInstance(ALGORITHM);
       cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(8 * TAG_BYTES, nonce));
-      cipher.updateAAD(bound);
-      byte[] out = new byte[header + NONCE_BYTES + text.length + TAG_BYTES];
+      cipher.updateAAD(associatedData);
+      byte[] out = new byte[header + NONCE_BYTES + plaintext.length + TAG_BYTES];
       System.arraycopy(nonce, 0, out, header, NONCE_BYTES);
-      int written = cipher.doFinal(text, 0, text.length, out, header + NONCE_BYTES);
-      if (written != text.length + TAG_BYTES) {
+      int written = cipher.doFinal(plaintext, 0, plaintext.length, out, header + NONCE_BYTES);
+      if (written != plaintext.length + TAG_BYTES) {
         throw new IllegalStateException("unexpected ciphertext length: " + written + " bytes");
       }
       return out;
@@ -63,12 +63,12 @@ final class AesGcm {
    * @throws GeneralSecurityException if the key or the additional data is wrong, or the ciphertext
    *     is corrupt
    */
-  static byte[] decrypt(SecretKey key, byte[] sealed, byte[] bound, int header)
+  static byte[] decrypt(SecretKey key, byte[] sealed, byte[] associatedData, int header)
       throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance(ALGORITHM);
     var nonce = new GCMParameterSpec(8 * TAG_BYTES, sealed, header, NONCE_BYTES);
     cipher.init(Cipher.DECRYPT_MODE, key, nonce);
-    cipher.updateAAD(bound);
+    cipher.updateAAD(associatedData);
     int from = header + NONCE_BYTES;
     return cipher.doFinal(sealed, from, sealed.length - from);
   }

@@ -23,12 +23,12 @@ final class Envelope {
 
   private static final int MAGIC = 0x00545331;
   private static final int HEADER_BYTES = Integer.BYTES + 2 * Long.BYTES;
-  private static final int LEAST_BYTES = HEADER_BYTES + AesGcm.NONCE_BYTES + AesGcm.TAG_BYTES;
+  private static final int MIN_BYTES = HEADER_BYTES + AesGcm.NONCE_BYTES + AesGcm.TAG_BYTES;
 
   private Envelope() {}
 
   static boolean isSealed(byte[] data) {
-    return data.length >= LEAST_BYTES && ByteBuffer.wrap(data).getInt() == MAGIC;
+    return data.length >= MIN_BYTES && ByteBuffer.wrap(data).getInt() == MAGIC;
   }
 
   static KeyId key(byte[] sealed) {
@@ -37,17 +37,17 @@ final class Envelope {
   }
 
   static byte[] seal(DataKey key, String subject, EventId event, byte[] data) {
-    byte[] sealed = AesGcm.encrypt(key.key(), data, bound(subject, event), HEADER_BYTES);
+    byte[] sealed = AesGcm.encrypt(key.key(), data, associatedData(subject, event), HEADER_BYTES);
     ByteBuffer.wrap(sealed).putInt(MAGIC).putLong(key.id().most()).putLong(key.id().least());
     return sealed;
   }
 
   static byte[] open(DataKey key, String subject, EventId event, byte[] sealed)
       throws GeneralSecurityException {
-    return AesGcm.decrypt(key.key(), sealed, bound(subject, event), HEADER_BYTES);
+    return AesGcm.decrypt(key.key(), sealed, associatedData(subject, event), HEADER_BYTES);
   }
 
-  private static byte[] bound(String subject, EventId event) {
+  private static byte[] associatedData(String subject, EventId event) {
     byte[] name = subject.getBytes(UTF_8);
     return ByteBuffer.allocate(2 * Long.BYTES + name.length)
         .putLong(event.most())

@@ -18,7 +18,7 @@ sealed interface KeyCommand {
   int VERSION = 1;
 
   /** Assigns a key to a subject, unless the subject already has one. */
-  record Keep(String subject, WrappedKey key) implements KeyCommand {}
+  record Assign(String subject, WrappedKey key) implements KeyCommand {}
 
   /**
    * Adds a key from another cluster. If the subject already has a key, the imported key is used
@@ -30,7 +30,7 @@ sealed interface KeyCommand {
   record Rewrap(String subject, WrappedKey key) implements KeyCommand {}
 
   /** Deletes all keys of a subject. */
-  record Forget(String subject) implements KeyCommand {}
+  record Erase(String subject) implements KeyCommand {}
 
   /** Fills the current log segment so that earlier entries can be compacted. */
   record Padding(int bytes) implements KeyCommand {}
@@ -38,9 +38,9 @@ sealed interface KeyCommand {
   default byte[] encode() {
     Encoder out = new Encoder(256);
     switch (this) {
-      case Keep(String subject, WrappedKey key) -> key(out.u8(1).string(subject), key);
+      case Assign(String subject, WrappedKey key) -> key(out.u8(1).string(subject), key);
       case Rewrap(String subject, WrappedKey key) -> key(out.u8(2).string(subject), key);
-      case Forget(String subject) -> out.u8(3).string(subject);
+      case Erase(String subject) -> out.u8(3).string(subject);
       case Padding(int bytes) -> out.u8(4).bytes(ByteBuffer.allocate(bytes));
       case Import(String subject, WrappedKey key) -> key(out.u8(5).string(subject), key);
     }
@@ -53,9 +53,9 @@ sealed interface KeyCommand {
     Decoder in = new Decoder(encoded);
     int kind = kind(in);
     return switch (kind) {
-      case 1 -> new Keep(in.string(), key(in));
+      case 1 -> new Assign(in.string(), key(in));
       case 2 -> new Rewrap(in.string(), key(in));
-      case 3 -> new Forget(in.string());
+      case 3 -> new Erase(in.string());
       case 4 -> new Padding(in.bytes().remaining());
       case 5 -> new Import(in.string(), key(in));
       default -> throw new DecodeException("unknown kind of command: " + kind, 0);

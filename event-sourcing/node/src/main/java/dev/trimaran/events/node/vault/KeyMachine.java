@@ -28,8 +28,8 @@ final class KeyMachine implements StateMachine {
   /** The size of a snapshot chunk. Each chunk is prefixed with its length. */
   private static final int CHUNK_BYTES = 64 << 10;
 
-  private final int mostKeys;
-  private final Runnable onForgotten;
+  private final int maxKeys;
+  private final Runnable onDeleted;
 
   /**
    * Each subject's keys: first the encryption key, then any decrypt-only keys. Lists are never
@@ -37,12 +37,12 @@ final class KeyMachine implements StateMachine {
    */
   private final Map<String, List<WrappedKey>> keys = new ConcurrentHashMap<>();
 
-  private final Set<KeyId> forgotten = ConcurrentHashMap.newKeySet();
+  private final Set<KeyId> deletedKeys = ConcurrentHashMap.newKeySet();
 
   /**
    * All subjects that were ever erased, even if they had no key. Some may have a new key by now.
    */
-  private final Set<String> forgottenSubjects = ConcurrentHashMap.newKeySet();
+  private final Set<String> erasedSubjects = ConcurrentHashMap.newKeySet();
 
   /** The total number of keys. Accessed only by the applier thread. */
   private int count;
@@ -50,11 +50,11 @@ final class KeyMachine implements StateMachine {
   /**
    * Creates an empty state machine.
    *
-   * @param onForgotten called when a deleted key must be purged from the disk
+   * @param onDeleted called when a deleted key must be purged from the disk
    */
-  KeyMachine(int mostKeys, Runnable onForgotten) {
-    this.mostKeys = mostKeys;
-    this.onForgotten = onForgotten;
+  KeyMachine(int maxKeys, Runnable onDeleted) {
+    this.maxKeys = maxKeys;
+    this.onDeleted = onDeleted;
   }
 
   /**
@@ -76,13 +76,13 @@ final class KeyMachine implements StateMachine {
   }
 
   /** Returns whether a key has been permanently deleted. Thread-safe. */
-  boolean isForgotten(KeyId id) {
-    return forgotten.contains(id);
+  boolean isDeleted(KeyId id) {
+    return deletedKeys.contains(id);
   }
 
   /** Returns whether any key has ever been deleted. Thread-safe. */
-  boolean hasForgotten() {
-    return !forgotten.isEmpty();
+  boolean hasDeletedKeys() {
+    return !deletedKeys.isEmpty();
   }
 
   /**
@@ -96,8 +96,8 @@ final class KeyMachine implements StateMachine {
   }
 
   /** Returns all subjects that were ever erased in this cluster. Thread-safe. */
-  List<String> forgottenSubjects() {
-    return List.copyOf(forgottenSubjects);
+  List<String> erasedSubjects() {
+    return List.copyOf(erasedSubjects);
   }
 
   @Override
@@ -112,14 +112,14 @@ final class KeyMachine implements StateMachine {
 
   private KeyOutcome apply(KeyCommand command) {
     return switch (command) {
-      case KeyCommand.Keep(String subject, WrappedKey key) -> {
+      case KeyCommand.Assign(String subject, WrappedKey key) -> {
         yield keys.containsKey(subject) ? KeyOutcome.DONE : add(subject, key);
       }
       case KeyCommand.Import(String subject, WrappedKey key) -> {
         if (key(subject, key.id()) != null) {
           yield KeyOutcome.DONE;
         }
-        yield forgottenSubjects.contains(subject) ? KeyOutcome.FORGOTTEN : add(subject, key);
+        yield erasedSubjects.contains(subject) ? KeyOutcome.ERASED : add(subject, key);
       }
       case KeyCommand.Rewrap(String subject, WrappedKey key) -> {
         if (key(subject, key.id()) == null) {
@@ -128,19 +128,19 @@ final class KeyMachine implements StateMachine {
         keys.computeIfPresent(
             subject,
             (_, all) -> all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
-        onForgotten.run(); // purge the old copy, which the former master key can unwrap
+        onDeleted.run(); // purge the old copy, which the former master key can unwrap
         yield KeyOutcome.DONE;
       }
-      case KeyCommand.Forget(String subject) -> {
-        forgottenSubjects.add(subject);
+      case KeyCommand.Erase(String subject) -> {
+        erasedSubjects.add(subject);
         List<WrappedKey> all = keys.get(subject);
         if (all == null) {
           yield KeyOutcome.ABSENT;
         }
-        all.forEach(key -> forgotten.add(key.id()));
+        all.forEach(key -> deletedKeys.add(key.id()));
         keys.remove(subject);
         count -= all.size();
-        onForgotten.run();
+        onDeleted.run();
         yield KeyOutcome.DONE;
       }
       case KeyCommand.Padding _ -> KeyOutcome.DONE;
@@ -148,10 +148,10 @@ final class KeyMachine implements StateMachine {
   }
 
   private KeyOutcome add(String subject, WrappedKey key) {
-    if (forgotten.contains(key.id())) {
-      return KeyOutcome.FORGOTTEN;
+    if (deletedKeys.contains(key.id())) {
+      return KeyOutcome.ERASED;
     }
-    if (count >= mostKeys) {
+    if (count >= maxKeys) {
       return KeyOutcome.FULL;
     }
     put(subject, key);
@@ -174,15 +174,15 @@ final class KeyMachine implements StateMachine {
   @Override
   public Snapshot snapshot() {
     Iterator<Object> records =
-        Stream.<List<?>>of(all(), List.copyOf(forgotten), forgottenSubjects())
+        Stream.<List<?>>of(all(), List.copyOf(deletedKeys), erasedSubjects())
             .<Object>flatMap(List::stream)
             .iterator();
     return new Snapshot() {
-      private boolean over;
+      private boolean finished;
 
       @Override
       public byte[] next() {
-        if (over) {
+        if (finished) {
           return new byte[0];
         }
         Encoder out = new Encoder(CHUNK_BYTES);
@@ -191,7 +191,7 @@ final class KeyMachine implements StateMachine {
         }
         if (!records.hasNext()) {
           out.u8(0);
-          over = true;
+          finished = true;
         }
         return ByteBuffer.allocate(Integer.BYTES + out.size())
             .putInt(out.size())
@@ -218,8 +218,8 @@ final class KeyMachine implements StateMachine {
   @Override
   public void restore(InputStream snapshot) throws IOException {
     keys.clear();
-    forgotten.clear();
-    forgottenSubjects.clear();
+    deletedKeys.clear();
+    erasedSubjects.clear();
     count = 0;
     DataInputStream in = new DataInputStream(snapshot);
     try {
@@ -230,8 +230,8 @@ final class KeyMachine implements StateMachine {
       throw new IOException(
           "cannot read the snapshot of the encryption keys: " + e.getMessage(), e);
     }
-    if (hasForgotten()) {
-      onForgotten.run();
+    if (hasDeletedKeys()) {
+      onDeleted.run();
     }
   }
 
@@ -243,8 +243,8 @@ final class KeyMachine implements StateMachine {
           return false;
         }
         case 1 -> put(in.string(), KeyCommand.key(in));
-        case 2 -> forgotten.add(new KeyId(in.i64(), in.i64()));
-        case 3 -> forgottenSubjects.add(in.string());
+        case 2 -> deletedKeys.add(new KeyId(in.i64(), in.i64()));
+        case 3 -> erasedSubjects.add(in.string());
         default -> throw new DecodeException("unknown kind of record", 0);
       }
     }

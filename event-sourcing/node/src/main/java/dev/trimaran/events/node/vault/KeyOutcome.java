@@ -13,7 +13,7 @@ enum KeyOutcome implements StateMachine.Result {
   /** The maximum number of keys is reached. */
   FULL,
   /** The key was deleted earlier, or the subject for which it is being imported was erased. */
-  FORGOTTEN;
+  ERASED;
 
   @Override
   public byte[] encode() {

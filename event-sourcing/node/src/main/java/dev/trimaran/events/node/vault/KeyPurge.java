@@ -20,13 +20,13 @@ final class KeyPurge {
 
   private static final int SNAPSHOTS = 2;
   private static final int PADDING_BYTES = 32 << 10;
-  private static final long AGAIN_SECONDS = 1;
+  private static final long RETRY_SECONDS = 1;
 
-  private final Semaphore wanted = new Semaphore(0);
+  private final Semaphore requests = new Semaphore(0);
 
   /** Requests a purge and returns immediately. Thread-safe. */
-  void want() {
-    wanted.release();
+  void request() {
+    requests.release();
   }
 
   /** Starts a thread that performs the requested purges until the node stops. */
@@ -38,10 +38,10 @@ final class KeyPurge {
   private void loop(RaftNode raft) {
     try {
       while (!raft.stopped().isDone()) {
-        wanted.acquire();
-        wanted.drainPermits();
+        requests.acquire();
+        requests.drainPermits();
         while (!erase(raft)) {
-          TimeUnit.SECONDS.sleep(AGAIN_SECONDS);
+          TimeUnit.SECONDS.sleep(RETRY_SECONDS);
         }
       }
     } catch (InterruptedException e) {

@@ -66,7 +66,7 @@ public final class MasterKeys {
     }
   }
 
-  private static byte[] bound(KeyId id) {
+  private static byte[] associatedData(KeyId id) {
     return ByteBuffer.allocate(2 * Long.BYTES).putLong(id.most()).putLong(id.least()).array();
   }
 
@@ -76,7 +76,8 @@ public final class MasterKeys {
 
   /** Wraps a key for storage: the master key's fingerprint, then the encrypted key. */
   WrappedKey wrap(DataKey key) {
-    byte[] wrapped = AesGcm.encrypt(current(), key.key().getEncoded(), bound(key.id()), ID_BYTES);
+    byte[] wrapped =
+        AesGcm.encrypt(current(), key.key().getEncoded(), associatedData(key.id()), ID_BYTES);
     ByteBuffer.wrap(wrapped).putInt(first);
     return new WrappedKey(key.id(), wrapped);
   }
@@ -100,7 +101,7 @@ public final class MasterKeys {
               this));
     }
     try {
-      byte[] key = AesGcm.decrypt(master, wrapped.bytes(), bound(wrapped.id()), ID_BYTES);
+      byte[] key = AesGcm.decrypt(master, wrapped.bytes(), associatedData(wrapped.id()), ID_BYTES);
       return new DataKey(wrapped.id(), AesGcm.key(key));
     } catch (GeneralSecurityException e) {
       throw new IOException("a subject's key is damaged", e);
@@ -115,8 +116,8 @@ public final class MasterKeys {
   /** Returns the fingerprints of the keys. */
   @Override
   public String toString() {
-    List<String> prints = new ArrayList<>();
-    keys.keySet().forEach(id -> prints.add(String.format(Locale.ROOT, "%08x", id)));
-    return String.join(", ", prints);
+    List<String> fingerprints = new ArrayList<>();
+    keys.keySet().forEach(id -> fingerprints.add(String.format(Locale.ROOT, "%08x", id)));
+    return String.join(", ", fingerprints);
   }
 }

@@ -30,7 +30,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(SubjectsService.class);
 
   /** The maximum number of imported keys that are waiting to be committed. */
-  private static final int UNDER_WAY = 256;
+  private static final int MAX_IN_FLIGHT = 256;
 
   private final @Nullable Vault vault;
 
@@ -57,7 +57,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
   @Override
   public void forget(ForgetReq request, StreamObserver<ForgetResp> observer) {
     try {
-      boolean forgotten = vault().forget(request.getSubject()).join();
+      boolean forgotten = vault().erase(request.getSubject()).join();
       LOG.info(
           "erased a data subject on request; {}",
           forgotten ? "its key was deleted" : "it had no key");
@@ -79,7 +79,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       Vault keys = vault();
       send(keys.export(), out);
       if (request.getForgotten()) {
-        for (String subject : keys.forgottenSubjects()) {
+        for (String subject : keys.erasedSubjects()) {
           out.send(SubjectKey.newBuilder().setSubject(subject).build());
         }
       }
@@ -115,9 +115,9 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
   private final class KeyImport implements StreamObserver<SubjectKey> {
 
     private final StreamObserver<ImportResp> observer;
-    private final List<CompletableFuture<Boolean>> underWay = new ArrayList<>();
+    private final List<CompletableFuture<Boolean>> inFlight = new ArrayList<>();
     private final ImportResp.Builder counts = ImportResp.newBuilder();
-    private boolean over;
+    private boolean closed;
 
     KeyImport(StreamObserver<ImportResp> observer) {
       this.observer = observer;
@@ -125,14 +125,14 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
 
     @Override
     public void onNext(SubjectKey message) {
-      if (over) {
+      if (closed) {
         return;
       }
       try {
         KeyId id = new KeyId(message.getIdMost(), message.getIdLeast());
         WrappedKey key = new WrappedKey(id, message.getWrapped().toByteArray());
-        underWay.add(vault().take(message.getSubject(), key));
-        if (underWay.size() == UNDER_WAY) {
+        inFlight.add(vault().importKey(message.getSubject(), key));
+        if (inFlight.size() == MAX_IN_FLIGHT) {
           settle();
         }
       } catch (IOException e) {
@@ -143,29 +143,29 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
     }
 
     private void settle() {
-      for (CompletableFuture<Boolean> each : underWay) {
+      for (CompletableFuture<Boolean> each : inFlight) {
         if (each.join()) {
           counts.setTaken(counts.getTaken() + 1);
         } else {
           counts.setLeftOut(counts.getLeftOut() + 1);
         }
       }
-      underWay.clear();
+      inFlight.clear();
     }
 
     private void fail(Throwable failure) {
-      over = true;
+      closed = true;
       observer.onError(failure);
     }
 
     @Override
     public void onError(Throwable failure) {
-      over = true; // the client disconnected; keys that it already sent are kept
+      closed = true; // the client disconnected; keys that it already sent are kept
     }
 
     @Override
     public void onCompleted() {
-      if (over) {
+      if (closed) {
         return;
       }
       try {

@@ -44,16 +44,16 @@ public final class Vault implements AutoCloseable {
    * The maximum number of keys. Each subject has one key, or more after a restore. Each key uses
    * about 300 bytes of memory.
    */
-  public static final int MOST_KEYS = 2_000_000;
+  public static final int MAX_KEYS = 2_000_000;
 
   static final int SEGMENT_BYTES = 256 << 10;
   private static final int COMMAND_BYTES = 64 << 10;
 
   /** How many keys are rewrapped at a time. */
-  private static final int UNDER_WAY = 256;
+  private static final int MAX_IN_FLIGHT = 256;
 
   private final KeyPurge keyPurge = new KeyPurge();
-  private final KeyMachine machine = new KeyMachine(MOST_KEYS, keyPurge::want);
+  private final KeyMachine machine = new KeyMachine(MAX_KEYS, keyPurge::request);
   private final MasterKeys masters;
   private final RaftNode raft;
 
@@ -116,10 +116,10 @@ public final class Vault implements AutoCloseable {
         return masters.unwrap(known);
       }
       ByteBuffer id = ByteBuffer.wrap(AesGcm.random(2 * Long.BYTES));
-      DataKey drawn =
+      DataKey generated =
           new DataKey(
               new KeyId(id.getLong(), id.getLong()), AesGcm.key(AesGcm.random(AesGcm.KEY_BYTES)));
-      if (propose(new KeyCommand.Keep(subject, masters.wrap(drawn))) == KeyOutcome.FULL) {
+      if (propose(new KeyCommand.Assign(subject, masters.wrap(generated))) == KeyOutcome.FULL) {
         throw full();
       }
     }
@@ -128,7 +128,7 @@ public final class Vault implements AutoCloseable {
   private static IOException full() {
     return new IOException(
         "the maximum of "
-            + MOST_KEYS
+            + MAX_KEYS
             + " encryption keys has been reached; erase some data subjects first");
   }
 
@@ -147,7 +147,7 @@ public final class Vault implements AutoCloseable {
    */
   @Nullable DataKey find(String subject, KeyId id) throws IOException {
     WrappedKey known = machine.key(subject, id);
-    if (known == null && !machine.isForgotten(id)) {
+    if (known == null && !machine.isDeleted(id)) {
       raft.readIndex().join();
       known = machine.key(subject, id);
     }
@@ -155,9 +155,9 @@ public final class Vault implements AutoCloseable {
   }
 
   /** Permanently deletes all keys of a subject. The future yields whether the subject had a key. */
-  public CompletableFuture<Boolean> forget(String subject) {
+  public CompletableFuture<Boolean> erase(String subject) {
     check(subject);
-    return raft.propose(new KeyCommand.Forget(subject).encode())
+    return raft.propose(new KeyCommand.Erase(subject).encode())
         .thenApply(outcome -> outcome == KeyOutcome.DONE);
   }
 
@@ -168,8 +168,8 @@ public final class Vault implements AutoCloseable {
   }
 
   /** Returns all subjects that were ever erased, as far as this node knows. */
-  List<String> forgottenSubjects() {
-    return machine.forgottenSubjects();
+  List<String> erasedSubjects() {
+    return machine.erasedSubjects();
   }
 
   /**
@@ -179,7 +179,7 @@ public final class Vault implements AutoCloseable {
    *
    * @throws IOException if this node does not have the required master key, or the key is corrupt
    */
-  CompletableFuture<Boolean> take(String subject, WrappedKey key) throws IOException {
+  CompletableFuture<Boolean> importKey(String subject, WrappedKey key) throws IOException {
     check(subject);
     DataKey _ = masters.unwrap(key);
     return raft.propose(new KeyCommand.Import(subject, key).encode())
@@ -218,16 +218,16 @@ public final class Vault implements AutoCloseable {
       raft.readIndex().join();
       List<Map.Entry<String, WrappedKey>> old =
           machine.all().stream().filter(entry -> !masters.isCurrent(entry.getValue())).toList();
-      List<CompletableFuture<StateMachine.Result>> underWay = new ArrayList<>();
+      List<CompletableFuture<StateMachine.Result>> inFlight = new ArrayList<>();
       for (Map.Entry<String, WrappedKey> entry : old) {
-        WrappedKey anew = masters.wrap(masters.unwrap(entry.getValue()));
-        underWay.add(raft.propose(new KeyCommand.Rewrap(entry.getKey(), anew).encode()));
-        if (underWay.size() == UNDER_WAY) {
-          underWay.forEach(CompletableFuture::join);
-          underWay.clear();
+        WrappedKey rewrapped = masters.wrap(masters.unwrap(entry.getValue()));
+        inFlight.add(raft.propose(new KeyCommand.Rewrap(entry.getKey(), rewrapped).encode()));
+        if (inFlight.size() == MAX_IN_FLIGHT) {
+          inFlight.forEach(CompletableFuture::join);
+          inFlight.clear();
         }
       }
-      underWay.forEach(CompletableFuture::join);
+      inFlight.forEach(CompletableFuture::join);
       if (!old.isEmpty()) {
         LOG.info("rewrapped {} encryption keys; master keys: {}", old.size(), masters);
       }

@@ -123,7 +123,7 @@ public final class IdempotentWriter implements EventWriter {
     return new CommandResult.Written(written, position, true);
   }
 
-  private List<RecordedEvent> read(String stream, long from, int most) throws IOException {
-    return reader.readStream(stream, from, Direction.FORWARDS, most, PAGE_BYTES).events();
+  private List<RecordedEvent> read(String stream, long from, int max) throws IOException {
+    return reader.readStream(stream, from, Direction.FORWARDS, max, PAGE_BYTES).events();
   }
 }

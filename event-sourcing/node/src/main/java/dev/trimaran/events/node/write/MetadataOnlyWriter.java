@@ -69,12 +69,12 @@ public final class MetadataOnlyWriter implements EventWriter {
         .thenComposeAsync(
             result ->
                 result instanceof CommandResult.Refused refused && isOutdated(refused, own)
-                    ? again(append, attempts - 1)
-                    : CompletableFuture.completedFuture(asAsked(result, append.writes())),
+                    ? retry(append, attempts - 1)
+                    : CompletableFuture.completedFuture(asRequested(result, append.writes())),
             Thread::startVirtualThread);
   }
 
-  private CompletableFuture<CommandResult> again(EventCommand.Append append, int attempts) {
+  private CompletableFuture<CommandResult> retry(EventCommand.Append append, int attempts) {
     if (attempts == 0) {
       throw Truncation.busy(append.writes().getFirst().stream());
     }
@@ -98,21 +98,23 @@ public final class MetadataOnlyWriter implements EventWriter {
   }
 
   /** Translates a result back to the client's original writes and expected revisions. */
-  private CommandResult asAsked(CommandResult result, List<StreamAppend> asked) {
+  private CommandResult asRequested(CommandResult result, List<StreamAppend> requested) {
     return switch (result) {
       case CommandResult.Written written ->
           new CommandResult.Written(
-              written.written().subList(0, asked.size()), written.position(), written.repeated());
+              written.written().subList(0, requested.size()),
+              written.position(),
+              written.repeated());
       case CommandResult.Refused refused ->
           new CommandResult.Refused(
               refused.violations().stream()
-                  .map(one -> asAsked(one, asked.get(one.index()).expected()))
+                  .map(one -> asRequested(one, requested.get(one.index()).expected()))
                   .toList());
       case CommandResult.ConditionFailed failed -> failed;
     };
   }
 
-  private Violation asAsked(Violation violation, ExpectedRevision expected) {
+  private Violation asRequested(Violation violation, ExpectedRevision expected) {
     boolean deleted =
         exists(expected)
             && violation.actual().kind() == StreamState.Kind.ABSENT
@@ -125,12 +127,12 @@ public final class MetadataOnlyWriter implements EventWriter {
    * Tombstones a stream. A tombstone command cannot carry a guard, so it applies regardless of
    * concurrent appends.
    */
-  private CompletableFuture<CommandResult> tombstone(EventCommand.Tombstone asked) {
+  private CompletableFuture<CommandResult> tombstone(EventCommand.Tombstone requested) {
     var unconditional =
         new EventCommand.Tombstone(
-            asked.created(), asked.stream(), ExpectedRevision.ANY, asked.id());
+            requested.created(), requested.stream(), ExpectedRevision.ANY, requested.id());
     return writer
-        .write(asked)
+        .write(requested)
         .thenComposeAsync(
             result ->
                 result instanceof CommandResult.Refused refused

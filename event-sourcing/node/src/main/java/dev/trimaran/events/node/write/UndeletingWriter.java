@@ -31,7 +31,7 @@ public final class UndeletingWriter implements EventWriter {
   private final EventWriter writer;
   private final EventReader reader;
   private final Truncation truncation;
-  private final StreamQueue line = new StreamQueue();
+  private final StreamQueue queue = new StreamQueue();
 
   public UndeletingWriter(EventWriter writer, EventReader reader, Truncation truncation) {
     this.writer = writer;
@@ -41,13 +41,13 @@ public final class UndeletingWriter implements EventWriter {
 
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
-    boolean waits = !line.isEmpty() && line.isFor(streams(command));
+    boolean waits = !queue.isEmpty() && queue.isFor(streams(command));
     if (!waits && deleted(command).isEmpty()) {
       return writer.write(command);
     }
     var result = new CompletableFuture<CommandResult>();
     var submitted = new CompletableFuture<Void>();
-    CompletableFuture<Void> turn = line.join(streams(command), submitted);
+    CompletableFuture<Void> turn = queue.join(streams(command), submitted);
     Thread.ofVirtual()
         .start(() -> {
           try {
@@ -76,9 +76,9 @@ public final class UndeletingWriter implements EventWriter {
       throws IOException {
     if (command instanceof EventCommand.Append append) {
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-        CommandResult became = extended(append);
-        if (became != null) {
-          result.complete(became);
+        CommandResult outcome = extended(append);
+        if (outcome != null) {
+          result.complete(outcome);
           return;
         }
       }

@@ -19,9 +19,9 @@ final class RequiredRightTest {
   /** As fit into a message. */
   private static final int STREAMS = 200_000;
 
-  private static List<RequiredRight> of(MessageLite message) {
+  private static List<RequiredPermission> of(MessageLite message) {
     return assertTimeoutPreemptively(
-        Duration.ofSeconds(10), () -> RequiredRight.of("any", message));
+        Duration.ofSeconds(10), () -> RequiredPermission.of("any", message));
   }
 
   private static AppendRecord record(String stream) {
@@ -46,9 +46,9 @@ final class RequiredRightTest {
                     .addChecks(check("c"))
                     .build()))
         .containsExactly(
-            new RequiredRight.Write("a"),
-            new RequiredRight.Write("b"),
-            new RequiredRight.Read("c"));
+            new RequiredPermission.Write("a"),
+            new RequiredPermission.Write("b"),
+            new RequiredPermission.Read("c"));
   }
 
   @Test

@@ -79,7 +79,7 @@ final class ApiFixture implements AutoCloseable {
   volatile boolean leads = true;
 
   /** What callers may see. */
-  volatile ReadRight readRight = _ -> true;
+  volatile ReadPermission readRight = _ -> true;
 
   /** What groups cannot read at the moment. */
   volatile Predicate<String> unreadable = _ -> false;
@@ -225,7 +225,7 @@ final class ApiFixture implements AutoCloseable {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
       Context context =
-          Context.current().withValue(ReadRight.KEY, stream -> readRight.sees(stream));
+          Context.current().withValue(ReadPermission.KEY, stream -> readRight.allows(stream));
       var counted =
           new ForwardingServerCall.SimpleForwardingServerCall<Q, R>(call) {
             @Override

@@ -134,7 +134,7 @@ class BackupServiceTest {
             throw new AssertionError(e);
           }
         });
-    node.index().forgetRecent(oldest.lastIndex());
+    node.index().evictRecent(oldest.lastIndex());
   }
 
   @Test

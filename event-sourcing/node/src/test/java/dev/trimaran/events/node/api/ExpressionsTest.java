@@ -26,16 +26,17 @@ final class ExpressionsTest {
 
   @Test
   void expressionsAreFoundAnywhereUnlessAnchored() {
-    assertThat(Expressions.filter(EventFilter.Subject.TYPE, "^[^$].*").takes(event("s", "$x")))
+    assertThat(Expressions.filter(EventFilter.Subject.TYPE, "^[^$].*").matches(event("s", "$x")))
         .isFalse();
-    assertThat(Expressions.filter(EventFilter.Subject.STREAM, "-[0-9]+").takes(event("a-7b", "x")))
+    assertThat(
+            Expressions.filter(EventFilter.Subject.STREAM, "-[0-9]+").matches(event("a-7b", "x")))
         .isTrue();
   }
 
   @Test
   void noExpressionHangsANode() {
     EventFilter evil = Expressions.filter(EventFilter.Subject.STREAM, "(a+)+$");
-    assertThat(evil.takes(event("a".repeat(50_000) + "!", "x"))).isFalse();
+    assertThat(evil.matches(event("a".repeat(50_000) + "!", "x"))).isFalse();
   }
 
   @Test

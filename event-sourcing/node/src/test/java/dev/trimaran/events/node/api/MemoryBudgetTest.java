@@ -9,24 +9,24 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class MemoryBudgetTest {
 
-  private static final long MOST = 1_000_000;
+  private static final long MAX = 1_000_000;
 
   @Test
   void whoIsRefusedTakesNoRoomFromOthers() {
-    MemoryBudget held = new MemoryBudget(MOST);
+    MemoryBudget held = new MemoryBudget(MAX);
     Thread greedy =
         Thread.ofPlatform()
             .start(() -> {
               MemoryBudget.Reservation share = held.share();
               for (int i = 0; i < 1_000_000; i++) {
-                share.take(MOST + 1);
+                share.tryReserve(MAX + 1);
               }
             });
     int refused = 0;
     MemoryBudget.Reservation share = held.share();
     while (greedy.isAlive()) {
-      refused += share.take(MOST) ? 0 : 1;
-      share.giveBackAll();
+      refused += share.tryReserve(MAX) ? 0 : 1;
+      share.releaseAll();
     }
     assertThat(refused).isZero();
   }

@@ -161,13 +161,13 @@ final class OtherMachinesTest {
             GossipGrpc.newBlockingStub(channel).read(Empty.getDefaultInstance()).getMembersCount())
         .isEqualTo(2);
     served(LOOPBACK, "admin:changeit");
-    assertThat(access.knows(basic("admin:changeit"))).isFalse();
+    assertThat(access.isAuthenticated(basic("admin:changeit"))).isFalse();
 
     access.replaceDefaultPassword("own");
     assertThat(access.hasDefaultPassword()).isFalse();
     served(OTHER, "admin:own");
     served(LOOPBACK, "admin:own");
-    assertThat(access.knows(basic("admin:own"))).isTrue();
+    assertThat(access.isAuthenticated(basic("admin:own"))).isTrue();
     refused(OTHER, "ops:changeit", "cannot log in with the default password");
     refused(LOOPBACK, "admin:changeit", "the login or password is wrong");
 

@@ -35,7 +35,7 @@ final class SlowReaderTest {
   private static final int BYTES = 100_000;
 
   /** More than HTTP/2 and gRPC hold, and a quarter of all. */
-  private static final int MOST_UNDER_WAY = 5_000_000;
+  private static final int MAX_UNDER_WAY = 5_000_000;
 
   @TempDir private Path directory;
 
@@ -80,7 +80,7 @@ final class SlowReaderTest {
       SlowClient slow = new SlowClient();
       StreamsGrpc.newStub(fixture.channel).read(request(subscription), slow);
       int sent = awaitStandstill(fixture);
-      assertThat((long) sent * BYTES).isLessThan(MOST_UNDER_WAY);
+      assertThat((long) sent * BYTES).isLessThan(MAX_UNDER_WAY);
       append(fixture, 10); // the store goes on
       for (long position = 1; position <= EVENTS; position++) {
         ReadResp message = slow.next();

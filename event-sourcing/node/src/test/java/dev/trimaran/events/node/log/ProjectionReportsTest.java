@@ -33,11 +33,11 @@ class ProjectionReportsTest {
 
   @Test
   void theLatestOfEachNameIsKeptForAMinute() {
-    reports.take(of("b").setPosition(1).build());
-    reports.take(of("a").setPosition(2).build());
+    reports.add(of("b").setPosition(1).build());
+    reports.add(of("a").setPosition(2).build());
     nowMs = 10;
     var failing = ReportProjectionRequest.State.FAILING;
-    reports.take(of("b").setState(failing).setPosition(7).setQuarantined(3).build());
+    reports.add(of("b").setState(failing).setPosition(7).setQuarantined(3).build());
     nowMs = 60_004;
     assertThat(reports.all())
         .containsExactly(new Report("a", "running", 2, 0, 5), new Report("b", "failing", 7, 3, 10));
@@ -47,15 +47,15 @@ class ProjectionReportsTest {
 
   @Test
   void oneTooManyIsRefusedUntilAnotherIsForgotten() {
-    for (int i = 0; i < ProjectionReports.MOST; i++) {
-      reports.take(of("p" + i).build());
+    for (int i = 0; i < ProjectionReports.MAX_PROJECTIONS; i++) {
+      reports.add(of("p" + i).build());
     }
-    assertThatThrownBy(() -> reports.take(of("more").build()))
+    assertThatThrownBy(() -> reports.add(of("more").build()))
         .hasMessageStartingWith("RESOURCE_EXHAUSTED");
     nowMs += 1;
-    reports.take(of("p0").build());
-    nowMs += ProjectionReports.KEPT.toMillis() - 1;
-    reports.take(of("more").build());
+    reports.add(of("p0").build());
+    nowMs += ProjectionReports.RETENTION.toMillis() - 1;
+    reports.add(of("more").build());
     assertThat(reports.all()).extracting(Report::name).containsExactly("more", "p0");
   }
 
@@ -69,8 +69,7 @@ class ProjectionReportsTest {
             of("a").setStateValue(9),
             of("a").setPosition(-2),
             of("a").setQuarantined(-1))) {
-      assertThatThrownBy(() -> reports.take(bad.build()))
-          .hasMessageStartingWith("INVALID_ARGUMENT");
+      assertThatThrownBy(() -> reports.add(bad.build())).hasMessageStartingWith("INVALID_ARGUMENT");
     }
     assertThat(reports.all()).isEmpty();
   }

@@ -190,7 +190,7 @@ final class ReadersFailuresTest {
     }
     recent.publish();
     recent.scavenge(3);
-    recent.index.forgetRecent(recent.entries.get(3));
+    recent.index.evictRecent(recent.entries.get(3));
     assertThat(recent.index.recent(recent.entries.get(3))).isNull();
     assertThat(recent.index.recent(recent.entries.get(4))).isNotNull();
     List<RecordedEvent> read = recent.reader.readAll(0, FORWARDS, 100, 1 << 20).events();

@@ -18,7 +18,7 @@ final class ScavengeProgressTest {
 
   private static final NodeId NODE = new NodeId(1);
   private static final ScavengeProgress SOME =
-      ScavengeProgress.begun(new EventId(1, 2)).with(3, 4, 5);
+      ScavengeProgress.started(new EventId(1, 2)).with(3, 4, 5);
 
   private final Simulation simulation = new Simulation(1);
   private final List<IOException> failures = new ArrayList<>();

@@ -23,7 +23,7 @@ final class Clients {
   /** A write that was acknowledged to a client. */
   record AcknowledgedWrite(EventCommand command, Written result) {}
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final EventCluster cluster;
   private final Randomness random;
@@ -74,7 +74,7 @@ final class Clients {
           }
         });
     cluster.simulation.at(
-        PATIENCE,
+        TIMEOUT,
         () -> {
           if (attempt.awaited == number) {
             attempt.unsure = true;

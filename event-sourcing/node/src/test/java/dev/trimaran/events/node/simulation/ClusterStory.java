@@ -92,7 +92,7 @@ final class ClusterStory {
   }
 
   Scavenging.Run scavenge() {
-    Scavenging.Run run = get(leader().scavenging().begin());
+    Scavenging.Run run = get(leader().scavenging().startAsync());
     assertThat(run.started()).isTrue();
     return run;
   }

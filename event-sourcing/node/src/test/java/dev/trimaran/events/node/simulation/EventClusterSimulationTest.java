@@ -156,7 +156,7 @@ class EventClusterSimulationTest {
       EventNode leader = cluster.leader();
       if (leader != null) {
         switch (i) {
-          case 0 -> leader.scavenging().begin();
+          case 0 -> leader.scavenging().startAsync();
           case 1, 2, 3, 4 ->
               leader.writer().write(ClusterStory.metadata(Commands.stream(i), i, Commands.DELETED));
           default -> leader.writer().write(ClusterStory.event("filler", i, 3000));

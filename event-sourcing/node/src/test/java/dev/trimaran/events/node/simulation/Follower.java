@@ -99,7 +99,7 @@ final class Follower implements SubscriptionSink {
    */
   void check(WholeLog log) {
     List<Long> asked =
-        log.events().stream().filter(filter::takes).map(RecordedEvent::position).toList();
+        log.events().stream().filter(filter::matches).map(RecordedEvent::position).toList();
     List<Long> got = received.stream().map(RecordedEvent::position).toList();
     long last = subscription.next();
     assertThat(

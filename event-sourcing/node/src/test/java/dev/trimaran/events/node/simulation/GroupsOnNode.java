@@ -12,10 +12,10 @@ import dev.trimaran.events.node.group.GroupConnection;
 import dev.trimaran.events.node.group.GroupConsumer;
 import dev.trimaran.events.node.group.GroupContext;
 import dev.trimaran.events.node.group.GroupDefinition;
+import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupFilter;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
-import dev.trimaran.events.node.group.GroupRefusal;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.io.SystemClock;
@@ -98,7 +98,7 @@ final class GroupsOnNode implements AutoCloseable {
   }
 
   /** A consumer that takes one message at a time. */
-  RecordingConsumer connect(String stream) throws GroupRefusal {
+  RecordingConsumer connect(String stream) throws GroupException {
     RecordingConsumer received = new RecordingConsumer();
     received.connection.complete(groups.connect(key(stream), 1, received));
     return received;

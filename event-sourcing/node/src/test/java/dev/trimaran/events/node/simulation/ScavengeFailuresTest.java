@@ -86,7 +86,7 @@ class ScavengeFailuresTest {
   void row24ASecondCallTellsOfTheFirstAndItsEndIsInTheHistory() {
     tenOfMany();
     Scavenging.Run run = story.scavenge();
-    Scavenging.Run again = story.get(story.leader().scavenging().begin());
+    Scavenging.Run again = story.get(story.leader().scavenging().startAsync());
     assertThat(again).isEqualTo(new Scavenging.Run(run.id(), false));
     story.awaitScavenged(run);
     String history = "$scavenges-" + run.id();
@@ -108,12 +108,12 @@ class ScavengeFailuresTest {
     EventCluster.IDS.forEach(
         id -> story.simulation.disk(id).settings(DiskSettings.HEALTHY.slower(100)));
     Scavenging.Run run = story.scavenge();
-    assertThat(story.get(story.leader().scavenging().end("another"))).isFalse();
-    assertThat(story.get(story.leader().scavenging().end(run.id()))).isTrue();
+    assertThat(story.get(story.leader().scavenging().stopAsync("another"))).isFalse();
+    assertThat(story.get(story.leader().scavenging().stopAsync(run.id()))).isTrue();
     story.await(() ->
         story.cluster.nodes.values().stream()
             .allMatch(node -> node.scavenging().status().state() == ScavengeStatus.State.STOPPED));
-    assertThat(story.get(story.leader().scavenging().end(run.id()))).isFalse();
+    assertThat(story.get(story.leader().scavenging().stopAsync(run.id()))).isFalse();
     assertThat(ClusterStory.positions(story.leader(), STREAM)).hasSizeGreaterThan(100);
     EventCluster.IDS.forEach(id -> story.simulation.disk(id).settings(DiskSettings.HEALTHY));
     story.awaitScavenged(story.scavenge());

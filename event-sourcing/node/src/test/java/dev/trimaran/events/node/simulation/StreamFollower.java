@@ -48,10 +48,10 @@ final class StreamFollower implements SubscriptionSink {
     assertThat(received).as("a subscriber is told all that " + stream + " shows").isEqualTo(shown);
   }
 
-  private StreamPage page(EventNode node, int most) {
+  private StreamPage page(EventNode node, int max) {
     try {
       return node.reader()
-          .readStream(stream, subscription.next(), Direction.FORWARDS, most, 10_000_000);
+          .readStream(stream, subscription.next(), Direction.FORWARDS, max, 10_000_000);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

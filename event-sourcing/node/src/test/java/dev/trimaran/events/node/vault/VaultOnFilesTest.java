@@ -64,11 +64,11 @@ class VaultOnFilesTest {
   }
 
   /** One of two nodes. */
-  private Running start(NodeId id, Duration patience, String... masterKeys) throws IOException {
+  private Running start(NodeId id, Duration timeout, String... masterKeys) throws IOException {
     RealWorld real = open(id);
     RaftGroups groups = RaftGroups.open(real.world());
     var limits =
-        new NodeLimits(4096, 1000, 1000, 5000, 5000, 4096, patience, Duration.ofMillis(200));
+        new NodeLimits(4096, 1000, 1000, 5000, 5000, 4096, timeout, Duration.ofMillis(200));
     RaftNodeConfig config = RaftNodeConfig.of(id, 9, Set.of(ONE, TWO)).withLimits(limits);
     return new Running(
         real, groups, Vault.start(groups, config, MasterKeys.parse(List.of(masterKeys))));
@@ -98,7 +98,7 @@ class VaultOnFilesTest {
   @Test
   void aForgottenKeyLeavesTheDiskThoughNoSnapshotIsDue() throws IOException {
     KeyPurge erasure = new KeyPurge();
-    KeyMachine machine = new KeyMachine(9, erasure::want);
+    KeyMachine machine = new KeyMachine(9, erasure::request);
     RaftNodeConfig config =
         Vault.config(RaftNodeConfig.of(ONE, 9, Set.of(ONE)))
             .withSnapshots(new SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, 0));
@@ -108,23 +108,23 @@ class VaultOnFilesTest {
     try (RealWorld real = open(ONE);
         RaftNode raft = RaftNode.start(real.world(), config, machine)) {
       erasure.run(raft);
-      raft.propose(new KeyCommand.Keep("anna", key).encode()).join();
+      raft.propose(new KeyCommand.Assign("anna", key).encode()).join();
       raft.takeSnapshot().join();
       assertThat(isOnDisk(key)).isTrue();
-      raft.propose(new KeyCommand.Forget("anna").encode()).join();
+      raft.propose(new KeyCommand.Erase("anna").encode()).join();
       awaitErased(key);
-      assertThat(machine.isForgotten(id)).isTrue();
+      assertThat(machine.isDeleted(id)).isTrue();
     }
   }
 
   @Test
   @Tag("slow")
   void anotherMasterKeyWrapsAllAnewAndTheOldOneMayGo() throws Exception {
-    Duration patience = Duration.ofSeconds(20);
+    Duration timeout = Duration.ofSeconds(20);
     DataKey anna;
     WrappedKey before;
-    try (Running first = start(ONE, patience, OLD);
-        Running second = start(TWO, patience, OLD)) {
+    try (Running first = start(ONE, timeout, OLD);
+        Running second = start(TWO, timeout, OLD)) {
       first.real().peer(TWO, second.real().address());
       anna = first.vault().keyFor("anna");
       before = second.vault().export().getFirst().getValue();
@@ -134,13 +134,13 @@ class VaultOnFilesTest {
     try (Running first = start(ONE, Duration.ofMillis(300), NEW, OLD)) {
       assertThatThrownBy(() -> first.vault().keyFor("bert"))
           .hasCauseInstanceOf(RaftException.class);
-      try (Running second = start(TWO, patience, NEW, OLD)) {
+      try (Running second = start(TWO, timeout, NEW, OLD)) {
         awaitErased(before);
         assertThat(second.vault().keyFor("anna").key()).isEqualTo(anna.key());
       }
     }
-    try (Running first = start(ONE, patience, NEW);
-        Running _ = start(TWO, patience, NEW)) {
+    try (Running first = start(ONE, timeout, NEW);
+        Running _ = start(TWO, timeout, NEW)) {
       assertThat(first.vault().keyFor("anna").key()).isEqualTo(anna.key());
     }
   }

@@ -76,7 +76,7 @@ class VaultTest {
   @Test
   void keysOfANewerReleaseAreRefused() {
     KeyMachine machine = new KeyMachine(2, () -> {});
-    byte[] newer = new KeyCommand.Forget("anna").encode();
+    byte[] newer = new KeyCommand.Erase("anna").encode();
     newer[0] |= 0x10;
     assertThatThrownBy(() -> machine.apply(7, 1, newer))
         .hasMessageContaining("command 7 in the log of encryption keys")
@@ -93,25 +93,29 @@ class VaultTest {
     AtomicInteger erasures = new AtomicInteger();
     KeyMachine machine = new KeyMachine(2, erasures::incrementAndGet);
     WrappedKey anna = wrapped(1);
-    assertThat(apply(machine, new KeyCommand.Keep("anna", anna))).isEqualTo(KeyOutcome.DONE);
-    assertThat(apply(machine, new KeyCommand.Keep("anna", wrapped(2)))).isEqualTo(KeyOutcome.DONE);
+    assertThat(apply(machine, new KeyCommand.Assign("anna", anna))).isEqualTo(KeyOutcome.DONE);
+    assertThat(apply(machine, new KeyCommand.Assign("anna", wrapped(2))))
+        .isEqualTo(KeyOutcome.DONE);
     assertThat(machine.key("anna")).as("the first stays").isNotNull();
     assertThat(machine.all().getFirst().getValue().id()).isEqualTo(anna.id());
-    assertThat(apply(machine, new KeyCommand.Keep("bert", wrapped(3)))).isEqualTo(KeyOutcome.DONE);
-    assertThat(apply(machine, new KeyCommand.Keep("carl", wrapped(4)))).isEqualTo(KeyOutcome.FULL);
-    assertThat(apply(machine, new KeyCommand.Forget("carl"))).isEqualTo(KeyOutcome.ABSENT);
+    assertThat(apply(machine, new KeyCommand.Assign("bert", wrapped(3))))
+        .isEqualTo(KeyOutcome.DONE);
+    assertThat(apply(machine, new KeyCommand.Assign("carl", wrapped(4))))
+        .isEqualTo(KeyOutcome.FULL);
+    assertThat(apply(machine, new KeyCommand.Erase("carl"))).isEqualTo(KeyOutcome.ABSENT);
     assertThat(erasures).hasValue(0);
-    assertThat(apply(machine, new KeyCommand.Forget("anna"))).isEqualTo(KeyOutcome.DONE);
+    assertThat(apply(machine, new KeyCommand.Erase("anna"))).isEqualTo(KeyOutcome.DONE);
     assertThat(erasures).hasValue(1);
 
     KeyMachine restored = new KeyMachine(2, erasures::incrementAndGet);
     restored.restore(new ByteArrayInputStream(bytes(machine.snapshot())));
     assertThat(erasures).as("nobody knows how far it was").hasValue(2);
-    assertThat(restored.isForgotten(anna.id())).isTrue();
+    assertThat(restored.isDeleted(anna.id())).isTrue();
     assertThat(restored.key("bert")).isNotNull();
-    assertThat(apply(restored, new KeyCommand.Keep("anna", anna))).isEqualTo(KeyOutcome.FORGOTTEN);
+    assertThat(apply(restored, new KeyCommand.Assign("anna", anna))).isEqualTo(KeyOutcome.ERASED);
     assertThat(apply(restored, new KeyCommand.Rewrap("anna", anna))).isEqualTo(KeyOutcome.ABSENT);
-    assertThat(apply(restored, new KeyCommand.Keep("anna", wrapped(5)))).isEqualTo(KeyOutcome.DONE);
+    assertThat(apply(restored, new KeyCommand.Assign("anna", wrapped(5))))
+        .isEqualTo(KeyOutcome.DONE);
   }
 
   @Test
@@ -119,7 +123,7 @@ class VaultTest {
     KeyMachine machine = new KeyMachine(3, () -> {});
     WrappedKey old = wrapped(1);
     WrappedKey drawn = wrapped(2);
-    assertThat(apply(machine, new KeyCommand.Keep("anna", drawn))).isEqualTo(KeyOutcome.DONE);
+    assertThat(apply(machine, new KeyCommand.Assign("anna", drawn))).isEqualTo(KeyOutcome.DONE);
     for (int i = 0; i < 2; i++) {
       assertThat(apply(machine, new KeyCommand.Import("anna", old))).isEqualTo(KeyOutcome.DONE);
     }
@@ -132,9 +136,9 @@ class VaultTest {
       assertThat(apply(each, new KeyCommand.Rewrap("anna", old))).isEqualTo(KeyOutcome.DONE);
       assertThat(apply(each, new KeyCommand.Import("bert", wrapped(3)))).isEqualTo(KeyOutcome.DONE);
       assertThat(apply(each, new KeyCommand.Import("bert", wrapped(4)))).isEqualTo(KeyOutcome.FULL);
-      assertThat(apply(each, new KeyCommand.Forget("anna"))).isEqualTo(KeyOutcome.DONE);
-      assertThat(each.isForgotten(old.id())).isTrue();
-      assertThat(each.isForgotten(drawn.id())).isTrue();
+      assertThat(apply(each, new KeyCommand.Erase("anna"))).isEqualTo(KeyOutcome.DONE);
+      assertThat(each.isDeleted(old.id())).isTrue();
+      assertThat(each.isDeleted(drawn.id())).isTrue();
       assertThat(each.all()).hasSize(1);
     }
   }
@@ -142,14 +146,14 @@ class VaultTest {
   @Test
   void anImportBringsNobodyBackWhoWasForgottenBeforeIt() throws IOException {
     KeyMachine machine = new KeyMachine(9, () -> {});
-    assertThat(apply(machine, new KeyCommand.Forget("anna"))).isEqualTo(KeyOutcome.ABSENT);
+    assertThat(apply(machine, new KeyCommand.Erase("anna"))).isEqualTo(KeyOutcome.ABSENT);
     KeyMachine restored = new KeyMachine(9, () -> {});
     restored.restore(new ByteArrayInputStream(bytes(machine.snapshot())));
     for (KeyMachine each : List.of(machine, restored)) {
       WrappedKey old = wrapped(1);
-      assertThat(apply(each, new KeyCommand.Import("anna", old))).isEqualTo(KeyOutcome.FORGOTTEN);
-      assertThat(apply(each, new KeyCommand.Keep("anna", wrapped(2)))).isEqualTo(KeyOutcome.DONE);
-      assertThat(apply(each, new KeyCommand.Import("anna", old))).isEqualTo(KeyOutcome.FORGOTTEN);
+      assertThat(apply(each, new KeyCommand.Import("anna", old))).isEqualTo(KeyOutcome.ERASED);
+      assertThat(apply(each, new KeyCommand.Assign("anna", wrapped(2)))).isEqualTo(KeyOutcome.DONE);
+      assertThat(apply(each, new KeyCommand.Import("anna", old))).isEqualTo(KeyOutcome.ERASED);
     }
   }
 
@@ -157,7 +161,7 @@ class VaultTest {
   void manySubjectsGoThroughASnapshot() throws IOException {
     KeyMachine machine = new KeyMachine(5000, () -> {});
     for (int i = 0; i < 3000; i++) {
-      assertThat(apply(machine, new KeyCommand.Keep("subject-" + i, wrapped(i))))
+      assertThat(apply(machine, new KeyCommand.Assign("subject-" + i, wrapped(i))))
           .isEqualTo(KeyOutcome.DONE);
     }
     KeyMachine restored = new KeyMachine(5000, () -> {});

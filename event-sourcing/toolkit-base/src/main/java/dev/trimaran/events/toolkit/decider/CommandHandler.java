@@ -77,14 +77,14 @@ public final class CommandHandler {
       }
       List<E> happened = decider.decide(command, fold.state());
       if (happened.isEmpty()) {
-        fold.keepWhenDue(snapshots);
+        fold.saveSnapshotIfDue(snapshots);
         return new Decision<>(happened, fold.state(), fold.position());
       }
       // Evolve before appending, so that events which evolve() rejects never reach the log.
       S after = fold.evolved(happened);
       switch (log.append(scope.append(proposed(happened, id), fold.last()))) {
         case AppendResult.Written(_, long position, _) -> {
-          fold.keepWhenDue(snapshots);
+          fold.saveSnapshotIfDue(snapshots);
           return new Decision<>(happened, after, position);
         }
         case AppendResult.Refused _, AppendResult.ConditionFailed _ ->
@@ -96,7 +96,7 @@ public final class CommandHandler {
 
   private <S, E> Fold<S, E> fold(Scope scope, Decider<?, S, E> decider) {
     var fold = new Fold<>(log, events, decider, scope);
-    fold.beginAtSnapshot(snapshots);
+    fold.startAtSnapshot(snapshots);
     return fold;
   }
 
@@ -104,7 +104,7 @@ public final class CommandHandler {
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     Fold<S, E> fold = fold(new Scope.Stream(stream), decider);
     fold.catchUp(null);
-    fold.keepWhenDue(snapshots);
+    fold.saveSnapshotIfDue(snapshots);
     return fold.state();
   }
 
@@ -116,7 +116,7 @@ public final class CommandHandler {
   public boolean keep(String stream, Decider<?, ?, ?> decider) {
     Fold<?, ?> fold = fold(new Scope.Stream(stream), decider);
     fold.catchUp(null);
-    return fold.keep(snapshots);
+    return fold.saveSnapshot(snapshots);
   }
 
   private List<ProposedEvent> proposed(List<?> happened, @Nullable UUID command) {

@@ -71,7 +71,7 @@ final class Fold<S, E> {
   }
 
   /** Starts from the latest snapshot, if there is one, instead of from the first event. */
-  void beginAtSnapshot(SnapshotStore snapshots) {
+  void startAtSnapshot(SnapshotStore snapshots) {
     if (scope instanceof Scope.Stream(String name)) {
       Snapshot<S> kept = snapshots.load(name, state);
       snapshot = kept;
@@ -91,7 +91,7 @@ final class Fold<S, E> {
     do {
       page = read();
       for (RecordedEvent event : page.events()) {
-        take(event);
+        apply(event);
         found |= event.id().equals(id);
       }
       next = page.next();
@@ -113,11 +113,11 @@ final class Fold<S, E> {
     KnownEvent before = known;
     if (before == null) {
       Page page = log.read(scope.read().from(next));
-      return isCutOff(page) && findFormer() ? read() : page;
+      return isTruncated(page) && findFormer() ? read() : page;
     }
     Page page = log.read(scope.read().from(before.revision()));
     if (page.events().isEmpty() || !before.is(page.events().getFirst())) {
-      forget();
+      reset();
       return log.read(scope.read());
     }
     Snapshot<S> kept = snapshot;
@@ -140,7 +140,7 @@ final class Fold<S, E> {
   }
 
   /** Returns whether the start of the stream has been truncated. */
-  private boolean isCutOff(Page page) {
+  private boolean isTruncated(Page page) {
     return next == 0
         && scope instanceof Scope.Stream
         && !page.events().isEmpty()
@@ -156,7 +156,7 @@ final class Fold<S, E> {
   }
 
   /** Resets the fold, because the stream no longer contains the events that were read. */
-  private void forget() {
+  private void reset() {
     known = null;
     snapshot = null;
     begin = 0;
@@ -183,7 +183,7 @@ final class Fold<S, E> {
     return found;
   }
 
-  private void take(RecordedEvent event) {
+  private void apply(RecordedEvent event) {
     state = evolved(scope.within(event, events));
     position = event.position();
     newest = event;
@@ -198,9 +198,9 @@ final class Fold<S, E> {
   }
 
   /** Saves a snapshot if the policy calls for one, given the events and bytes that were read. */
-  void keepWhenDue(SnapshotStore snapshots) {
+  void saveSnapshotIfDue(SnapshotStore snapshots) {
     if (snapshots.isDue(state, eventsRead, bytesRead)) {
-      keep(snapshots);
+      saveSnapshot(snapshots);
     }
   }
 
@@ -209,7 +209,7 @@ final class Fold<S, E> {
    * the data of several data subjects is never saved, because erasing any one subject would have to
    * erase the snapshot too.
    */
-  boolean keep(SnapshotStore snapshots) {
+  boolean saveSnapshot(SnapshotStore snapshots) {
     RecordedEvent event = newest;
     if (event == null || !(scope instanceof Scope.Stream(String name)) || subjects.size() > 1) {
       return false;

@@ -84,11 +84,11 @@ sealed interface Scope {
      */
     @Override
     public List<Object> within(RecordedEvent event, EventSerializer events) {
-      List<Object> today = events.read(event);
+      List<Object> upcast = events.read(event);
       boolean anyType = query.items().stream().allMatch(item -> item.types().isEmpty());
       return anyType
-          ? today
-          : today.stream()
+          ? upcast
+          : upcast.stream()
               .filter(value -> query.matches(as(event, events.typesOf(value.getClass()))))
               .toList();
     }

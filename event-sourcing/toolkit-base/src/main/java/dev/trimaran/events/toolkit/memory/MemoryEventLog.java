@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryEventLog implements EventLog {
 
-  private static final long LONGEST_WAIT_SECONDS = 3600;
+  private static final long MAX_WAIT_SECONDS = 3600;
 
   private final InstantSource clock;
   private final List<RecordedEvent> all = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class MemoryEventLog implements EventLog {
     for (int i = 0; i < append.writes().size(); i++) {
       StreamAppend write = append.writes().get(i);
       MemoryStream stream = stream(write.stream());
-      if (stream.knowsAny(write) || !stream.isAs(write.expected())) {
+      if (stream.containsAny(write) || !stream.matches(write.expected())) {
         violations.add(
             new AppendResult.Violation(i, write.stream(), write.expected(), stream.last()));
       }
@@ -127,7 +127,7 @@ public final class MemoryEventLog implements EventLog {
   public synchronized AppendResult delete(String name, ExpectedRevision expected) {
     MemoryLimits.name(name);
     MemoryStream stream = stream(name);
-    if (!stream.isAs(expected)) {
+    if (!stream.matches(expected)) {
       return new AppendResult.Refused(
           List.of(new AppendResult.Violation(0, name, expected, stream.last())));
     }
@@ -203,7 +203,7 @@ public final class MemoryEventLog implements EventLog {
       if (!left.isPositive()) {
         return false;
       }
-      wait(Math.min(left.toSeconds(), LONGEST_WAIT_SECONDS) * 1000 + left.toMillisPart() + 1);
+      wait(Math.min(left.toSeconds(), MAX_WAIT_SECONDS) * 1000 + left.toMillisPart() + 1);
     }
     return true;
   }

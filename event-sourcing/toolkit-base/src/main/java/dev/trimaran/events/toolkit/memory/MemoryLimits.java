@@ -20,10 +20,11 @@ final class MemoryLimits {
   private static final int TAGS = 64;
 
   /** Names that a cluster reserves. */
-  private static final Set<String> TAKEN = Set.of("$all", "$$", "$streams", "$idx-all");
+  private static final Set<String> RESERVED_NAMES = Set.of("$all", "$$", "$streams", "$idx-all");
 
   /** Prefixes of names that a cluster reserves. */
-  private static final List<String> OPEN = List.of("$$$$", "$ce-", "$et-", "$idx-ce-", "$idx-et-");
+  private static final List<String> RESERVED_PREFIXES =
+      List.of("$$$$", "$ce-", "$et-", "$idx-ce-", "$idx-et-");
 
   private MemoryLimits() {}
 
@@ -70,8 +71,9 @@ final class MemoryLimits {
    * @throws EventLogException if the name is reserved or too long
    */
   static void name(String stream) {
-    boolean taken = TAKEN.contains(stream) || OPEN.stream().anyMatch(stream::startsWith);
-    check(!taken, "cannot write to the stream \"" + stream + "\": the name is reserved");
+    boolean reserved =
+        RESERVED_NAMES.contains(stream) || RESERVED_PREFIXES.stream().anyMatch(stream::startsWith);
+    check(!reserved, "cannot write to the stream \"" + stream + "\": the name is reserved");
     text("the stream name", stream);
   }
 
@@ -98,9 +100,9 @@ final class MemoryLimits {
         what + " has " + bytes + " bytes, but streamNameBytes allows " + STREAM_NAME_BYTES);
   }
 
-  private static void check(boolean kept, String fault) {
-    if (!kept) {
-      throw new EventLogException(EventLogException.Kind.INVALID, fault);
+  private static void check(boolean valid, String message) {
+    if (!valid) {
+      throw new EventLogException(EventLogException.Kind.INVALID, message);
     }
   }
 }

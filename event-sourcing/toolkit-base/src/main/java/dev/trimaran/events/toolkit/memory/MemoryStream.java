@@ -61,7 +61,7 @@ final class MemoryStream {
     first = Math.max(first, (int) Math.min(before, events.size()));
   }
 
-  boolean isAs(ExpectedRevision expected) {
+  boolean matches(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Any _ -> true;
       case ExpectedRevision.NoStream _ -> last() < 0;
@@ -74,7 +74,7 @@ final class MemoryStream {
    * Returns whether the stream already contains an event of this write. Always false for a write
    * that expects an exact revision.
    */
-  boolean knowsAny(StreamAppend write) {
+  boolean containsAny(StreamAppend write) {
     return !(write.expected() instanceof ExpectedRevision.Exactly)
         && write.events().stream().anyMatch(event -> revisions.containsKey(event.id()));
   }

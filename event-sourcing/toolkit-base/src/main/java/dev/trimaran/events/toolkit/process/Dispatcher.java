@@ -54,8 +54,8 @@ final class Dispatcher<S, E> {
             Math.min(progress.deadlinesFrom(), undoneFrom),
             (step, event) -> {
               open.computeIfAbsent(
-                      step.process(), _ -> new OpenDeadlines(definition::deadlineToday))
-                  .take(step, event);
+                      step.process(), _ -> new OpenDeadlines(definition::currentDeadlineName))
+                  .apply(step, event);
               if (event.position() >= undoneFrom) {
                 undone.add(step.process());
               }

@@ -11,7 +11,7 @@ final class InstanceCache<S, E> {
   /** The maximum estimated memory of all cached processes, in bytes. */
   static final long MAX_BYTES = 32 << 20;
 
-  private final Map<String, ProcessInstance<S, E>> kept = new LinkedHashMap<>();
+  private final Map<String, ProcessInstance<S, E>> cached = new LinkedHashMap<>();
   private long bytes;
 
   /**
@@ -19,17 +19,17 @@ final class InstanceCache<S, E> {
    * it back only on success, so a partially updated state is never cached.
    */
   @Nullable ProcessInstance<S, E> take(String process) {
-    ProcessInstance<S, E> known = kept.remove(process);
+    ProcessInstance<S, E> known = cached.remove(process);
     if (known != null) {
       bytes -= known.bytes();
     }
     return known;
   }
 
-  void keep(String process, ProcessInstance<S, E> instance) {
-    kept.put(process, instance);
+  void put(String process, ProcessInstance<S, E> instance) {
+    cached.put(process, instance);
     bytes += instance.bytes();
-    Iterator<ProcessInstance<S, E>> eldest = kept.values().iterator();
+    Iterator<ProcessInstance<S, E>> eldest = cached.values().iterator();
     while (bytes > MAX_BYTES) {
       bytes -= eldest.next().bytes();
       eldest.remove();

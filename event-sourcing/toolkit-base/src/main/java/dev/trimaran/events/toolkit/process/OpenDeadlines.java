@@ -12,25 +12,26 @@ import java.util.function.UnaryOperator;
 /** The pending deadlines of one process, computed from its steps. */
 final class OpenDeadlines {
 
-  private final UnaryOperator<String> nameToday;
+  private final UnaryOperator<String> currentName;
   private final Map<String, Deadline> open = new LinkedHashMap<>();
   private boolean ended;
 
-  OpenDeadlines(UnaryOperator<String> nameToday) {
-    this.nameToday = nameToday;
+  OpenDeadlines(UnaryOperator<String> currentName) {
+    this.currentName = currentName;
   }
 
-  void take(ProcessStep step, RecordedEvent event) {
+  void apply(ProcessStep step, RecordedEvent event) {
     open.values().removeIf(deadline -> deadline.id().equals(step.input()));
     for (ProcessStep.Entry entry : step.entries()) {
       switch (entry) {
         case ProcessStep.Entry.Reminded(String name, _, var due) -> {
           var id = DerivedIds.id(step.input(), "deadline " + name);
-          String today = nameToday.apply(name);
+          String renamed = currentName.apply(name);
           var cause = StepLog.causedBy(event);
-          open.put(today, new Deadline(step.process(), today, due, id, event.position(), cause));
+          open.put(
+              renamed, new Deadline(step.process(), renamed, due, id, event.position(), cause));
         }
-        case ProcessStep.Entry.Cancelled(String name) -> open.remove(nameToday.apply(name));
+        case ProcessStep.Entry.Cancelled(String name) -> open.remove(currentName.apply(name));
         case ProcessStep.Entry.Ended _ -> ended = true;
         case ProcessStep.Entry.Sent _, ProcessStep.Entry.Remembered _ -> {}
       }
@@ -47,8 +48,8 @@ final class OpenDeadlines {
     }
     for (ProcessStep.Entry entry : step.entries()) {
       switch (entry) {
-        case ProcessStep.Entry.Reminded(String name, _, _) -> names.add(nameToday.apply(name));
-        case ProcessStep.Entry.Cancelled(String name) -> names.remove(nameToday.apply(name));
+        case ProcessStep.Entry.Reminded(String name, _, _) -> names.add(currentName.apply(name));
+        case ProcessStep.Entry.Cancelled(String name) -> names.remove(currentName.apply(name));
         case ProcessStep.Entry.Ended _ -> {
           return 0;
         }

@@ -121,17 +121,17 @@ public final class ProcessDefinition<S, E> {
   /**
    * Sets the lease duration, after which a standby worker replaces an unresponsive active worker.
    */
-  public ProcessDefinition<S, E> lease(Duration silence) {
-    Checks.argument(silence.isPositive(), "the lease duration must be positive");
+  public ProcessDefinition<S, E> lease(Duration duration) {
+    Checks.argument(duration.isPositive(), "the lease duration must be positive");
     var more = new ProcessDefinition<>(this);
-    more.lease = Timeouts.clamp(silence);
+    more.lease = Timeouts.clamp(duration);
     return more;
   }
 
   /** Sets the limits for each process. The default is {@link ProcessLimits#DEFAULT}. */
-  public ProcessDefinition<S, E> limits(ProcessLimits most) {
+  public ProcessDefinition<S, E> limits(ProcessLimits processLimits) {
     var more = new ProcessDefinition<>(this);
-    more.limits = most;
+    more.limits = processLimits;
     return more;
   }
 
@@ -190,7 +190,7 @@ public final class ProcessDefinition<S, E> {
     return typeChanges.apply(JsonEvents.of(classes.toArray(Class<?>[]::new)));
   }
 
-  String deadlineToday(String deadline) {
+  String currentDeadlineName(String deadline) {
     return deadlines.getOrDefault(deadline, deadline);
   }
 }

@@ -55,7 +55,7 @@ final class ProcessInstance<S, E> {
     this.json = json;
     this.log = log;
     this.process = process;
-    this.deadlines = new OpenDeadlines(definition::deadlineToday);
+    this.deadlines = new OpenDeadlines(definition::currentDeadlineName);
     this.state = definition.decider().initial();
   }
 
@@ -66,19 +66,19 @@ final class ProcessInstance<S, E> {
   void catchUp() {
     RecordedEvent known = newest;
     continued = known == null;
-    last = log.read(process, known == null ? 0 : known.revision(), this::take);
+    last = log.read(process, known == null ? 0 : known.revision(), this::apply);
     if (!continued) {
       steps.clear();
-      deadlines = new OpenDeadlines(definition::deadlineToday);
+      deadlines = new OpenDeadlines(definition::currentDeadlineName);
       state = definition.decider().initial();
       bytes = 0;
       newest = null;
       continued = true;
-      last = log.read(process, 0, this::take);
+      last = log.read(process, 0, this::apply);
     }
   }
 
-  private void take(ProcessStep step, RecordedEvent event) {
+  private void apply(ProcessStep step, RecordedEvent event) {
     RecordedEvent known = newest;
     if (!continued) {
       continued = known != null && KnownEvent.of(known).is(event);
@@ -87,7 +87,7 @@ final class ProcessInstance<S, E> {
     newest = event;
     bytes += event.event().data().length + STEP_BYTES;
     steps.put(step.input(), new RecordedStep(step, event.position(), StepLog.contextOf(event)));
-    deadlines.take(step, event);
+    deadlines.apply(step, event);
     state = evolved(state, step);
   }
 
@@ -213,11 +213,11 @@ final class ProcessInstance<S, E> {
   private List<? extends Action> actions(ProcessStep.Entry entry) {
     return switch (entry) {
       case ProcessStep.Entry.Sent(String stream, VersionedEvent command) ->
-          json.fromJson(command).stream().map(today -> new Action.Send(stream, today)).toList();
+          json.fromJson(command).stream().map(upcast -> new Action.Send(stream, upcast)).toList();
       case ProcessStep.Entry.Reminded(String deadline, var after, _) ->
-          List.of(new Action.Remind(definition.deadlineToday(deadline), after));
+          List.of(new Action.Remind(definition.currentDeadlineName(deadline), after));
       case ProcessStep.Entry.Cancelled(String deadline) ->
-          List.of(new Action.Cancel(definition.deadlineToday(deadline)));
+          List.of(new Action.Cancel(definition.currentDeadlineName(deadline)));
       case ProcessStep.Entry.Remembered(VersionedEvent fact) ->
           json.fromJson(fact).stream().map(Action.Remember::new).toList();
       case ProcessStep.Entry.Ended() -> List.of(new Action.End());

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessRunner<S, E> {
 
   /** The maximum number of consecutive rejected commands before a process is marked as stuck. */
-  static final int MAX_REFUSALS = 100;
+  static final int MAX_REJECTIONS = 100;
 
   /** The maximum number of attempts to write a step when other workers write concurrently. */
   private static final int ATTEMPTS = 20;
@@ -26,10 +26,10 @@ final class ProcessRunner<S, E> {
    * Wraps the exception with which a decider rejected a command, to distinguish it from other
    * failures.
    */
-  private static final class Refusal extends RuntimeException {
+  private static final class Rejection extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Refusal(RuntimeException by) {
+    Rejection(RuntimeException by) {
       super(by.getMessage() == null ? by.getClass().getSimpleName() : by.getMessage(), by);
     }
   }
@@ -76,9 +76,9 @@ final class ProcessRunner<S, E> {
     ProcessInstance<S, E> instance = instance(process);
     instance.catchUp();
     for (ProcessInstance.RecordedStep decided : instance.stepsFrom(from)) {
-      Deque<Delivery<E>> refusals = new ArrayDeque<>();
-      carryOut(instance, decided, refusals);
-      handle(instance, refusals);
+      Deque<Delivery<E>> rejections = new ArrayDeque<>();
+      execute(instance, decided, rejections);
+      handle(instance, rejections);
     }
     return done(process, instance);
   }
@@ -89,7 +89,7 @@ final class ProcessRunner<S, E> {
   }
 
   private Collection<Deadline> done(String process, ProcessInstance<S, E> instance) {
-    instances.keep(process, instance);
+    instances.put(process, instance);
     doneTo = Math.max(doneTo, instance.end());
     return instance.deadlines().all();
   }
@@ -101,18 +101,18 @@ final class ProcessRunner<S, E> {
 
   private void handle(ProcessInstance<S, E> instance, Deque<Delivery<E>> waiting) {
     for (int steps = 0; !waiting.isEmpty(); steps++) {
-      if (steps > MAX_REFUSALS) {
+      if (steps > MAX_REJECTIONS) {
         throw new IllegalStateException(
             String.format(
                 Locale.ROOT,
                 "the process had %d commands rejected in a row: it responds to each rejection with"
                     + " another command that is rejected",
-                MAX_REFUSALS));
+                MAX_REJECTIONS));
       }
       Delivery<E> delivery = waiting.remove();
       ProcessInstance.RecordedStep decided = decided(instance, delivery);
       if (decided != null) {
-        carryOut(instance, decided, waiting);
+        execute(instance, decided, waiting);
       }
     }
   }
@@ -131,10 +131,10 @@ final class ProcessRunner<S, E> {
     throw new ConflictException("a process of " + definition.name(), ATTEMPTS);
   }
 
-  private void carryOut(
+  private void execute(
       ProcessInstance<S, E> instance,
       ProcessInstance.RecordedStep decided,
-      Collection<Delivery<E>> refusals) {
+      Collection<Delivery<E>> rejections) {
     ProcessStep step = decided.step();
     for (int i = 0; i < step.entries().size(); i++) {
       if (step.entries().get(i) instanceof ProcessStep.Entry.Sent(String stream, var kept)) {
@@ -144,16 +144,16 @@ final class ProcessRunner<S, E> {
           // The first part keeps the id that the command had before an upcaster split it.
           UUID id =
               DerivedIds.id(step.input(), "command " + i + (part == 0 ? "" : " part " + part));
-          UUID refusal = DerivedIds.id(id, "refused");
+          UUID rejection = DerivedIds.id(id, "refused");
           // Once a rejection is recorded, the command stays rejected even if it would now succeed.
           String reason =
-              instance.stepOf(refusal) != null
+              instance.stepOf(rejection) != null
                   ? "the command was already rejected"
-                  : decided.context().call(() -> carryOutCommand(stream, command, id));
+                  : decided.context().call(() -> executeCommand(stream, command, id));
           if (reason != null) {
-            refusals.add(
+            rejections.add(
                 new Delivery<>(
-                    refusal, new Input.Refused<>(command, reason), step.at(), decided.context()));
+                    rejection, new Input.Refused<>(command, reason), step.at(), decided.context()));
           }
         }
       }
@@ -162,23 +162,23 @@ final class ProcessRunner<S, E> {
 
   /** Executes a command. Returns the reason if the command is rejected, or null if it succeeds. */
   @SuppressWarnings("unchecked") // The definition pairs each decider with its command class.
-  private <X, Y> @Nullable String carryOutCommand(String stream, Object command, UUID id) {
+  private <X, Y> @Nullable String executeCommand(String stream, Object command, UUID id) {
     var decider = (Decider<Object, X, Y>) definition.deciderOf(command);
-    Decider<Object, X, Y> refusing =
+    Decider<Object, X, Y> rejecting =
         Decider.of(
             decider.initial(),
             (given, state) -> {
               try {
                 return decider.decide(given, state);
               } catch (RuntimeException e) {
-                throw ProgrammingErrors.isOne(e) ? e : new Refusal(e);
+                throw ProgrammingErrors.isBug(e) ? e : new Rejection(e);
               }
             },
             decider::evolve);
     try {
-      handler.handle(stream, refusing, command, id);
+      handler.handle(stream, rejecting, command, id);
       return null;
-    } catch (Refusal e) {
+    } catch (Rejection e) {
       return e.getMessage();
     }
   }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessWorker<S, E> implements AutoCloseable {
 
   /** How long a started worker waits for events before it checks the deadlines. */
-  private static final Duration PATIENCE = Duration.ofMillis(250);
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(250);
 
   private static final System.Logger LOG = System.getLogger(ProcessWorker.class.getName());
 
@@ -53,7 +53,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * False if the last iteration did not complete. The next iteration then recovers from the saved
    * progress.
    */
-  private boolean whole;
+  private boolean upToDate;
 
   private volatile @Nullable RuntimeException failure;
   private volatile @Nullable Thread thread;
@@ -115,7 +115,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     int failed = 0;
     while (!closed) {
       try {
-        if (!runOnce(PATIENCE) && !isAtWork()) {
+        if (!runOnce(POLL_TIMEOUT) && !isAtWork()) {
           // Poll often even if the lease is long, because its holder can release it at any time.
           Thread.sleep(
               Collections.min(List.of(definition.lease(), ProcessDefinition.LEASE)).dividedBy(4));
@@ -255,21 +255,21 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   /**
    * Runs one iteration: processes new events and due deadlines, or waits for them.
    *
-   * @param patience the maximum time to wait
+   * @param timeout the maximum time to wait
    * @return whether there was any input; always false while another worker is active
    * @throws EventLogException if the store is unavailable; the next call resumes the work
    */
-  public synchronized boolean runOnce(Duration patience) throws InterruptedException {
+  public synchronized boolean runOnce(Duration timeout) throws InterruptedException {
     if (!lease.isHeld()) {
-      whole = false;
+      upToDate = false;
       if (!lease.claim()) {
         ended();
         return false;
       }
     }
     recover();
-    whole = false;
-    Page page = new Subscription(log, query, position).next(untilDue(patience));
+    upToDate = false;
+    Page page = new Subscription(log, query, position).next(untilDue(timeout));
     for (RecordedEvent event : page.events()) {
       dispatcher.expire(event.created(), position);
       dispatcher.deliver(event, null);
@@ -278,10 +278,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     position = page.next();
     end = Math.max(end, page.last() + 1);
     boolean expired = page.end() && dispatcher.expire(clock.instant(), position);
-    if (expired || !page.events().isEmpty() || lease.isSilent()) {
+    if (expired || !page.events().isEmpty() || lease.isRenewalDue()) {
       save();
     }
-    whole = true;
+    upToDate = true;
     progressed(page.events().size());
     return moved || expired;
   }
@@ -296,24 +296,24 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return isActive();
   }
 
-  private Duration untilDue(Duration patience) {
+  private Duration untilDue(Duration timeout) {
     Instant first = dispatcher.timers().first();
     if (first == null) {
-      return patience;
+      return timeout;
     }
     Duration left = Duration.between(clock.instant(), first);
-    return left.isNegative() ? Duration.ZERO : left.compareTo(patience) < 0 ? left : patience;
+    return left.isNegative() ? Duration.ZERO : left.compareTo(timeout) < 0 ? left : timeout;
   }
 
   /** Recovers from the saved progress, unless this worker's in-memory state is up to date. */
   private void recover() {
-    if (whole) {
+    if (upToDate) {
       return;
     }
     ProcessProgress progress = lease.progress();
     position = progress.position();
     dispatcher.recover(progress);
-    whole = true;
+    upToDate = true;
   }
 
   /** Saves the progress. The commands of all steps so far must have been executed. */
@@ -349,13 +349,13 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     if (stuck == null) {
       return false;
     }
-    whole = false;
+    upToDate = false;
     try {
       deliverMissed(stuck);
       save();
-      whole = true;
+      upToDate = true;
     } finally {
-      if (!whole) {
+      if (!upToDate) {
         stuckProcesses.restore(stuck);
       }
     }

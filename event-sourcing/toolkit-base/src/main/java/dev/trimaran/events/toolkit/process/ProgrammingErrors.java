@@ -25,17 +25,18 @@ final class ProgrammingErrors {
    * Exceptions that count as bugs only if the JDK threw them, because applications also throw them
    * to reject commands.
    */
-  private static final List<Class<? extends RuntimeException>> OF_THE_JDK =
+  private static final List<Class<? extends RuntimeException>> IF_THROWN_BY_JDK =
       List.of(NoSuchElementException.class, UnsupportedOperationException.class);
 
   private ProgrammingErrors() {}
 
-  static boolean isOne(RuntimeException thrown) {
+  static boolean isBug(RuntimeException thrown) {
     return ALWAYS.stream().anyMatch(type -> type.isInstance(thrown))
-        || (OF_THE_JDK.stream().anyMatch(type -> type.isInstance(thrown)) && isOfTheJdk(thrown));
+        || (IF_THROWN_BY_JDK.stream().anyMatch(type -> type.isInstance(thrown))
+            && isThrownByJdk(thrown));
   }
 
-  private static boolean isOfTheJdk(RuntimeException thrown) {
+  private static boolean isThrownByJdk(RuntimeException thrown) {
     StackTraceElement[] trace = thrown.getStackTrace();
     return trace.length > 0 && trace[0].getClassName().startsWith("java.");
   }

@@ -32,7 +32,7 @@ final class WorkerLease {
   private final String stream;
   private final Duration lease;
   private final InstantSource clock;
-  private final String me = UUID.randomUUID().toString();
+  private final String workerId = UUID.randomUUID().toString();
   private ProcessProgress progress = ProcessProgress.START;
   private long revision = UNSEEN;
   private Instant since = Instant.MIN;
@@ -63,7 +63,7 @@ final class WorkerLease {
     }
     boolean free =
         progress.owner().isEmpty()
-            || progress.owner().equals(me)
+            || progress.owner().equals(workerId)
             || !clock.instant().isBefore(since.plus(lease));
     return free && write(progress);
   }
@@ -74,13 +74,13 @@ final class WorkerLease {
   }
 
   /** Returns whether this worker should write again to renew its lease. */
-  boolean isSilent() {
+  boolean isRenewalDue() {
     return !clock.instant().isBefore(since.plus(lease.dividedBy(3)));
   }
 
   /** Saves the progress. Returns false if another worker has taken over. */
   boolean write(ProcessProgress now) {
-    return write(now, me);
+    return write(now, workerId);
   }
 
   /** Releases the lease, so that another worker can take over immediately. */

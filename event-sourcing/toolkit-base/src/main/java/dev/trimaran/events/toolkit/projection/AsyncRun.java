@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class AsyncRun implements RunningProjection {
 
   /** The interval at which {@link #await} polls the progress made by another process. */
-  private static final Duration LOOK = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private static final Duration IDLE = Duration.ofSeconds(1);
 
@@ -60,9 +60,9 @@ final class AsyncRun implements RunningProjection {
    * The workers from this run's most recent ownership. Unlike {@link #parts}, the list is kept
    * after the ownership ends.
    */
-  private volatile List<PartitionWorker> worked = List.of();
+  private volatile List<PartitionWorker> lastParts = List.of();
 
-  private volatile boolean standsBy;
+  private volatile boolean standby;
 
   /** The log is known to contain every event before this position. */
   private volatile long reached;
@@ -118,7 +118,7 @@ final class AsyncRun implements RunningProjection {
       while (true) {
         try {
           Ownership owner = generations.take(projection, id, false);
-          standsBy = owner == null;
+          standby = owner == null;
           if (owner != null) {
             started.countDown();
             follow(new ProjectionTask(context, projection, owner, null));
@@ -128,7 +128,7 @@ final class AsyncRun implements RunningProjection {
           failed = 0;
           waits.sleep(pauseOfStandby());
         } catch (FencedException _) {
-          standsBy = true; // another process has taken over
+          standby = true; // another process has taken over
           waits.sleep(pauseOfStandby());
         } catch (SQLException | RuntimeException | Error e) {
           if (started.getCount() > 0
@@ -164,21 +164,21 @@ final class AsyncRun implements RunningProjection {
 
   /** Runs the partition workers until another process takes over or this run is closed. */
   private void follow(ProjectionTask task) throws SQLException, InterruptedException {
-    generations.divide(task, workers, waits);
-    var crew = new InterruptibleWaits();
+    generations.repartition(task, workers, waits);
+    var workerWaits = new InterruptibleWaits();
     var ended = new CountDownLatch(1);
     var broken = new AtomicReference<@Nullable Error>();
-    List<PartitionWorker> mine = new ArrayList<>();
+    List<PartitionWorker> owned = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < workers; i++) {
-      var part = new PartitionWorker(task, new Partition(i, workers), crew);
-      mine.add(part);
+      var part = new PartitionWorker(task, new Partition(i, workers), workerWaits);
+      owned.add(part);
       threads.add(
           thread(
               Integer.toString(i),
               () -> {
                 try {
-                  work(part, crew);
+                  work(part, workerWaits);
                   // the error may be local to this process, so let another process take over
                 } catch (Error e) {
                   failed(e);
@@ -188,8 +188,8 @@ final class AsyncRun implements RunningProjection {
                 }
               }));
     }
-    parts = mine;
-    worked = mine;
+    parts = owned;
+    lastParts = owned;
     threads.forEach(Thread::start);
     try {
       while (ended.getCount() > 0) {
@@ -202,7 +202,7 @@ final class AsyncRun implements RunningProjection {
             });
       }
     } finally {
-      crew.close();
+      workerWaits.close();
       for (Thread thread : threads) {
         thread.join();
       }
@@ -226,7 +226,7 @@ final class AsyncRun implements RunningProjection {
     }
   }
 
-  private void work(PartitionWorker part, InterruptibleWaits crew) {
+  private void work(PartitionWorker part, InterruptibleWaits workerWaits) {
     try (part) {
       int failed = 0;
       while (true) {
@@ -240,7 +240,7 @@ final class AsyncRun implements RunningProjection {
         } catch (SQLException | RuntimeException e) {
           failed(e);
           report(0); // the lag may have grown
-          crew.sleep(Backoff.FOREVER.pause(++failed));
+          workerWaits.sleep(Backoff.FOREVER.pause(++failed));
         }
       }
     } catch (InterruptedException _) {
@@ -281,11 +281,11 @@ final class AsyncRun implements RunningProjection {
    * reports instead.
    */
   Optional<ProjectionReport> status() {
-    List<PartitionWorker> mine = worked;
-    long position = mine.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
-    long quarantined = mine.stream().mapToLong(PartitionWorker::quarantined).sum();
+    List<PartitionWorker> owned = lastParts;
+    long position = owned.stream().mapToLong(PartitionWorker::position).min().orElse(-1);
+    long quarantined = owned.stream().mapToLong(PartitionWorker::quarantined).sum();
     State state = failing ? State.FAILING : State.RUNNING;
-    return standsBy || (position < 0 && state == State.RUNNING)
+    return standby || (position < 0 && state == State.RUNNING)
         ? Optional.empty()
         : Optional.of(new ProjectionReport(projection.name(), state, position, quarantined));
   }
@@ -306,7 +306,7 @@ final class AsyncRun implements RunningProjection {
       if (left <= 0) {
         return false;
       }
-      wait(Math.clamp(left / 1_000_000, 1, LOOK.toMillis()));
+      wait(Math.clamp(left / 1_000_000, 1, POLL_INTERVAL.toMillis()));
     }
     return true;
   }
@@ -318,9 +318,9 @@ final class AsyncRun implements RunningProjection {
    */
   @Override
   public long position() {
-    List<PartitionWorker> mine = parts;
-    if (!mine.isEmpty()) {
-      return mine.stream().mapToLong(PartitionWorker::position).min().orElseThrow();
+    List<PartitionWorker> owned = parts;
+    if (!owned.isEmpty()) {
+      return owned.stream().mapToLong(PartitionWorker::position).min().orElseThrow();
     }
     try {
       generations.prepare();
@@ -355,7 +355,7 @@ final class AsyncRun implements RunningProjection {
     return failing
         ? Optional.ofNullable(last)
         : parts.stream()
-            .map(PartitionWorker::leftOut)
+            .map(PartitionWorker::firstQuarantined)
             .filter(Objects::nonNull)
             .findFirst()
             .<Throwable>map(stream -> new QuarantineException(projection.name(), stream))

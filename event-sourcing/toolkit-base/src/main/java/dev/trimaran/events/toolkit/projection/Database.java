@@ -65,7 +65,7 @@ final class Database {
       ProjectionRegistry.create(db, dialect(db));
       return true;
     });
-    if (!read(ProjectionRegistry::isThere) || !isShared()) {
+    if (!read(ProjectionRegistry::exists) || !isShared()) {
       throw new ProjectionException(
           "this in-memory database is not shared between connections, but projections use several"
               + " connections: for H2 use jdbc:h2:mem:NAME;DB_CLOSE_DELAY=-1, and for SQLite use a"
@@ -80,7 +80,7 @@ final class Database {
         return true;
       }
       try (Connection other = open()) {
-        return ProjectionRegistry.isThere(other);
+        return ProjectionRegistry.exists(other);
       }
     }
   }
@@ -88,7 +88,7 @@ final class Database {
   /** Runs a transaction that modifies rows. The registry tables must exist. */
   <T extends @Nullable Object> T transaction(Work<T> work) throws SQLException {
     return read(db -> {
-      dialect(db).announceWrite(db);
+      dialect(db).acquireWriteLock(db);
       return work.in(db);
     });
   }

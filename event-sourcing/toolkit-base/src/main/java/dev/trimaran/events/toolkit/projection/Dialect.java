@@ -22,17 +22,17 @@ enum Dialect {
    * SQLSTATE classes that indicate a server problem or a conflict with another transaction, rather
    * than an error in the statement.
    */
-  private static final Set<String> CIRCUMSTANCES = Set.of("08", "40", "53", "55", "57", "58");
+  private static final Set<String> TRANSIENT_CLASSES = Set.of("08", "40", "53", "55", "57", "58");
 
   /** H2's codes for a lock timeout, and for a database that is closed or broken. */
-  private static final Set<String> H2_CIRCUMSTANCES =
+  private static final Set<String> H2_TRANSIENT_STATES =
       Set.of("HYT00", "90007", "90020", "90028", "90031", "90067", "90098", "90121");
 
   /** SQLite's BUSY, LOCKED, NOMEM, READONLY, INTERRUPT, IOERR, FULL, CANTOPEN, PROTOCOL. */
-  private static final Set<Integer> SQLITE_CIRCUMSTANCES = Set.of(5, 6, 7, 8, 9, 10, 13, 14, 15);
+  private static final Set<Integer> SQLITE_TRANSIENT_CODES = Set.of(5, 6, 7, 8, 9, 10, 13, 14, 15);
 
   /** SQLSTATE classes for failed authentication and for a database that does not exist. */
-  private static final Set<String> LASTING = Set.of("28", "3D");
+  private static final Set<String> PERMANENT_CLASSES = Set.of("28", "3D");
 
   /**
    * The PostgreSQL driver's code for a server that requires a password when none was given, or that
@@ -75,7 +75,7 @@ enum Dialect {
    * Makes the database abort the transaction if its owner hangs, because the transaction holds
    * locks that the next owner needs. Only PostgreSQL supports this.
    */
-  void limitStandstill(Connection db, Duration lease) throws SQLException {
+  void setIdleTimeout(Connection db, Duration lease) throws SQLException {
     if (this == POSTGRESQL) {
       long millis = Math.min(lease.toMillis(), Integer.MAX_VALUE); // the maximum of this setting
       execute(db, "SET LOCAL idle_in_transaction_session_timeout = " + millis);
@@ -86,7 +86,7 @@ enum Dialect {
    * Sets the lock timeout for the current transaction on PostgreSQL. The other databases always
    * have a lock timeout.
    */
-  void limitWaiting(Connection db, Duration longest) throws SQLException {
+  void setLockTimeout(Connection db, Duration longest) throws SQLException {
     if (this == POSTGRESQL) {
       execute(db, "SET LOCAL lock_timeout = " + longest.toMillis());
     }
@@ -96,7 +96,7 @@ enum Dialect {
    * Acquires SQLite's write lock at the start of a transaction. Otherwise a transaction that reads
    * and then writes fails immediately if another transaction has written in between.
    */
-  void announceWrite(Connection db) throws SQLException {
+  void acquireWriteLock(Connection db) throws SQLException {
     if (this == SQLITE) {
       execute(db, "UPDATE trimaran_projections SET epoch = epoch WHERE 1 = 0");
     }
@@ -142,7 +142,7 @@ enum Dialect {
       }
       // In H2, readers fail when a view is replaced, but not when a synonym is.
       case H2 -> execute(db, "CREATE OR REPLACE SYNONYM " + view + " FOR " + table);
-      case POSTGRESQL -> showKeepingRights(db, view, table);
+      case POSTGRESQL -> replaceViewKeepingGrants(db, view, table);
     }
   }
 
@@ -160,7 +160,8 @@ enum Dialect {
    * Replaces a view and preserves its grants. If the columns have changed, the view is recreated
    * and the grants are lost.
    */
-  private void showKeepingRights(Connection db, String view, String table) throws SQLException {
+  private void replaceViewKeepingGrants(Connection db, String view, String table)
+      throws SQLException {
     Savepoint before = db.setSavepoint();
     String created = "VIEW " + view + " AS SELECT * FROM " + table;
     try {
@@ -177,7 +178,7 @@ enum Dialect {
 
   /** Returns whether the failure or one of its causes is transient, so that a retry may succeed. */
   static boolean isTransient(Throwable failure) {
-    return anyCause(failure, Dialect::saysTransient);
+    return anyCause(failure, Dialect::indicatesTransient);
   }
 
   /**
@@ -186,7 +187,7 @@ enum Dialect {
    * timeout.
    */
   static boolean needsRepair(Throwable failure) {
-    return anyCause(failure, Dialect::saysNeedsRepair);
+    return anyCause(failure, Dialect::indicatesRepairNeeded);
   }
 
   private static boolean anyCause(Throwable failure, Predicate<SQLException> what) {
@@ -198,20 +199,20 @@ enum Dialect {
     return false;
   }
 
-  private static boolean saysNeedsRepair(SQLException failure) {
+  private static boolean indicatesRepairNeeded(SQLException failure) {
     String state = String.valueOf(failure.getSQLState());
     return state.equals(REJECTED)
-        || (state.length() == 5 && LASTING.contains(state.substring(0, 2)))
+        || (state.length() == 5 && PERMANENT_CLASSES.contains(state.substring(0, 2)))
         || sqliteCode(failure) == SQLITE_READONLY;
   }
 
-  private static boolean saysTransient(SQLException failure) {
+  private static boolean indicatesTransient(SQLException failure) {
     String state = String.valueOf(failure.getSQLState());
     return failure instanceof SQLTransientException
         || failure instanceof SQLRecoverableException
-        || (state.length() == 5 && CIRCUMSTANCES.contains(state.substring(0, 2)))
-        || H2_CIRCUMSTANCES.contains(state)
-        || SQLITE_CIRCUMSTANCES.contains(sqliteCode(failure));
+        || (state.length() == 5 && TRANSIENT_CLASSES.contains(state.substring(0, 2)))
+        || H2_TRANSIENT_STATES.contains(state)
+        || SQLITE_TRANSIENT_CODES.contains(sqliteCode(failure));
   }
 
   /** Returns SQLite's primary result code without the extended bits, or 0 for other databases. */

@@ -26,7 +26,7 @@ final class InlineRun implements RunningProjection {
   private @Nullable Throwable failure;
 
   /** The most recently used worker. Unlike {@link #part}, it is kept after the run is closed. */
-  private volatile @Nullable PartitionWorker worked;
+  private volatile @Nullable PartitionWorker lastPart;
 
   /** True from a failure until the next successful step. */
   private volatile boolean failing;
@@ -53,18 +53,18 @@ final class InlineRun implements RunningProjection {
     int failed = 0;
     while (true) {
       try {
-        PartitionWorker mine = mine();
-        while (mine.position() <= position) {
+        PartitionWorker worker = worker();
+        while (worker.position() <= position) {
           long left = deadline - System.nanoTime();
           if (left <= 0) {
             return false;
           }
-          report(mine, mine.step(Long.MAX_VALUE, Duration.ofNanos(left)));
+          report(worker, worker.step(Long.MAX_VALUE, Duration.ofNanos(left)));
         }
         return true;
       } catch (FencedException _) {
         part = null; // another process has taken over in the meantime
-        worked = null;
+        lastPart = null;
       } catch (SQLException e) {
         failure = e;
         failing = true;
@@ -78,10 +78,10 @@ final class InlineRun implements RunningProjection {
     }
   }
 
-  private void report(PartitionWorker mine, int events) {
+  private void report(PartitionWorker worker, int events) {
     failing = false;
-    long behind = Math.max(0, mine.end() - mine.position());
-    context.reporter().progressed(projection.name(), events, behind, mine.quarantined());
+    long behind = Math.max(0, worker.end() - worker.position());
+    context.reporter().progressed(projection.name(), events, behind, worker.quarantined());
   }
 
   /**
@@ -89,24 +89,24 @@ final class InlineRun implements RunningProjection {
    * {@link #await}.
    */
   Optional<ProjectionReport> status() {
-    PartitionWorker mine = worked;
-    long position = mine == null ? -1 : mine.position();
-    long quarantined = mine == null ? 0 : mine.quarantined();
+    PartitionWorker worker = lastPart;
+    long position = worker == null ? -1 : worker.position();
+    long quarantined = worker == null ? 0 : worker.quarantined();
     State state = failing ? State.FAILING : State.RUNNING;
     return position < 0 && state == State.RUNNING
         ? Optional.empty()
         : Optional.of(new ProjectionReport(projection.name(), state, position, quarantined));
   }
 
-  private PartitionWorker mine() throws SQLException, InterruptedException {
+  private PartitionWorker worker() throws SQLException, InterruptedException {
     PartitionWorker known = part;
     if (known == null) {
       Ownership owner = generations.takeByForce(projection, id);
       var task = new ProjectionTask(context, projection, owner, null);
-      generations.divide(task, 1, waits);
+      generations.repartition(task, 1, waits);
       known = new PartitionWorker(task, Partition.ALL, waits);
       part = known;
-      worked = known;
+      lastPart = known;
     }
     return known;
   }
@@ -118,7 +118,7 @@ final class InlineRun implements RunningProjection {
 
   @Override
   public synchronized Optional<Throwable> failure() {
-    Quarantined stream = part == null ? null : part.leftOut();
+    Quarantined stream = part == null ? null : part.firstQuarantined();
     return stream == null
         ? Optional.ofNullable(failure)
         : Optional.of(new QuarantineException(projection.name(), stream));

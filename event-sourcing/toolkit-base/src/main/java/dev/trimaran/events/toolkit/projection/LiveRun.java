@@ -23,7 +23,7 @@ final class LiveRun implements RunningProjection {
   private static final Duration IDLE = Duration.ofSeconds(10);
 
   /** A placeholder, because a live projection has no owner. */
-  static final Ownership NOBODY = new Ownership("", 0, 0, 0);
+  static final Ownership NO_OWNER = new Ownership("", 0, 0, 0);
 
   private final ProjectionContext context;
   private final Projection projection;
@@ -85,13 +85,13 @@ final class LiveRun implements RunningProjection {
 
   private void apply(RecordedEvent event) {
     try (Connection db = context.database().open()) {
-      var model = new ReadModel(db, context.database().dialect(db), NOBODY, projection.tables());
+      var model = new ReadModel(db, context.database().dialect(db), NO_OWNER, projection.tables());
       model.at(event, true);
       projection.apply(event, context.events(), model);
       model.flush();
       db.commit();
     } catch (Exception | Error e) { // skip the event, whatever the handler threw
-      context.reporter().passedOver(projection.name(), event, e);
+      context.reporter().skipped(projection.name(), event, e);
       failure = e;
     }
   }

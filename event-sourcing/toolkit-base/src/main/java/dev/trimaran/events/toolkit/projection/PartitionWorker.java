@@ -22,12 +22,12 @@ final class PartitionWorker implements AutoCloseable {
    * The number of positions without relevant events after which the checkpoint is saved anyway.
    * This bounds how much is read again after a crash.
    */
-  private static final long UNSAVED = 1000;
+  private static final long MAX_UNSAVED = 1000;
 
   /** The delay before retrying when no node of the event store is available. */
-  private static final Duration AWAY = Duration.ofMillis(50);
+  private static final Duration UNAVAILABLE_DELAY = Duration.ofMillis(50);
 
-  private static final Backoff PATIENCE =
+  private static final Backoff DATABASE_RETRIES =
       new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1), 20);
 
   private final ProjectionTask task;
@@ -39,7 +39,7 @@ final class PartitionWorker implements AutoCloseable {
   private volatile long position = -1;
   private volatile long end;
   private volatile int quarantined;
-  private volatile @Nullable Quarantined leftOut;
+  private volatile @Nullable Quarantined firstQuarantined;
 
   PartitionWorker(ProjectionTask task, Partition partition, InterruptibleWaits waits) {
     this.task = task;
@@ -69,8 +69,8 @@ final class PartitionWorker implements AutoCloseable {
   }
 
   /** Returns one of the quarantined streams, or null if there is none. */
-  @Nullable Quarantined leftOut() {
-    return leftOut;
+  @Nullable Quarantined firstQuarantined() {
+    return firstQuarantined;
   }
 
   /**
@@ -98,10 +98,10 @@ final class PartitionWorker implements AutoCloseable {
         throw e;
       } catch (SQLException e) {
         closeAfter(e); // the outcome of the last save is unknown
-        if (!PATIENCE.again(++failed)) {
+        if (!DATABASE_RETRIES.again(++failed)) {
           throw e;
         }
-        waits.sleep(PATIENCE.pause(failed));
+        waits.sleep(DATABASE_RETRIES.pause(failed));
       }
     }
   }
@@ -128,7 +128,7 @@ final class PartitionWorker implements AutoCloseable {
           subscription = follow(position);
         } else {
           close();
-          waits.sleep(AWAY);
+          waits.sleep(UNAVAILABLE_DELAY);
         }
       } else if (position < until) {
         Page page = waits.next(subscription, wait);
@@ -164,14 +164,14 @@ final class PartitionWorker implements AutoCloseable {
     }
     boolean idle = next == position;
     position = next; // the stored checkpoint may lag if this partition had no events
-    if (idle || (writer != null && next - writer.position() >= UNSAVED)) {
+    if (idle || (writer != null && next - writer.position() >= MAX_UNSAVED)) {
       save();
     }
     return mine.size();
   }
 
   private void note(ReadModelWriter open) {
-    leftOut = open.leftOut();
+    firstQuarantined = open.leftOut();
     quarantined = open.quarantined();
   }
 

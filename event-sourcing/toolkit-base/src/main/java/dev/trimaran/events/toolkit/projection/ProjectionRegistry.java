@@ -116,7 +116,7 @@ final class ProjectionRegistry {
   }
 
   /** Returns whether the registry tables are visible to this connection. */
-  static boolean isThere(Connection db) throws SQLException {
+  static boolean exists(Connection db) throws SQLException {
     try {
       find(db, "");
       return true;

@@ -47,7 +47,7 @@ final class ProjectionReporter {
   }
 
   /** Reports that a live projection has permanently skipped an event. */
-  void passedOver(String projection, RecordedEvent event, Throwable reason) {
+  void skipped(String projection, RecordedEvent event, Throwable reason) {
     String message = "projection " + projection + " skipped ";
     LOG.log(System.Logger.Level.ERROR, message + Quarantine.describe(event, reason), reason);
     failed(projection, reason);

@@ -258,7 +258,7 @@ public final class Projector {
   public static boolean reset(DataSource database, String projection) {
     try {
       Database known = known(database);
-      return known.transaction(db -> TableGenerations.forget(db, known.dialect(db), projection));
+      return known.transaction(db -> TableGenerations.delete(db, known.dialect(db), projection));
     } catch (SQLException e) {
       throw failed("reset", projection, e);
     }

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 final class Quarantine {
 
   /** The maximum length of a stored failure message, in characters. */
-  private static final int LONGEST_FAILURE = 1000;
+  private static final int MAX_FAILURE_LENGTH = 1000;
 
   /**
    * The stored failure text for an event that has not been attempted, because a retry was
    * interrupted before reaching it.
    */
-  static final String CUT_OFF = "waits for another retry";
+  static final String NOT_ATTEMPTED = "waits for another retry";
 
   private Quarantine() {}
 
@@ -116,6 +116,6 @@ final class Quarantine {
   }
 
   static String shortened(String text) {
-    return text.length() <= LONGEST_FAILURE ? text : text.substring(0, LONGEST_FAILURE);
+    return text.length() <= MAX_FAILURE_LENGTH ? text : text.substring(0, MAX_FAILURE_LENGTH);
   }
 }

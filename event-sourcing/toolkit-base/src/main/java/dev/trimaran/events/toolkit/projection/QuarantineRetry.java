@@ -45,7 +45,7 @@ final class QuarantineRetry {
       int parts = ProjectionRegistry.positions(db, owner.projection(), owner.generation()).size();
       Quarantined waits = find(db, owner);
       db.commit();
-      if (skip && waits.error().equals(Quarantine.CUT_OFF)) {
+      if (skip && waits.error().equals(Quarantine.NOT_ATTEMPTED)) {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,
@@ -63,7 +63,7 @@ final class QuarantineRetry {
       writer.resumeStream(stream);
       replay(writer, owner, waits);
     } finally {
-      generations.giveBack(owner);
+      generations.releaseIfOwned(owner);
     }
   }
 
@@ -86,7 +86,7 @@ final class QuarantineRetry {
     var waiting =
         new WaitingEvents(context, projection.query(context.events()), waits, writer.position());
     Instant renewal = context.registry().nextRenewal();
-    while (!waiting.isOver()) {
+    while (!waiting.isDone()) {
       List<RecordedEvent> events = waiting.next();
       renewal = renewed(owner, renewal); // many pages may have no event of this stream
       for (RecordedEvent event : events) {
@@ -116,7 +116,7 @@ final class QuarantineRetry {
   private void replayOne(ReadModelWriter writer, Ownership owner, RecordedEvent event)
       throws SQLException {
     long next = event.position() + 1;
-    var rest = new Quarantined(stream, event.revision() + 1, next, Quarantine.CUT_OFF);
+    var rest = new Quarantined(stream, event.revision() + 1, next, Quarantine.NOT_ATTEMPTED);
     Exception failure = settle(writer, List.of(event), db -> Quarantine.change(db, owner, rest));
     if (failure != null) {
       String text = Quarantine.describe(event, failure);

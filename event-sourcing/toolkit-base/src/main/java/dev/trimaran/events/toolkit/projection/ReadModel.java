@@ -116,7 +116,7 @@ public final class ReadModel {
    *     deliver the effect
    */
   public void effect(String topic, String payload) {
-    if (owner.equals(LiveRun.NOBODY)) {
+    if (owner.equals(LiveRun.NO_OWNER)) {
       throw new ProjectionException(
           "a live projection cannot have effects, because every process that runs it would deliver"
               + " them: run it async or inline");

@@ -29,7 +29,7 @@ final class ReadModelWriter implements AutoCloseable {
         AND next_position = ?\
       """;
 
-  private static final int SECONDS_TO_ANSWER = 5;
+  private static final int VALIDATION_TIMEOUT_SECONDS = 5;
 
   private final ProjectionTask task;
   private final Partition partition;
@@ -100,19 +100,19 @@ final class ReadModelWriter implements AutoCloseable {
         return;
       }
     }
-    var exiled =
+    var entry =
         new Quarantined(
             event.stream(),
             event.revision(),
             event.position(),
             Quarantine.describe(event, failure));
     Exception refused =
-        attempt(List.of(), next, connection -> Quarantine.add(connection, task.owner(), exiled));
+        attempt(List.of(), next, connection -> Quarantine.add(connection, task.owner(), entry));
     if (refused != null) {
-      throw new SQLTransientException("cannot quarantine " + exiled, refused);
+      throw new SQLTransientException("cannot quarantine " + entry, refused);
     }
-    quarantined.put(event.stream(), exiled);
-    task.context().reporter().quarantined(task.projection().name(), exiled, failure);
+    quarantined.put(event.stream(), entry);
+    task.context().reporter().quarantined(task.projection().name(), entry, failure);
   }
 
   /** Returns one of the quarantined streams, or null if there is none. */
@@ -150,9 +150,9 @@ final class ReadModelWriter implements AutoCloseable {
       Database.rollback(db, e);
       throw e;
     } catch (Exception e) {
-      boolean toBlame = !Dialect.isTransient(e) && db.isValid(SECONDS_TO_ANSWER);
+      boolean causedByEvent = !Dialect.isTransient(e) && db.isValid(VALIDATION_TIMEOUT_SECONDS);
       Database.rollback(db, e);
-      if (!toBlame) {
+      if (!causedByEvent) {
         throw new SQLTransientException(
             "cannot write a batch to the database: " + e.getMessage(), e);
       }
@@ -164,7 +164,7 @@ final class ReadModelWriter implements AutoCloseable {
   private void commit(List<RecordedEvent> events, long next, @Nullable TransactionStep step)
       throws Exception {
     Ownership owner = task.owner();
-    task.context().database().dialect(db).limitStandstill(db, task.context().options().lease());
+    task.context().database().dialect(db).setIdleTimeout(db, task.context().options().lease());
     int moved =
         model.execute(
             MOVE,

@@ -43,7 +43,7 @@ final class Rebuild {
       new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1), 100);
 
   /** How long the rebuild may run without reducing its lag before it is aborted. */
-  private static final Duration LONGEST_CHASE = Duration.ofMinutes(10);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
   private static final Duration REPORT = Duration.ofMillis(200);
 
@@ -53,7 +53,7 @@ final class Rebuild {
   private final Projection projection;
   private final Consumer<Progress> watcher;
   private final InterruptibleWaits waits = new InterruptibleWaits();
-  private final long began = System.nanoTime();
+  private final long startNanos = System.nanoTime();
 
   Rebuild(
       ProjectionContext context,
@@ -117,15 +117,15 @@ final class Rebuild {
     Instant since = clock.instant();
     while (true) {
       long head = Collections.min(generations.positions(current));
-      List<Long> stands = checkpointsOf(next);
-      long distance = head - Collections.min(stands);
+      List<Long> positions = checkpointsOf(next);
+      long distance = head - Collections.min(positions);
       if (distance <= CLOSE) {
         return;
       }
       if (distance < closest) {
         closest = distance;
         since = clock.instant();
-      } else if (clock.instant().isAfter(since.plus(LONGEST_CHASE))) {
+      } else if (clock.instant().isAfter(since.plus(CATCH_UP_TIMEOUT))) {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,
@@ -135,18 +135,18 @@ final class Rebuild {
                 projection.name(),
                 closest));
       }
-      fill(current, next, Collections.nCopies(stands.size(), head));
+      fill(current, next, Collections.nCopies(positions.size(), head));
     }
   }
 
   private List<Long> checkpointsOf(Ownership next) throws SQLException {
-    List<Long> stands = generations.positions(next);
-    if (stands.isEmpty()) {
+    List<Long> positions = generations.positions(next);
+    if (positions.isEmpty()) {
       throw new ProjectionException(
           "this rebuild of %s was canceled because another rebuild has started"
               .formatted(projection.name()));
     }
-    return stands;
+    return positions;
   }
 
   /** Swaps the generations. Returns false if the swap should be retried later. */
@@ -159,12 +159,15 @@ final class Rebuild {
         throw new ProjectionException(
             "another rebuild of " + projection.name() + " finished first");
       }
-      List<Long> stands = generations.positions(current);
-      fill(current, next, Collections.nCopies(checkpointsOf(next).size(), Collections.min(stands)));
-      generations.divide(task(current, next), stands.size(), waits);
-      fill(current, next, stands);
+      List<Long> positions = generations.positions(current);
+      fill(
+          current,
+          next,
+          Collections.nCopies(checkpointsOf(next).size(), Collections.min(positions)));
+      generations.repartition(task(current, next), positions.size(), waits);
+      fill(current, next, positions);
       generations.swap(projection, taken, next);
-      report(Collections.max(stands), Collections.max(stands));
+      report(Collections.max(positions), Collections.max(positions));
       done = true;
     } catch (FencedException _) {
       return false; // the lease expired, so the current generation has resumed
@@ -174,7 +177,7 @@ final class Rebuild {
       }
     } finally {
       if (!done) {
-        generations.giveBack(taken);
+        generations.releaseIfOwned(taken);
       }
     }
     return done;
@@ -189,11 +192,11 @@ final class Rebuild {
       throws SQLException, InterruptedException {
     ProjectionTask task = task(current, next);
     List<PartitionWorker> parts = new ArrayList<>();
-    var crew = new InterruptibleWaits();
+    var workerWaits = new InterruptibleWaits();
     try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
       var ended = new ExecutorCompletionService<Boolean>(threads);
       for (int i = 0; i < until.size(); i++) {
-        var part = new PartitionWorker(task, new Partition(i, until.size()), crew);
+        var part = new PartitionWorker(task, new Partition(i, until.size()), workerWaits);
         long end = until.get(i);
         parts.add(part);
         ended.submit(() -> {
@@ -215,7 +218,7 @@ final class Rebuild {
           }
         }
       } finally {
-        crew.close(); // stops the other workers if one has failed
+        workerWaits.close(); // stops the other workers if one has failed
       }
     }
   }
@@ -235,6 +238,6 @@ final class Rebuild {
 
   private void report(long position, long head) {
     watcher.accept(
-        Progress.of(Math.max(0, position), head, Duration.ofNanos(System.nanoTime() - began)));
+        Progress.of(Math.max(0, position), head, Duration.ofNanos(System.nanoTime() - startNanos)));
   }
 }

@@ -23,7 +23,7 @@ final class ReportingRun implements RunningProjection {
    */
   private static final long FIRST_PAUSE_MS = 100;
 
-  private static final long LONGEST_PAUSE_MS = 2_000;
+  private static final long MAX_PAUSE_MS = 2_000;
 
   /** How long {@link #close} waits for the final report. */
   private static final Duration LAST_REPORT = Duration.ofSeconds(1);
@@ -32,7 +32,8 @@ final class ReportingRun implements RunningProjection {
   private final Supplier<Optional<ProjectionReport>> status;
   private final EventLog log;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread = Thread.ofVirtual().name("projection-reports").unstarted(this::tell);
+  private final Thread thread =
+      Thread.ofVirtual().name("projection-reports").unstarted(this::reportPeriodically);
 
   /**
    * Creates the wrapper.
@@ -51,12 +52,12 @@ final class ReportingRun implements RunningProjection {
     return this;
   }
 
-  private void tell() {
+  private void reportPeriodically() {
     try {
       long pause = FIRST_PAUSE_MS;
       while (!closed.await(pause, TimeUnit.MILLISECONDS)) {
         status.get().ifPresent(this::send);
-        pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
+        pause = Math.min(2 * pause, MAX_PAUSE_MS);
       }
       status.get().map(ReportingRun::stopped).ifPresent(this::send);
     } catch (InterruptedException _) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class TableGenerations {
 
   /** How long to wait for readers' locks when dropping tables. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+  private static final Duration DROP_LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * The grace period for H2 readers that have resolved a table name but have not started reading
@@ -53,10 +53,11 @@ final class TableGenerations {
         .database()
         .transaction(db -> {
           Ownership taken =
-              begun(db, projection, context.registry().take(db, projection, owner, force));
+              ensureFirstGeneration(
+                  db, projection, context.registry().take(db, projection, owner, force));
           if (taken != null) {
             projection.requireVersion(taken.version());
-            mend(db, projection);
+            completeSwap(db, projection);
           }
           return taken;
         });
@@ -74,13 +75,14 @@ final class TableGenerations {
         .database()
         .transaction(db -> {
           Ownership taken =
-              begun(db, projection, context.registry().take(db, projection, owner, true));
+              ensureFirstGeneration(
+                  db, projection, context.registry().take(db, projection, owner, true));
           return Objects.requireNonNull(taken, "a forced take always succeeds");
         });
   }
 
-  private @Nullable Ownership begun(Connection db, Projection projection, @Nullable Ownership taken)
-      throws SQLException {
+  private @Nullable Ownership ensureFirstGeneration(
+      Connection db, Projection projection, @Nullable Ownership taken) throws SQLException {
     if (taken == null || taken.generation() > 0) {
       return taken;
     }
@@ -96,7 +98,7 @@ final class TableGenerations {
   }
 
   /** Completes an interrupted swap in databases where a swap takes several transactions. */
-  private void mend(Connection db, Projection projection) throws SQLException {
+  private void completeSwap(Connection db, Projection projection) throws SQLException {
     Dialect dialect = context.database().dialect(db);
     if (dialect.schemaCommits()) {
       ViewSwap.end(db, dialect, projection.name());
@@ -105,14 +107,14 @@ final class TableGenerations {
 
   /** Drops views that depend on inactive tables. */
   private void detach(Connection db, Projection projection) throws SQLException {
-    mend(db, projection);
+    completeSwap(db, projection);
     if (context.database().dialect(db).schemaCommits()) {
       ViewSwap.clear(db, projection.name());
     }
   }
 
   /** Releases a projection unless another process has already taken it over. */
-  void giveBack(Ownership owner) throws SQLException {
+  void releaseIfOwned(Ownership owner) throws SQLException {
     try {
       release(owner);
     } catch (FencedException _) {
@@ -189,7 +191,7 @@ final class TableGenerations {
    * Changes the number of partitions of a generation, after advancing all existing partitions to
    * the same position.
    */
-  void divide(ProjectionTask task, int parts, InterruptibleWaits waits)
+  void repartition(ProjectionTask task, int parts, InterruptibleWaits waits)
       throws SQLException, InterruptedException {
     Ownership owner = task.owner();
     List<Long> positions = positions(owner);
@@ -307,7 +309,7 @@ final class TableGenerations {
     context
         .database()
         .transaction(db -> {
-          context.database().dialect(db).limitWaiting(db, LONGEST_WAIT);
+          context.database().dialect(db).setLockTimeout(db, DROP_LOCK_TIMEOUT);
           Ownership now = ProjectionRegistry.find(db, projection.name());
           if (now == null || now.generation() != generation) {
             detach(db, projection);
@@ -333,7 +335,7 @@ final class TableGenerations {
   }
 
   /** Deletes a projection completely and fences off any process that is running it. */
-  static boolean forget(Connection db, Dialect dialect, String projection) throws SQLException {
+  static boolean delete(Connection db, Dialect dialect, String projection) throws SQLException {
     Database.update(
         db, "UPDATE trimaran_projections SET epoch = epoch + 1 WHERE name = ?", projection);
     if (ProjectionRegistry.find(db, projection) == null) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class Tables {
 
   /** How long a swap may block readers in PostgreSQL before the attempt is abandoned. */
-  private static final Duration SWAP_PATIENCE = Duration.ofMillis(200);
+  private static final Duration SWAP_LOCK_TIMEOUT = Duration.ofMillis(200);
 
   private static final Pattern NAMED_OBJECT =
       SqlText.pattern("\\b(?:CONSTRAINT|SEQUENCE|TRIGGER)\\s+\\w++(?!\\{)");
@@ -123,7 +123,7 @@ final class Tables {
    */
   static void show(Connection db, Dialect dialect, String projection, int generation)
       throws SQLException {
-    dialect.limitWaiting(db, SWAP_PATIENCE);
+    dialect.setLockTimeout(db, SWAP_LOCK_TIMEOUT);
     for (String table : of(db, projection, generation)) {
       dialect.show(db, table, table + "_g" + generation);
     }

@@ -20,7 +20,7 @@ final class WaitingEvents {
   private final String stream;
   private final long until;
   private Read read;
-  private boolean over;
+  private boolean done;
 
   /** The revision of the next event. */
   private long revision;
@@ -45,8 +45,8 @@ final class WaitingEvents {
   }
 
   /** Returns whether all events have been read. */
-  boolean isOver() {
-    return over;
+  boolean isDone() {
+    return done;
   }
 
   /**
@@ -60,7 +60,7 @@ final class WaitingEvents {
       page = log.read(read);
     }
     read = read.from(page.next());
-    over = page.end() || isBeyond(page);
+    done = page.end() || isBeyond(page);
     List<RecordedEvent> found =
         page.events().stream()
             .filter(event -> event.stream().equals(stream) && event.position() < until)

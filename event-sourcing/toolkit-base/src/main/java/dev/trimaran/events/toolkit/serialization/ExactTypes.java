@@ -132,13 +132,13 @@ final class ExactTypes {
         formerly &= !component.getName().equals(PlainTypes.KIND);
         visit(component.getGenericType(), type.getSimpleName() + "." + component.getName());
       }
-    } else if (PlainTypes.saysItsKind(type)) {
+    } else if (PlainTypes.hasKindField(type)) {
       for (Class<?> kind : type.getPermittedSubclasses()) {
         visit(kind, where);
       }
     } else if (!isExact(type)) {
       exact = false;
-      refuseCode(type, where);
+      rejectFunctionType(type, where);
     }
   }
 
@@ -167,7 +167,7 @@ final class ExactTypes {
    * Rejects function types, which can never be read from JSON. Other open types are allowed and
    * checked value by value, because an annotation or a custom mapper may determine their class.
    */
-  private static void refuseCode(Class<?> type, String where) {
+  private static void rejectFunctionType(Class<?> type, String where) {
     if (type == Runnable.class || type.getName().startsWith("java.util.function.")) {
       throw new SerializationException(
           "%s is a %s, which could be written but never read back: store plain values instead"

@@ -88,20 +88,20 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
    * @param present the fields that the JSON contains
    * @param foreign whether the event is known to have been written from a different class
    */
-  @Nullable String lacking(Set<String> present, boolean foreign) {
+  @Nullable String missing(Set<String> present, boolean foreign) {
     if (all.isEmpty()) {
       return null; // the class has a custom serializer
     }
-    boolean alien = without(present, all).equals(present);
-    if (!foreign && !alien) {
+    boolean unrelated = without(present, all).equals(present);
+    if (!foreign && !unrelated) {
       return null; // the record may have lost one component and gained another
     }
     boolean others = !all.containsAll(present);
-    Set<String> lacking = without(primitives, present);
-    if (lacking.isEmpty() && others) {
-      lacking = without(values, present);
+    Set<String> missing = without(primitives, present);
+    if (missing.isEmpty() && others) {
+      missing = without(values, present);
     }
-    return lacking.isEmpty() || !(others || foreign) ? null : String.join(", ", lacking);
+    return missing.isEmpty() || !(others || foreign) ? null : String.join(", ", missing);
   }
 
   private static Set<String> without(Set<String> some, Set<String> others) {

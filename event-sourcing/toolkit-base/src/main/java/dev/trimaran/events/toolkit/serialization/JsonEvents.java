@@ -120,7 +120,7 @@ public final class JsonEvents implements EventSerializer {
    * @param how modifies the JSON of an event in place, converting it to the next version
    */
   public JsonEvents changed(String type, int from, Consumer<ObjectNode> how) {
-    String name = upcasters.nameToday(type);
+    String name = upcasters.currentName(type);
     return since(
         upcasters.step(
             name,
@@ -237,12 +237,12 @@ public final class JsonEvents implements EventSerializer {
 
   @Override
   public List<Object> read(RecordedEvent event) {
-    String type = upcasters.nameToday(event.type());
+    String type = upcasters.currentName(event.type());
     if (upcasters.isRemoved(type)) {
       return List.of();
     }
     if (Shredded.is(event)) {
-      return upcasters.remains(event, types.classOf(type));
+      return upcasters.replacement(event, types.classOf(type));
     }
     byte[] data = event.event().data();
     int version = EventMetadata.version(mapper, event.event().metadata());
@@ -256,7 +256,7 @@ public final class JsonEvents implements EventSerializer {
         return List.of(mapper.readValue(data, known));
       }
       if (ExactTree.of(mapper, data) instanceof ObjectNode fields) {
-        return today(event, new VersionedEvent(type, version, fields));
+        return upcast(event, new VersionedEvent(type, version, fields));
       }
       throw new SerializationException(where(event) + " is not a JSON object");
     } catch (JacksonException e) {
@@ -270,19 +270,19 @@ public final class JsonEvents implements EventSerializer {
    *
    * @param recorded the event that the value comes from, or null if the value is stored elsewhere
    */
-  private List<Object> today(@Nullable RecordedEvent recorded, VersionedEvent event) {
-    List<Object> today = new ArrayList<>();
-    for (VersionedEvent now : upcasters.today(event)) {
+  private List<Object> upcast(@Nullable RecordedEvent recorded, VersionedEvent event) {
+    List<Object> upcast = new ArrayList<>();
+    for (VersionedEvent now : upcasters.upcast(event)) {
       String where = recorded == null ? "a stored value" : where(recorded);
       Class<?> known = known(where, now.type(), now.version());
       if (known != null) {
         if (recorded != null) {
           checkOwnEvent(recorded, known, Set.copyOf(now.data().propertyNames()));
         }
-        today.add(mapper.treeToValue((JsonNode) now.data(), known));
+        upcast.add(mapper.treeToValue((JsonNode) now.data(), known));
       }
     }
-    return today;
+    return upcast;
   }
 
   /**
@@ -299,9 +299,9 @@ public final class JsonEvents implements EventSerializer {
     }
     String writer = EventMetadata.classOf(mapper, metadata);
     Set<String> has = present == null ? Fields.present(mapper, event.event().data()) : present;
-    String lacking =
-        fields.computeIfAbsent(known, _ -> Fields.of(mapper, known)).lacking(has, writer != null);
-    if (lacking != null) {
+    String missing =
+        fields.computeIfAbsent(known, _ -> Fields.of(mapper, known)).missing(has, writer != null);
+    if (missing != null) {
       throw new SerializationException(
 """
 %s cannot be read as %s because it lacks %s and has %s: another application may use the \
@@ -311,7 +311,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
               .formatted(
                   where(event),
                   known.getName(),
-                  lacking,
+                  missing,
                   has,
                   writer == null ? "" : " (" + writer + ")"));
     }
@@ -361,7 +361,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
    */
   public List<Object> fromJson(VersionedEvent kept) {
     try {
-      return today(null, kept);
+      return upcast(null, kept);
     } catch (JacksonException e) {
       throw new SerializationException(
           "a stored value cannot be read as %s: %s".formatted(kept.type(), e.getOriginalMessage()),
@@ -375,7 +375,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
 
   @Override
   public boolean knows(String type) {
-    return types.classOf(upcasters.nameToday(type)) != null || upcasters.knows(type);
+    return types.classOf(upcasters.currentName(type)) != null || upcasters.knows(type);
   }
 
   @Override

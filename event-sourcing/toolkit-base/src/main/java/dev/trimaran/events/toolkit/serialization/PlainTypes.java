@@ -43,7 +43,7 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
       MapperConfig<?> config, Annotated annotated) {
     JsonTypeInfo.Value annotation = super.findPolymorphicTypeInfo(config, annotated);
     boolean sealed =
-        annotated.getAnnotated() instanceof Class && saysItsKind(annotated.getRawType());
+        annotated.getAnnotated() instanceof Class && hasKindField(annotated.getRawType());
     return annotation == null && sealed ? BY_KIND : annotation;
   }
 
@@ -51,7 +51,7 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
    * Returns whether values of the type get a {@code kind} field. Enums with constant bodies and JDK
    * classes such as {@code ZoneId} are also sealed, but they are written as strings.
    */
-  static boolean saysItsKind(Class<?> type) {
+  static boolean hasKindField(Class<?> type) {
     return type.isSealed() && !type.isEnum() && !type.getName().startsWith("java.");
   }
 
@@ -64,18 +64,18 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
     String annotation = super.findTypeName(config, type);
     Class<?> raw = type.getRawType();
     Class<?> around = raw.getEnclosingClass();
-    return annotation == null && around != null && isCalledAsALaterOne(raw)
+    return annotation == null && around != null && sharesNameWithLaterRecord(raw)
         ? around.getSimpleName() + "." + raw.getSimpleName()
         : annotation;
   }
 
-  private static boolean isCalledAsALaterOne(Class<?> kind) {
+  private static boolean sharesNameWithLaterRecord(Class<?> kind) {
     return families(kind)
-        .map(family -> kinds(family).filter(one -> isCalled(one, kind.getSimpleName())).toList())
+        .map(family -> kinds(family).filter(one -> hasName(one, kind.getSimpleName())).toList())
         .anyMatch(called -> called.contains(kind) && called.getLast() != kind);
   }
 
-  private static boolean isCalled(Class<?> kind, String name) {
+  private static boolean hasName(Class<?> kind, String name) {
     return kind.getSimpleName().equals(name);
   }
 
@@ -83,14 +83,14 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   private static Stream<Class<?>> families(Class<?> type) {
     List<Class<?>> above =
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
-            .filter(PlainTypes::saysItsKind)
+            .filter(PlainTypes::hasKindField)
             .toList();
     return above.isEmpty() ? Stream.of(type) : above.stream().flatMap(PlainTypes::families);
   }
 
   /** Returns all records of a sealed type, or the type itself if it is not sealed. */
   static Stream<Class<?>> kinds(Class<?> type) {
-    return saysItsKind(type)
+    return hasKindField(type)
         ? Arrays.stream(type.getPermittedSubclasses()).flatMap(PlainTypes::kinds)
         : Stream.of(type);
   }

@@ -51,7 +51,7 @@ final class RecordKeys {
   /** Returns whether this class must handle the key type because Jackson cannot parse it. */
   private static boolean isOurs(JavaType type, BeanDescription.Supplier description) {
     Class<?> raw = type.getRawClass();
-    boolean plain = raw.isRecord() || UNREAD.contains(raw) || PlainTypes.saysItsKind(raw);
+    boolean plain = raw.isRecord() || UNREAD.contains(raw) || PlainTypes.hasKindField(raw);
     return (plain || type.isContainerType() || type.isReferenceType())
         && description.get().findJsonKeyAccessor() == null
         && description.get().findJsonValueAccessor() == null;

@@ -51,7 +51,7 @@ final class Upcasters {
       int from,
       List<String> into,
       Function<VersionedEvent, List<VersionedEvent>> transform) {
-    String name = nameToday(type);
+    String name = currentName(type);
     if (from != version(name)) {
       throw new SerializationException(
           String.format(
@@ -71,7 +71,7 @@ final class Upcasters {
 
   /** Returns a copy in which a type is renamed. */
   Upcasters renamed(String old, String now) {
-    if (old.equals(nameToday(now)) || (steps.containsKey(old) && steps.containsKey(now))) {
+    if (old.equals(currentName(now)) || (steps.containsKey(old) && steps.containsKey(now))) {
       throw new SerializationException(
           "cannot rename %s to %s, which already has its own version history".formatted(old, now));
     }
@@ -100,13 +100,13 @@ final class Upcasters {
   }
 
   /** Returns the replacement for an event whose data subject has been erased, if there is one. */
-  List<Object> remains(RecordedEvent event, @Nullable Class<?> known) {
+  List<Object> replacement(RecordedEvent event, @Nullable Class<?> known) {
     Function<RecordedEvent, ?> as = known == null ? null : forgotten.get(known);
     return as == null ? List.of() : List.of(as.apply(event));
   }
 
   /** Returns the current name of a type, following all renames. */
-  String nameToday(String type) {
+  String currentName(String type) {
     String name = type;
     for (String next = renamed.get(name); next != null; next = renamed.get(name)) {
       name = next;
@@ -116,21 +116,21 @@ final class Upcasters {
 
   /** Returns the current version of a type. */
   int version(String type) {
-    return steps.getOrDefault(nameToday(type), List.of()).size() + 1;
+    return steps.getOrDefault(currentName(type), List.of()).size() + 1;
   }
 
   boolean isRemoved(String type) {
-    return removed.contains(type) || removed.contains(nameToday(type));
+    return removed.contains(type) || removed.contains(currentName(type));
   }
 
   /** Returns whether the type has upcasters or is marked as removed. */
   boolean knows(String type) {
-    return isRemoved(type) || steps.containsKey(nameToday(type));
+    return isRemoved(type) || steps.containsKey(currentName(type));
   }
 
   /** Converts an event through all its steps, and returns the results in order. */
-  List<VersionedEvent> today(VersionedEvent event) {
-    String name = nameToday(event.type());
+  List<VersionedEvent> upcast(VersionedEvent event) {
+    String name = currentName(event.type());
     if (isRemoved(name)) {
       return List.of();
     }
@@ -139,7 +139,7 @@ final class Upcasters {
       return List.of(new VersionedEvent(name, event.version(), event.data()));
     }
     Step step = chain.get(event.version() - 1);
-    List<VersionedEvent> today = new ArrayList<>();
+    List<VersionedEvent> upcast = new ArrayList<>();
     for (VersionedEvent next : step.transform().apply(event)) {
       if (!step.into().contains(next.type())) {
         throw new SerializationException(
@@ -151,7 +151,7 @@ final class Upcasters {
                 next.type(),
                 step.into()));
       }
-      if (nameToday(next.type()).equals(name) && next.version() <= event.version()) {
+      if (currentName(next.type()).equals(name) && next.version() <= event.version()) {
         throw new SerializationException(
             String.format(
                 Locale.ROOT,
@@ -161,9 +161,9 @@ final class Upcasters {
                 event.version(),
                 next.version()));
       }
-      today.addAll(today(next));
+      upcast.addAll(upcast(next));
     }
-    return today;
+    return upcast;
   }
 
   /** Returns all types whose events can be upcast to this type, starting with the type itself. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 abstract class FaultContract extends ProjectionContract {
 
   /** Events that arrive during a rebuild: it ends when they do, if it was slower than them. */
-  private static final int MOST = 10_000;
+  private static final int MAX = 10_000;
 
   /** Another one is tried by {@code -Dseed=N}. */
   private final long seed = Long.getLong("seed", new Random().nextLong(1000));
@@ -128,7 +128,7 @@ abstract class FaultContract extends ProjectionContract {
       Future<Long> writer =
           threads.submit(() -> {
             long last = 0;
-            for (int i = 0; i < 400 || (i < MOST && !stop.get()); i++) {
+            for (int i = 0; i < 400 || (i < MAX && !stop.get()); i++) {
               last = bank.deposit("a" + random.nextInt(9), random.nextInt(100));
               if (i % 50 == 0) {
                 assertThat(running.await(last, LONG)).isTrue(); // as fast as it follows

@@ -19,17 +19,17 @@ import java.util.List;
  */
 final class Deletions {
 
-  private static final String DOUBT =
+  private static final String UNKNOWN_OUTCOME_ADVICE =
       "the stream may have been deleted: read it before you retry the deletion";
 
   private static final Method<DeleteStreamRequest, AppendEventsResponse> DELETE =
-      new Method<>(EventLogGrpc.getDeleteStreamMethod(), DOUBT, Duration.ZERO);
+      new Method<>(EventLogGrpc.getDeleteStreamMethod(), UNKNOWN_OUTCOME_ADVICE, Duration.ZERO);
 
   /**
    * A request that expects the stream not to exist, and therefore never changes anything. If the
    * stream does exist, the rejection contains its revision.
    */
-  private static final Method<DeleteStreamRequest, AppendEventsResponse> LOOK =
+  private static final Method<DeleteStreamRequest, AppendEventsResponse> PROBE =
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), "", Duration.ZERO);
 
   private final RetryingCalls calls;
@@ -43,14 +43,15 @@ final class Deletions {
       case ExpectedRevision.NoStream _, ExpectedRevision.Exactly _ ->
           request(stream, expected, timeout);
       case ExpectedRevision.Any _, ExpectedRevision.StreamExists _ ->
-          deleteAsItIs(stream, expected, timeout);
+          deleteAtCurrentRevision(stream, expected, timeout);
     };
   }
 
   /**
    * Finds the stream's current revision and deletes up to it, retrying if another write intervenes.
    */
-  private AppendResult deleteAsItIs(String stream, ExpectedRevision expected, Duration timeout) {
+  private AppendResult deleteAtCurrentRevision(
+      String stream, ExpectedRevision expected, Duration timeout) {
     long start = System.nanoTime();
     ExpectedRevision found = ExpectedRevision.NO_STREAM;
     while (true) {
@@ -86,7 +87,7 @@ final class Deletions {
     var request =
         DeleteStreamRequest.newBuilder().setGuard(LogMessages.request(guard).getWrites(0)).build();
     if (expected.equals(ExpectedRevision.NO_STREAM)) {
-      return LogMessages.result(guard, calls.call(LOOK, request, timeout));
+      return LogMessages.result(guard, calls.call(PROBE, request, timeout));
     }
     RetryingCalls.Answer<AppendEventsResponse> answer = calls.answer(DELETE, request, timeout);
     AppendResult result = LogMessages.result(guard, answer.response());
@@ -94,7 +95,7 @@ final class Deletions {
       throw new EventLogException(
           Kind.INDEFINITE,
           "%s is no longer at the expected revision, and an earlier response was lost; %s"
-              .formatted(stream, DOUBT));
+              .formatted(stream, UNKNOWN_OUTCOME_ADVICE));
     }
     return result;
   }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * The classification of a failed attempt, derived from its gRPC status.
  *
  * @param kind the kind of exception to throw if no other node is tried
- * @param last whether the failure is permanent, because any other node would respond in the same
- *     way
+ * @param permanent whether the failure is permanent, because any other node would respond in the
+ *     same way
  * @param certain whether the request definitely had no effect and never will
  */
-record Failure(Kind kind, boolean last, boolean certain) {
+record Failure(Kind kind, boolean permanent, boolean certain) {
 
   /** The trailer by which the server reports that it has certainly written nothing. */
   private static final Metadata.Key<String> WRITTEN =
@@ -39,13 +39,13 @@ record Failure(Kind kind, boolean last, boolean certain) {
           new Failure(Kind.INVALID, true, true);
       case UNAUTHENTICATED, PERMISSION_DENIED -> new Failure(Kind.DENIED, true, true);
       case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, ABORTED, INTERNAL, UNAVAILABLE, DATA_LOSS -> {
-        boolean certain = !sent || saysNone(thrown.getTrailers());
+        boolean certain = !sent || reportsNothingWritten(thrown.getTrailers());
         yield new Failure(certain ? Kind.UNAVAILABLE : Kind.INDEFINITE, false, certain);
       }
     };
   }
 
-  private static boolean saysNone(@Nullable Metadata trailers) {
+  private static boolean reportsNothingWritten(@Nullable Metadata trailers) {
     return trailers != null && "none".equals(trailers.get(WRITTEN));
   }
 }

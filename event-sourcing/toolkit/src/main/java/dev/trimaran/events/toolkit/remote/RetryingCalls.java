@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 final class RetryingCalls {
 
   private static final long FIRST_PAUSE_MILLIS = 10;
-  private static final long LONGEST_PAUSE_MILLIS = 250;
+  private static final long MAX_PAUSE_MILLIS = 250;
 
   private final NodeChannels channels;
   private final Duration attemptTimeout;
@@ -31,12 +31,14 @@ final class RetryingCalls {
   /**
    * A method of the gRPC service.
    *
-   * @param doubt the advice to give the caller if the outcome is unknown; empty for read-only calls
+   * @param unknownOutcomeAdvice the advice to give the caller if the outcome is unknown; empty for
+   *     read-only calls
    * @param waits how long a node may deliberately delay its response, as in a long poll
    */
-  record Method<Q, R>(MethodDescriptor<Q, R> descriptor, String doubt, Duration waits) {
+  record Method<Q, R>(
+      MethodDescriptor<Q, R> descriptor, String unknownOutcomeAdvice, Duration waits) {
     boolean writes() {
-      return !doubt.isEmpty();
+      return !unknownOutcomeAdvice.isEmpty();
     }
   }
 
@@ -75,7 +77,7 @@ final class RetryingCalls {
         Failure failure = Failure.of(e, tracer.isSent());
         certain &= failure.certain();
         Kind kind = method.writes() && !certain ? Kind.INDEFINITE : Kind.UNAVAILABLE;
-        if (failure.last()) {
+        if (failure.permanent()) {
           throw new EventLogException(failure.kind(), text(e), e);
         }
         if (channels.isClosed()) {
@@ -87,7 +89,7 @@ final class RetryingCalls {
           throw new EventLogException(kind, "the thread was interrupted", e);
         }
         if (deadline - System.nanoTime() <= 0) {
-          throw new EventLogException(kind, gaveUp(method, attempt, timeout, kind, e), e);
+          throw new EventLogException(kind, timeoutMessage(method, attempt, timeout, kind, e), e);
         }
       }
     }
@@ -108,32 +110,35 @@ final class RetryingCalls {
               request);
     } catch (StatusRuntimeException e) {
       Failure failure = Failure.of(e, true);
-      throw new EventLogException(failure.last() ? failure.kind() : Kind.UNAVAILABLE, text(e), e);
+      throw new EventLogException(
+          failure.permanent() ? failure.kind() : Kind.UNAVAILABLE, text(e), e);
     }
   }
 
   private CallOptions options(Method<?, ?> method, long deadline) {
     long left = deadline - System.nanoTime();
-    long patience = method.waits().plus(attemptTimeout).toNanos();
+    long attemptNanos = method.waits().plus(attemptTimeout).toNanos();
     return CallOptions.DEFAULT.withDeadlineAfter(
-        channels.size() > 1 ? Math.min(left, patience) : left, TimeUnit.NANOSECONDS);
+        channels.size() > 1 ? Math.min(left, attemptNanos) : left, TimeUnit.NANOSECONDS);
   }
 
   /** Waits between rounds. There is no pause until each node was tried once. */
   private void pause(int attempts, long deadline) {
     if (attempts % channels.size() == 0) {
       int doublings = Math.min(5, attempts / channels.size() - 1);
-      long most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << doublings);
-      long nanos = TimeUnit.MILLISECONDS.toNanos(most);
+      long max = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << doublings);
+      long nanos = TimeUnit.MILLISECONDS.toNanos(max);
       long pause = nanos / 2 + ThreadLocalRandom.current().nextLong(nanos / 2);
       LockSupport.parkNanos(Math.min(pause, deadline - System.nanoTime()));
     }
   }
 
-  private static String gaveUp(
+  private static String timeoutMessage(
       Method<?, ?> method, int attempts, Duration timeout, Kind kind, StatusRuntimeException e) {
     String remedy =
-        kind == Kind.INDEFINITE ? method.doubt() : "the request had no effect: try again later";
+        kind == Kind.INDEFINITE
+            ? method.unknownOutcomeAdvice()
+            : "the request had no effect: try again later";
     return String.format(
         Locale.ROOT,
         "no node responded within %s after %d attempts (last error: %s); %s",

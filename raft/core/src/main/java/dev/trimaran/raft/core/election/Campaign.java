@@ -19,15 +19,15 @@ public final class Campaign {
    * Starts a pre-vote after an election timeout. A node that is not a voter, or that is installing
    * a snapshot, waits for another timeout instead.
    */
-  public static void stand(CoreState state) {
-    if (!mayStand(state)) {
+  public static void startPreVote(CoreState state) {
+    if (!mayCampaign(state)) {
       Transitions.follow(state, null);
       return;
     }
     Transitions.toPreCandidate(state);
     var pre = (PreCandidate) state.role();
     if (pre.count(state.self(), true, state.quorum()) == VoteResult.WON) {
-      standForReal(state, false);
+      startElection(state, false);
       return;
     }
     request(state, state.term() + 1, true, false);
@@ -37,13 +37,13 @@ public final class Campaign {
    * Starts an election at the leader's request. The pre-vote is skipped, because the other nodes
    * still hear from the leader and would reject it (dissertation, section 3.10).
    */
-  public static void standForTransfer(CoreState state) {
-    if (mayStand(state)) {
-      standForReal(state, true);
+  public static void startTransferElection(CoreState state) {
+    if (mayCampaign(state)) {
+      startElection(state, true);
     }
   }
 
-  static void standForReal(CoreState state, boolean transfer) {
+  static void startElection(CoreState state, boolean transfer) {
     Transitions.toCandidate(state);
     // The node's vote for itself must be durable before it is counted or other votes are requested.
     // Otherwise the node could crash, restart and vote again in the same term.
@@ -52,22 +52,22 @@ public final class Campaign {
     request(state, state.term(), false, transfer);
   }
 
-  private static boolean mayStand(CoreState state) {
+  private static boolean mayCampaign(CoreState state) {
     return state.membership().current().isVoter(state.self())
         && !state.incomingSnapshot().isInstalling();
   }
 
   private static void request(CoreState state, long term, boolean pre, boolean transfer) {
     var log = state.log();
-    var ask = new Message.VoteRequest(term, pre, transfer, log.lastIndex(), log.lastTerm());
+    var voteRequest = new Message.VoteRequest(term, pre, transfer, log.lastIndex(), log.lastTerm());
     for (NodeId voter : state.membership().current().members()) {
       if (voter.equals(state.self()) || !state.membership().current().isVoter(voter)) {
         continue;
       }
       if (pre) {
-        state.out().send(voter, ask);
+        state.out().send(voter, voteRequest);
       } else {
-        state.sendDurable(voter, ask);
+        state.sendDurable(voter, voteRequest);
       }
     }
   }

@@ -49,7 +49,7 @@ public final class LeadershipTransfer {
     }
     Progress target = leader.follower(transfer.target());
     boolean caughtUp = target != null && target.match() == state.log().lastIndex();
-    if (caughtUp && transfer.urge()) {
+    if (caughtUp && transfer.shouldSendTimeoutNow()) {
       state.out().send(transfer.target(), new Message.TimeoutNow(state.term()));
     }
   }

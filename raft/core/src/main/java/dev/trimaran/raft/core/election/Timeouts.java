@@ -22,16 +22,16 @@ public final class Timeouts {
       Transitions.endTransfer(state, transfer, Refusal.TRANSFER_FAILED);
     }
     switch (state.role()) {
-      case Follower follower -> standWhen(state, follower.timer().tick());
-      case PreCandidate pre -> standWhen(state, pre.timer().tick());
-      case Candidate candidate -> standWhen(state, candidate.timer().tick());
+      case Follower follower -> campaignIf(state, follower.timer().tick());
+      case PreCandidate pre -> campaignIf(state, pre.timer().tick());
+      case Candidate candidate -> campaignIf(state, candidate.timer().tick());
       case Leader leader -> checkQuorum(state, leader);
     }
   }
 
-  private static void standWhen(CoreState state, boolean timeIsUp) {
-    if (timeIsUp) {
-      Campaign.stand(state);
+  private static void campaignIf(CoreState state, boolean timedOut) {
+    if (timedOut) {
+      Campaign.startPreVote(state);
     }
   }
 
@@ -43,14 +43,14 @@ public final class Timeouts {
     if (!leader.tickQuorum(state.limits().electionTicks())) {
       return;
     }
-    if (!state.quorum().reached(node -> isHeard(state, leader, node))) {
+    if (!state.quorum().reached(node -> isActive(state, leader, node))) {
       Transitions.follow(state, null);
       return;
     }
-    leader.followers().values().forEach(Progress::forgetActive);
+    leader.followers().values().forEach(Progress::clearActive);
   }
 
-  private static boolean isHeard(CoreState state, Leader leader, NodeId node) {
+  private static boolean isActive(CoreState state, Leader leader, NodeId node) {
     Progress progress = leader.follower(node);
     return node.equals(state.self())
         || (progress != null && progress.isActive() && leader.counts(node));
@@ -64,7 +64,7 @@ public final class Timeouts {
     switch (state.role()) {
       case Follower follower -> {
         if (peer.equals(follower.leader())) {
-          follower.suspect(state.randomHaste());
+          follower.suspect(state.randomShortTimeout());
         }
       }
       case Leader leader -> {

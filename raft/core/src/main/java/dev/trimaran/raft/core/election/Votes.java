@@ -26,7 +26,7 @@ public final class Votes {
       return false;
     }
     return switch (state.role()) {
-      case Follower follower -> follower.isLed(state.limits().electionTicks());
+      case Follower follower -> follower.hasActiveLeader(state.limits().electionTicks());
       case Leader _ -> true; // check-quorum deposes a leader that has lost its quorum
       case PreCandidate _, Candidate _ -> false;
     };
@@ -37,7 +37,7 @@ public final class Votes {
    * candidate whose log is at least as up to date as its own. A pre-vote changes no state, so its
    * response does not wait for the disk.
    */
-  public static void requested(CoreState state, NodeId from, Message.VoteRequest request) {
+  public static void onRequest(CoreState state, NodeId from, Message.VoteRequest request) {
     if (request.pre()) {
       boolean granted = request.term() > state.term() && isUpToDate(state, request);
       long term = granted ? request.term() : state.term();
@@ -63,7 +63,7 @@ public final class Votes {
   }
 
   /** Counts a vote and returns whether this node has won the election. */
-  public static boolean answered(CoreState state, NodeId from, Message.VoteResponse vote) {
+  public static boolean onResponse(CoreState state, NodeId from, Message.VoteResponse vote) {
     switch (state.role()) {
       case PreCandidate pre -> {
         boolean ours = !vote.granted() || vote.term() == state.term() + 1;
@@ -90,7 +90,7 @@ public final class Votes {
 
   private static void preCounted(CoreState state, VoteResult result) {
     switch (result) {
-      case WON -> Campaign.standForReal(state, false);
+      case WON -> Campaign.startElection(state, false);
       case LOST -> Transitions.follow(state, null);
       case PENDING -> {}
     }

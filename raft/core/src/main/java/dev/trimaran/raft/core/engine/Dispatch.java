@@ -37,18 +37,18 @@ final class Dispatch {
     }
     boolean current = message.term() == state.term();
     switch (message) {
-      case Message.VoteRequest m -> Votes.requested(state, from, m);
+      case Message.VoteRequest m -> Votes.onRequest(state, from, m);
       case Message.VoteResponse m -> voted(state, from, m);
       case Message.AppendRequest m -> appended(state, from, m);
       case Message.AppendResponse m when current -> acknowledged(state, from, m);
       case Message.SnapshotChunk m -> chunk(state, from, m);
-      case Message.SnapshotResponse m when current -> SnapshotSending.answered(state, from, m);
+      case Message.SnapshotResponse m when current -> SnapshotSending.onResponse(state, from, m);
       case Message.TimeoutNow _ when current -> timeoutNow(state);
       case Message.ForwardedProposals m -> ProposalHandler.forwarded(state, from, m);
       case Message.ProposalsRefused m -> ProposalHandler.refused(state, m);
-      case Message.ReadIndexRequest m -> LeaderReads.asked(state, from, m);
-      case Message.ReadIndexResponse m -> FollowerReads.answered(state, m);
-      case Message.RejoinRequest _ -> Rejoin.asked(state, from);
+      case Message.ReadIndexRequest m -> LeaderReads.onRequest(state, from, m);
+      case Message.ReadIndexResponse m -> FollowerReads.onResponse(state, m);
+      case Message.RejoinRequest _ -> Rejoin.onRequest(state, from);
       case Message.RejoinResponse _ -> {
         // Handled by the driver, which holds the node back until the barrier is committed.
       }
@@ -68,8 +68,8 @@ final class Dispatch {
   }
 
   private static void voted(CoreState state, NodeId from, Message.VoteResponse vote) {
-    if (Votes.answered(state, from, vote)) {
-      Replication.lead(state);
+    if (Votes.onResponse(state, from, vote)) {
+      Replication.becomeLeader(state);
     }
   }
 
@@ -78,13 +78,13 @@ final class Dispatch {
       AppendHandler.stale(state, from, request);
       return;
     }
-    hearLeader(state, from);
+    onLeaderMessage(state, from);
     AppendHandler.received(state, from, request);
   }
 
-  private static void acknowledged(CoreState state, NodeId from, Message.AppendResponse answer) {
-    Replication.answered(state, from, answer);
-    LeaderReads.echoed(state, from, answer.readContext());
+  private static void acknowledged(CoreState state, NodeId from, Message.AppendResponse response) {
+    Replication.onResponse(state, from, response);
+    LeaderReads.echoed(state, from, response.readContext());
   }
 
   private static void chunk(CoreState state, NodeId from, Message.SnapshotChunk chunk) {
@@ -93,13 +93,13 @@ final class Dispatch {
       state.out().send(from, new Message.SnapshotResponse(state.term(), index, 0, false));
       return;
     }
-    hearLeader(state, from);
+    onLeaderMessage(state, from);
     SnapshotReceiving.received(state, from, chunk);
   }
 
   private static void timeoutNow(CoreState state) {
     if (state.role() instanceof Follower) {
-      Campaign.standForTransfer(state);
+      Campaign.startTransferElection(state);
     }
   }
 
@@ -107,10 +107,10 @@ final class Dispatch {
    * Handles a message from the leader of the current term: follows it and resets the election
    * timer.
    */
-  private static void hearLeader(CoreState state, NodeId from) {
+  private static void onLeaderMessage(CoreState state, NodeId from) {
     switch (state.role()) {
       case Follower follower when from.equals(follower.leader()) ->
-          follower.heard(state.randomTimeout());
+          follower.heardFromLeader(state.randomTimeout());
       case Follower follower -> {
         Checks.that(follower.leader() == null, "a term has at most one leader");
         Transitions.follow(state, from);

@@ -41,7 +41,7 @@ final class PendingWrites {
     return index;
   }
 
-  void cut(long fromIndex) {
+  void truncateFrom(long fromIndex) {
     for (Write write : outstanding) {
       write.lastIndex = Math.min(write.lastIndex, fromIndex - 1);
     }

@@ -203,7 +203,7 @@ public final class RaftLog {
   public void truncateFrom(long index) {
     Checks.that(index > known, "a committed entry is never truncated", index, known);
     entries.truncateFrom(index);
-    writes.cut(index);
+    writes.truncateFrom(index);
     durable = Math.min(durable, index - 1);
     issued = Math.min(issued, index - 1);
   }
@@ -304,7 +304,7 @@ public final class RaftLog {
         "an installed snapshot is beyond the commit index",
         meta.index(),
         known);
-    writes.cut(1);
+    writes.truncateFrom(1);
     entries.reset(meta.index() + 1);
     termBeforeFirst = meta.term();
     snapshot = meta;

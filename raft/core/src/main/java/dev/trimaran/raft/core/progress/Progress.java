@@ -16,7 +16,7 @@ public final class Progress {
   private long match;
   private long next;
   private boolean probeSent;
-  private boolean bare;
+  private boolean emptyProbe;
   private boolean stalled;
   private boolean active;
   private long matchAtHeartbeat = -1;
@@ -81,14 +81,14 @@ public final class Progress {
    */
   public boolean acknowledged(long index) {
     inflight.freeUpTo(index);
-    boolean news = index > match;
+    boolean advanced = index > match;
     match = Math.max(match, index);
     if (state == ProgressState.PROBE && index >= next - 1) {
       state = ProgressState.REPLICATE;
       probeSent = false;
     }
     next = Math.max(next, match + 1);
-    return news;
+    return advanced;
   }
 
   /**
@@ -98,7 +98,7 @@ public final class Progress {
    * @param possible the largest index at which the logs may match
    * @return false if the rejection is stale and was ignored
    */
-  public boolean refused(long prevIndex, long possible) {
+  public boolean rejected(long prevIndex, long possible) {
     if (state == ProgressState.SNAPSHOT || prevIndex <= match) {
       return false;
     }
@@ -117,7 +117,7 @@ public final class Progress {
     state = ProgressState.PROBE;
     next = Math.max(from, match + 1);
     probeSent = false;
-    bare = false;
+    emptyProbe = false;
     stalled = false;
     fetching = 0;
     inflight.clear();
@@ -180,7 +180,7 @@ public final class Progress {
     if (state == ProgressState.REPLICATE) {
       becomeProbe(match + 1);
       probeSent = true;
-      bare = true;
+      emptyProbe = true;
     }
   }
 
@@ -190,7 +190,7 @@ public final class Progress {
    * last heartbeat is marked as stalled.
    */
   public void heartbeatTick() {
-    bare = probeSent;
+    emptyProbe = probeSent;
     probeSent = false;
     stalled = !inflight.isEmpty() && match == matchAtHeartbeat;
     matchAtHeartbeat = match;
@@ -205,8 +205,8 @@ public final class Progress {
   }
 
   /** Returns whether the next probe should be sent without entries. */
-  public boolean isBare() {
-    return state == ProgressState.PROBE && bare;
+  public boolean isEmptyProbe() {
+    return state == ProgressState.PROBE && emptyProbe;
   }
 
   /** Returns the highest commit index that has been sent to the follower. */
@@ -218,16 +218,16 @@ public final class Progress {
     commitSent = Math.max(commitSent, index);
   }
 
-  /** Returns whether the follower has responded since the last call to {@link #forgetActive}. */
+  /** Returns whether the follower has responded since the last call to {@link #clearActive}. */
   public boolean isActive() {
     return active;
   }
 
-  public void heard() {
+  public void markActive() {
     active = true;
   }
 
-  public void forgetActive() {
+  public void clearActive() {
     active = false;
   }
 
@@ -259,8 +259,8 @@ public final class Progress {
   }
 
   /** Counts one tick and returns true if the snapshot chunk in flight has timed out. */
-  public boolean snapshotTick(int patience) {
-    if (state != ProgressState.SNAPSHOT || ++snapshotTicks < patience) {
+  public boolean snapshotTick(int timeout) {
+    if (state != ProgressState.SNAPSHOT || ++snapshotTicks < timeout) {
       return false;
     }
     snapshotTicks = 0;

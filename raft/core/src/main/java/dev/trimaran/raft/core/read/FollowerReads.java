@@ -41,29 +41,29 @@ public final class FollowerReads {
    * each step.
    */
   public static void flush(CoreState state) {
-    if (!(state.role() instanceof Follower follower) || !follower.reads().canAsk()) {
+    if (!(state.role() instanceof Follower follower) || !follower.reads().canForward()) {
       return;
     }
     NodeId leader = follower.leader();
     if (leader != null) {
       long context = state.nextReadContext();
-      follower.reads().ask(context);
+      follower.reads().forward(context);
       state.out().send(leader, new Message.ReadIndexRequest(state.term(), context));
     }
   }
 
-  public static void answered(CoreState state, Message.ReadIndexResponse answer) {
+  public static void onResponse(CoreState state, Message.ReadIndexResponse response) {
     if (!(state.role() instanceof Follower follower)
-        || !follower.reads().isAsked(answer.context())) {
+        || !follower.reads().isForwarded(response.context())) {
       return; // a response to an earlier request
     }
     ForwardedReads reads = follower.reads();
-    if (answer.index() < 0) {
-      Transitions.refuse(state, reads.takeAsked());
+    if (response.index() < 0) {
+      Transitions.rejectReads(state, reads.takeForwarded());
       return;
     }
-    for (long id : reads.takeAsked()) {
-      state.out().emit(new Effect.ReadReady(id, answer.index()));
+    for (long id : reads.takeForwarded()) {
+      state.out().emit(new Effect.ReadReady(id, response.index()));
     }
   }
 
@@ -71,7 +71,7 @@ public final class FollowerReads {
   public static void tick(CoreState state) {
     if (state.role() instanceof Follower follower
         && follower.reads().tick(state.limits().electionTicks())) {
-      Transitions.refuse(state, follower.reads().takeAsked());
+      Transitions.rejectReads(state, follower.reads().takeForwarded());
     }
   }
 }

@@ -16,7 +16,7 @@ public final class LeaderReads {
   private LeaderReads() {}
 
   /** Handles a follower's request for a read index. */
-  public static void asked(CoreState state, NodeId from, Message.ReadIndexRequest request) {
+  public static void onRequest(CoreState state, NodeId from, Message.ReadIndexRequest request) {
     Leader leader = state.leading();
     if (leader == null) {
       var answer = new Message.ReadIndexResponse(state.term(), request.context(), -1);

@@ -23,22 +23,23 @@ public final class AppendHandler {
       return;
     }
     if (!matches(state, request)) {
-      refuse(state, from, request);
+      reject(state, from, request);
       return;
     }
     long lastNew = request.prevIndex() + request.entries().size();
     accept(state, request);
     log.commitTo(Math.max(log.knownCommit(), Math.min(request.leaderCommit(), lastNew)));
     long match = Math.max(lastNew, log.committed());
-    var answer = new Message.AppendResponse(state.term(), true, match, 0, 0, request.readContext());
+    var response =
+        new Message.AppendResponse(state.term(), true, match, 0, 0, request.readContext());
     if (match <= log.durable()) {
-      state.sendAfterTerm(from, answer);
+      state.sendAfterTerm(from, response);
       return;
     }
     if (request.entries().isEmpty()) { // a heartbeat never waits for the disk
-      state.sendAfterTerm(from, answer.upTo(log.durable()));
+      state.sendAfterTerm(from, response.upTo(log.durable()));
     }
-    state.sendDurable(from, answer);
+    state.sendDurable(from, response);
   }
 
   /**
@@ -48,9 +49,9 @@ public final class AppendHandler {
   private static void duringInstall(CoreState state, NodeId from, Message.AppendRequest request) {
     long committed = state.log().committed();
     if (request.prevIndex() <= committed) {
-      var answer =
+      var response =
           new Message.AppendResponse(state.term(), true, committed, 0, 0, request.readContext());
-      state.sendAfterTerm(from, answer);
+      state.sendAfterTerm(from, response);
     }
   }
 
@@ -71,11 +72,11 @@ public final class AppendHandler {
    */
   private static void accept(CoreState state, Message.AppendRequest request) {
     RaftLog log = state.log();
-    boolean cutAlways = state.has(PlantedBug.APPEND_WITHOUT_LOG_CHECK);
+    boolean alwaysTruncate = state.has(PlantedBug.APPEND_WITHOUT_LOG_CHECK);
     for (Entry entry : request.entries()) {
       if (entry.index() <= log.lastIndex()) {
         boolean settled = entry.index() <= log.knownCommit();
-        if (settled || (!cutAlways && log.matches(entry.index(), entry.term()))) {
+        if (settled || (!alwaysTruncate && log.matches(entry.index(), entry.term()))) {
           continue;
         }
         state.truncateFrom(entry.index());
@@ -84,10 +85,10 @@ public final class AppendHandler {
     }
   }
 
-  private static void refuse(CoreState state, NodeId from, Message.AppendRequest request) {
+  private static void reject(CoreState state, NodeId from, Message.AppendRequest request) {
     RaftLog log = state.log();
     long hint = log.lastPossibleMatch(request.prevIndex() - 1, request.prevTerm());
-    var answer =
+    var response =
         new Message.AppendResponse(
             state.term(),
             false,
@@ -95,7 +96,7 @@ public final class AppendHandler {
             hint,
             Math.max(0, log.termAt(hint)),
             request.readContext());
-    state.sendAfterTerm(from, answer);
+    state.sendAfterTerm(from, response);
   }
 
   /**
@@ -103,7 +104,7 @@ public final class AppendHandler {
    * and steps down.
    */
   public static void stale(CoreState state, NodeId from, Message.AppendRequest request) {
-    var answer = new Message.AppendResponse(state.term(), false, request.prevIndex(), 0, 0, 0);
-    state.out().send(from, answer);
+    var response = new Message.AppendResponse(state.term(), false, request.prevIndex(), 0, 0, 0);
+    state.out().send(from, response);
   }
 }

@@ -43,11 +43,11 @@ public final class ProposalHandler {
   private static void take(CoreState state, NodeId origin, List<Proposal> proposals) {
     Leader leader = state.leading();
     if (leader == null) {
-      refuse(state, origin, proposals, Refusal.NO_LEADER);
+      reject(state, origin, proposals, Refusal.NO_LEADER);
       return;
     }
     if (state.transfer() != null) {
-      refuse(state, origin, proposals, Refusal.TRANSFERRING);
+      reject(state, origin, proposals, Refusal.TRANSFERRING);
       return;
     }
     int taken = 0;
@@ -65,11 +65,11 @@ public final class ProposalHandler {
       taken++;
     }
     if (taken < proposals.size()) {
-      refuse(state, origin, proposals.subList(taken, proposals.size()), Refusal.OVERLOADED);
+      reject(state, origin, proposals.subList(taken, proposals.size()), Refusal.OVERLOADED);
     }
   }
 
-  private static void refuse(
+  private static void reject(
       CoreState state, NodeId origin, List<Proposal> proposals, Refusal why) {
     List<Long> ids = proposals.stream().map(Proposal::id).toList();
     NodeId leader = state.role().leader();

@@ -37,7 +37,7 @@ public final class Rejoin {
    * Handles a rejoin request: appends a barrier if the voter has none yet, and replies with its
    * index.
    */
-  public static void asked(CoreState state, NodeId from) {
+  public static void onRequest(CoreState state, NodeId from) {
     Leader leader = state.leading();
     if (leader == null || !state.membership().current().isVoter(from)) {
       return;
@@ -47,7 +47,7 @@ public final class Rejoin {
       barrier = state.log().lastIndex() + 1;
       state.append(Entry.noop(barrier, state.term()));
     }
-    leader.lostAll(from, barrier, state.limits());
+    leader.startRejoin(from, barrier, state.limits());
     state.out().send(from, new Message.RejoinResponse(state.term(), barrier));
   }
 }

@@ -26,7 +26,7 @@ public final class Replication {
    * Becomes leader and appends an empty entry. Committing this entry also commits the entries of
    * earlier terms (Raft paper, section 8).
    */
-  public static void lead(CoreState state) {
+  public static void becomeLeader(CoreState state) {
     Leader leader = Transitions.toLeader(state);
     state.append(Entry.noop(leader.openingIndex(), state.term()));
   }
@@ -40,41 +40,41 @@ public final class Replication {
       leader.followers().values().forEach(Progress::heartbeatTick);
       PendingTransfer transfer = state.transfer();
       if (transfer != null) {
-        transfer.urgeAgain();
+        transfer.allowResend();
       }
     }
-    int patience = (int) Math.min(4L * state.limits().heartbeatTicks(), Integer.MAX_VALUE);
+    int timeout = (int) Math.min(4L * state.limits().heartbeatTicks(), Integer.MAX_VALUE);
     leader
         .followers()
         .forEach((id, progress) -> {
-          if (progress.snapshotTick(patience)) {
+          if (progress.snapshotTick(timeout)) {
             askForChunk(state, id, progress);
           }
         });
   }
 
   /** Handles a response from the current term. */
-  public static void answered(CoreState state, NodeId from, Message.AppendResponse answer) {
+  public static void onResponse(CoreState state, NodeId from, Message.AppendResponse response) {
     Leader leader = state.leading();
     Progress progress = leader == null ? null : leader.follower(from);
     if (progress == null) {
       return;
     }
-    progress.heard();
+    progress.markActive();
     RaftLog log = state.log();
-    if (!answer.success()) {
-      long possible = log.lastPossibleMatchFor(answer.hintIndex(), answer.hintTerm());
-      progress.refused(answer.matchIndex(), possible);
+    if (!response.success()) {
+      long possible = log.lastPossibleMatchFor(response.hintIndex(), response.hintTerm());
+      progress.rejected(response.matchIndex(), possible);
       return;
     }
-    if (answer.matchIndex() > log.lastIndex()) {
+    if (response.matchIndex() > log.lastIndex()) {
       return; // the follower acknowledged entries that are not in this log
     }
-    boolean news = progress.acknowledged(answer.matchIndex());
+    boolean advanced = progress.acknowledged(response.matchIndex());
     if (progress.state() == ProgressState.SNAPSHOT && canContinue(log, progress.match() + 1)) {
       progress.becomeProbe(progress.match() + 1); // it caught up without the snapshot
     }
-    if (news) {
+    if (advanced) {
       CommitRule.advance(state);
     }
   }
@@ -95,7 +95,7 @@ public final class Replication {
         heartbeat(state, leader, to, progress);
       }
       entries(state, leader, to, progress);
-      commitNews(state, leader, to, progress);
+      sendCommitIndex(state, leader, to, progress);
     }
   }
 
@@ -143,8 +143,8 @@ public final class Replication {
         return;
       }
       long prev = progress.next() - 1;
-      int most = progress.isBare() ? 0 : limits.maxBatchEntries();
-      List<Entry> batch = log.batch(progress.next(), most, limits.maxBatchBytes());
+      int max = progress.isEmptyProbe() ? 0 : limits.maxBatchEntries();
+      List<Entry> batch = log.batch(progress.next(), max, limits.maxBatchBytes());
       send(state, leader, to, new Range(prev, log.termAt(prev), batch, log.knownCommit()));
       long last = prev + batch.size();
       progress.commitSent(Math.min(log.knownCommit(), last));
@@ -162,13 +162,13 @@ public final class Replication {
       progress.becomeSnapshot(log.snapshotIndex());
       askForChunk(state, to, progress);
     } else if (progress.mayFetch()) {
-      int most = progress.isBare() ? 0 : state.limits().maxBatchEntries();
+      int max = progress.isEmptyProbe() ? 0 : state.limits().maxBatchEntries();
       progress.fetch();
       state
           .out()
           .emit(
               new Effect.ReadEntries(
-                  to, progress.next(), log.snapshotIndex(), most, state.limits().maxBatchBytes()));
+                  to, progress.next(), log.snapshotIndex(), max, state.limits().maxBatchBytes()));
     }
   }
 
@@ -202,7 +202,8 @@ public final class Replication {
    * Sends a new commit index without waiting for the next heartbeat, because the follower's clients
    * are waiting for their commands to be applied.
    */
-  private static void commitNews(CoreState state, Leader leader, NodeId to, Progress progress) {
+  private static void sendCommitIndex(
+      CoreState state, Leader leader, NodeId to, Progress progress) {
     long prev = progress.match();
     long commit = Math.min(state.log().knownCommit(), prev);
     if (progress.state() == ProgressState.REPLICATE && commit > progress.commitSent()) {

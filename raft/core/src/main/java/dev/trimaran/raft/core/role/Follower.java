@@ -38,7 +38,7 @@ public final class Follower implements RoleState {
   }
 
   /** Restarts the election timer after a message from the leader. */
-  public void heard(int newTimeout) {
+  public void heardFromLeader(int newTimeout) {
     suspicious = false;
     timer.restart(newTimeout);
   }
@@ -53,7 +53,7 @@ public final class Follower implements RoleState {
    * Returns whether the node has heard from a leader within the minimum election timeout. While it
    * has, it ignores vote requests.
    */
-  public boolean isLed(int electionTicks) {
+  public boolean hasActiveLeader(int electionTicks) {
     return leader != null && !suspicious && timer.elapsed() < electionTicks;
   }
 }

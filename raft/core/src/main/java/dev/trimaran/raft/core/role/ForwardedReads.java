@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class ForwardedReads {
 
-  private List<Long> asked = List.of();
+  private List<Long> forwarded = List.of();
   private List<Long> waiting = new ArrayList<>();
   private long context;
   private int ticks;
@@ -18,43 +18,43 @@ public final class ForwardedReads {
     waiting.add(id);
   }
 
-  public boolean canAsk() {
-    return asked.isEmpty() && !waiting.isEmpty();
+  public boolean canForward() {
+    return forwarded.isEmpty() && !waiting.isEmpty();
   }
 
   /** Marks the waiting reads as forwarded under a new context ID. */
-  public void ask(long newContext) {
-    asked = waiting;
+  public void forward(long newContext) {
+    forwarded = waiting;
     waiting = new ArrayList<>();
     context = newContext;
     ticks = 0;
   }
 
-  public boolean isAsked(long answeredContext) {
-    return !asked.isEmpty() && context == answeredContext;
+  public boolean isForwarded(long answeredContext) {
+    return !forwarded.isEmpty() && context == answeredContext;
   }
 
   /** Removes and returns the forwarded batch. */
-  public List<Long> takeAsked() {
-    List<Long> taken = asked;
-    asked = List.of();
+  public List<Long> takeForwarded() {
+    List<Long> taken = forwarded;
+    forwarded = List.of();
     return taken;
   }
 
   /** Removes and returns all reads, both forwarded and waiting. */
   public List<Long> takeAll() {
-    var all = new ArrayList<>(takeAsked());
+    var all = new ArrayList<>(takeForwarded());
     all.addAll(waiting);
     waiting.clear();
     return all;
   }
 
   /** Counts one tick and returns whether the forwarded batch has timed out. */
-  public boolean tick(int patience) {
-    if (asked.isEmpty()) {
+  public boolean tick(int timeout) {
+    if (forwarded.isEmpty()) {
       return false;
     }
     ticks++;
-    return ticks >= patience;
+    return ticks >= timeout;
   }
 }

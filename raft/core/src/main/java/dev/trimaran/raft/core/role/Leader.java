@@ -112,7 +112,7 @@ public final class Leader implements RoleState {
    * Resets the progress of a voter that has lost its log, and excludes it from quorums until the
    * barrier is committed.
    */
-  public void lostAll(NodeId node, long barrier, RaftLimits limits) {
+  public void startRejoin(NodeId node, long barrier, RaftLimits limits) {
     barriers.put(node, barrier);
     followers.put(node, new Progress(barrier, limits));
   }

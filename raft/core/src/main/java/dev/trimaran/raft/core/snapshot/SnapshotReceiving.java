@@ -23,7 +23,7 @@ public final class SnapshotReceiving {
       // An installation responds when it finishes. A log that is never compacted is never replaced.
       return;
     }
-    if (isHeld(state, meta)) {
+    if (isInLog(state, meta)) {
       incomingSnapshot.end();
       state.log().commitTo(Math.max(state.log().knownCommit(), meta.index()));
       state.sendDurable(from, response(state, meta.index(), 0, true));
@@ -48,7 +48,7 @@ public final class SnapshotReceiving {
    * Returns whether the log already contains every entry that the snapshot covers, which makes the
    * snapshot unnecessary.
    */
-  private static boolean isHeld(CoreState state, SnapshotMeta meta) {
+  private static boolean isInLog(CoreState state, SnapshotMeta meta) {
     RaftLog log = state.log();
     return meta.index() <= log.knownCommit()
         || (meta.index() <= log.lastIndex() && log.matches(meta.index(), meta.term()));
@@ -87,7 +87,7 @@ public final class SnapshotReceiving {
         || state.log().isApplying()) {
       return;
     }
-    if (isHeld(state, meta)) {
+    if (isInLog(state, meta)) {
       incomingSnapshot.end(); // the log caught up meanwhile
       return;
     }

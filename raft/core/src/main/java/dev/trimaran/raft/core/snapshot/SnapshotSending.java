@@ -36,28 +36,28 @@ public final class SnapshotSending {
     Progress progress = sending(state, failed.to(), failed.snapshotIndex());
     if (progress != null) {
       progress.becomeSnapshot(state.log().snapshotIndex());
-      ask(state, failed.to(), progress);
+      readChunk(state, failed.to(), progress);
     }
   }
 
   /** Handles a response from the current term. */
-  public static void answered(CoreState state, NodeId from, Message.SnapshotResponse answer) {
+  public static void onResponse(CoreState state, NodeId from, Message.SnapshotResponse response) {
     Leader leader = state.leading();
     Progress follower = leader == null ? null : leader.follower(from);
     if (follower == null) {
       return;
     }
-    follower.heard();
-    Progress progress = sending(state, from, answer.snapshotIndex());
+    follower.markActive();
+    Progress progress = sending(state, from, response.snapshotIndex());
     if (progress == null) {
       return;
     }
-    if (answer.installed()) {
-      progress.acknowledged(answer.snapshotIndex());
+    if (response.installed()) {
+      progress.acknowledged(response.snapshotIndex());
       progress.becomeProbe(progress.match() + 1);
-    } else if (answer.nextOffset() != progress.snapshotOffset()) {
-      progress.snapshotOffset(answer.nextOffset());
-      ask(state, from, progress);
+    } else if (response.nextOffset() != progress.snapshotOffset()) {
+      progress.snapshotOffset(response.nextOffset());
+      readChunk(state, from, progress);
     }
   }
 
@@ -67,7 +67,7 @@ public final class SnapshotSending {
     return progress != null && progress.isSending(index) ? progress : null;
   }
 
-  private static void ask(CoreState state, NodeId to, Progress progress) {
+  private static void readChunk(CoreState state, NodeId to, Progress progress) {
     int bytes = state.limits().snapshotChunkBytes();
     state
         .out()

@@ -155,7 +155,7 @@ public final class CoreState {
    * Returns a short random timeout for use after the leader has become unreachable. It is random so
    * that followers rarely start elections at the same time.
    */
-  public int randomHaste() {
+  public int randomShortTimeout() {
     return 1 + randomness.nextInt(2 * limits.heartbeatTicks());
   }
 
@@ -184,7 +184,7 @@ public final class CoreState {
     }
   }
 
-  void forgetVote() {
+  void clearVote() {
     vote = null;
   }
 

@@ -11,7 +11,7 @@ public final class PendingTransfer {
   private final long id;
   private final NodeId target;
   private int ticks;
-  private boolean urged;
+  private boolean timeoutNowSent;
 
   public PendingTransfer(long id, NodeId target) {
     this.id = id;
@@ -33,14 +33,14 @@ public final class PendingTransfer {
   }
 
   /** Returns whether TimeoutNow should be sent to the target, and records that it was sent. */
-  public boolean urge() {
-    boolean first = !urged;
-    urged = true;
+  public boolean shouldSendTimeoutNow() {
+    boolean first = !timeoutNowSent;
+    timeoutNowSent = true;
     return first;
   }
 
   /** Allows TimeoutNow to be sent again, in case it was lost. */
-  public void urgeAgain() {
-    urged = false;
+  public void allowResend() {
+    timeoutNowSent = false;
   }
 }

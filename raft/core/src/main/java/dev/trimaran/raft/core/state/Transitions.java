@@ -27,7 +27,7 @@ public final class Transitions {
    * term and does not know its leader.
    */
   public static void enterTerm(CoreState state, long term) {
-    settleReads(state);
+    rejectPendingReads(state);
     state.enterTerm(term);
     state.role(new Follower(null, state.randomTimeout()));
   }
@@ -37,22 +37,22 @@ public final class Transitions {
    * vote is kept, because clearing it would allow a second vote in the same term.
    */
   public static void follow(CoreState state, @Nullable NodeId leader) {
-    settleReads(state);
+    rejectPendingReads(state);
     if (state.has(PlantedBug.VOTE_CLEARED_ON_STEP_DOWN)) {
-      state.forgetVote();
+      state.clearVote();
     }
     state.role(new Follower(leader, state.randomTimeout()));
     settleTransfer(state);
   }
 
   public static void toPreCandidate(CoreState state) {
-    settleReads(state);
-    int patience = state.limits().electionTicks() / 2;
-    state.role(new PreCandidate(state.randomTimeout() - patience));
+    rejectPendingReads(state);
+    int reduction = state.limits().electionTicks() / 2;
+    state.role(new PreCandidate(state.randomTimeout() - reduction));
   }
 
   public static void toCandidate(CoreState state) {
-    settleReads(state);
+    rejectPendingReads(state);
     state.enterTerm(state.term() + 1);
     state.voteFor(state.self());
     state.role(new Candidate(state.randomTimeout()));
@@ -89,13 +89,13 @@ public final class Transitions {
   }
 
   /** Rejects the pending reads of the old role. */
-  private static void settleReads(CoreState state) {
+  private static void rejectPendingReads(CoreState state) {
     switch (state.role()) {
-      case Follower follower -> refuse(state, follower.reads().takeAll());
+      case Follower follower -> rejectReads(state, follower.reads().takeAll());
       case Leader leader -> {
         for (ReadRounds.Read read : leader.reads().takeAll()) {
           if (read.origin().equals(state.self())) {
-            refuse(state, List.of(read.id()));
+            rejectReads(state, List.of(read.id()));
           } else {
             var answer = new Message.ReadIndexResponse(state.term(), read.id(), -1);
             state.out().send(read.origin(), answer);
@@ -106,7 +106,7 @@ public final class Transitions {
     }
   }
 
-  public static void refuse(CoreState state, List<Long> reads) {
+  public static void rejectReads(CoreState state, List<Long> reads) {
     for (long id : reads) {
       state.out().emit(new Effect.ReadRefused(id, Refusal.NO_LEADER));
     }

@@ -132,9 +132,9 @@ public final class TestNode {
 
   /** Each fifth time the disk refuses. */
   private void readEntries(Effect.ReadEntries read) {
-    int most = (int) Math.min(read.maxEntries(), read.last() - read.from() + 1);
+    int max = (int) Math.min(read.maxEntries(), read.last() - read.from() + 1);
     List<Entry> entries =
-        disk.log().tailMap(read.from(), true).values().stream().limit(most).toList();
+        disk.log().tailMap(read.from(), true).values().stream().limit(max).toList();
     Entry before = disk.log().get(read.from() - 1);
     long prevTerm = before == null ? 0 : before.term();
     fetched += entries.size();

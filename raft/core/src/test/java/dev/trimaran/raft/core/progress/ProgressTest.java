@@ -35,7 +35,7 @@ class ProgressTest {
     progress.sent(4, 0);
     progress.heartbeatTick();
     assertThat(progress.isReady()).isTrue();
-    assertThat(progress.isBare()).isTrue();
+    assertThat(progress.isEmptyProbe()).isTrue();
   }
 
   @Test
@@ -64,20 +64,20 @@ class ProgressTest {
     replicate();
     progress.sent(5, 1);
     progress.acknowledged(5);
-    assertThat(progress.refused(5, 0)).isFalse();
+    assertThat(progress.rejected(5, 0)).isFalse();
     assertThat(progress.state()).isEqualTo(ProgressState.REPLICATE);
   }
 
   @Test
   void aRefusalOfAnotherProbeIsStale() {
-    assertThat(progress.refused(3, 1)).isFalse();
-    assertThat(progress.refused(4, 1)).isTrue();
+    assertThat(progress.rejected(3, 1)).isFalse();
+    assertThat(progress.rejected(4, 1)).isTrue();
     assertThat(progress.next()).isEqualTo(2);
   }
 
   @Test
   void aRefusalAlwaysMovesBack() {
-    assertThat(progress.refused(4, 9)).isTrue();
+    assertThat(progress.rejected(4, 9)).isTrue();
     assertThat(progress.next()).as("never past what was refused").isEqualTo(4);
   }
 
@@ -95,7 +95,7 @@ class ProgressTest {
   void nothingIsSentWhileASnapshotIs() {
     progress.becomeSnapshot(9);
     assertThat(progress.isReady()).isFalse();
-    assertThat(progress.refused(4, 1)).isFalse();
+    assertThat(progress.rejected(4, 1)).isFalse();
     assertThat(progress.snapshotTick(2)).isFalse();
     assertThat(progress.snapshotTick(2)).as("the chunk is taken for lost").isTrue();
   }

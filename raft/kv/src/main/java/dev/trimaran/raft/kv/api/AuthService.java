@@ -60,18 +60,19 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     return services.headers().at(services.reader().revision());
   }
 
-  private static <R extends MessageLite> void answer(StreamObserver<R> observer, R response) {
+  private static <R extends MessageLite> void respond(StreamObserver<R> observer, R response) {
     observer.onNext(response);
     observer.onCompleted();
   }
 
-  private static void refuse(StreamObserver<?> observer, KvError error) {
+  private static void reject(StreamObserver<?> observer, KvError error) {
     observer.onError(Statuses.of(error));
   }
 
   /** Rejects an empty name with etcd's error, and any other name as unsupported. */
   private static void add(StreamObserver<?> observer, String name, KvError empty) {
-    observer.onError(name.isEmpty() ? Statuses.of(empty) : Statuses.unimplemented(NotServed.AUTH));
+    observer.onError(
+        name.isEmpty() ? Statuses.of(empty) : Statuses.unimplemented(UnsupportedCalls.AUTH));
   }
 
   // ---- authentication
@@ -80,12 +81,12 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void authenticate(
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
-    refuse(observer, KvError.AUTH_NOT_ENABLED);
+    reject(observer, KvError.AUTH_NOT_ENABLED);
   }
 
   @Override
   public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> observer) {
-    answer(
+    respond(
         observer,
         AuthStatusResponse.newBuilder()
             .setHeader(header())
@@ -95,13 +96,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void authEnable(AuthEnableRequest request, StreamObserver<AuthEnableResponse> observer) {
-    refuse(observer, KvError.ROOT_USER_NOT_EXIST);
+    reject(observer, KvError.ROOT_USER_NOT_EXIST);
   }
 
   @Override
   public void authDisable(
       AuthDisableRequest request, StreamObserver<AuthDisableResponse> observer) {
-    answer(observer, AuthDisableResponse.newBuilder().setHeader(header()).build());
+    respond(observer, AuthDisableResponse.newBuilder().setHeader(header()).build());
   }
 
   // ---- users
@@ -113,37 +114,37 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> observer) {
-    answer(observer, AuthUserListResponse.newBuilder().setHeader(header()).build());
+    respond(observer, AuthUserListResponse.newBuilder().setHeader(header()).build());
   }
 
   @Override
   public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> observer) {
-    refuse(observer, KvError.USER_NOT_FOUND);
+    reject(observer, KvError.USER_NOT_FOUND);
   }
 
   @Override
   public void userDelete(
       AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> observer) {
-    refuse(observer, KvError.USER_NOT_FOUND);
+    reject(observer, KvError.USER_NOT_FOUND);
   }
 
   @Override
   public void userChangePassword(
       AuthUserChangePasswordRequest request,
       StreamObserver<AuthUserChangePasswordResponse> observer) {
-    refuse(observer, KvError.USER_NOT_FOUND);
+    reject(observer, KvError.USER_NOT_FOUND);
   }
 
   @Override
   public void userGrantRole(
       AuthUserGrantRoleRequest request, StreamObserver<AuthUserGrantRoleResponse> observer) {
-    refuse(observer, KvError.USER_NOT_FOUND);
+    reject(observer, KvError.USER_NOT_FOUND);
   }
 
   @Override
   public void userRevokeRole(
       AuthUserRevokeRoleRequest request, StreamObserver<AuthUserRevokeRoleResponse> observer) {
-    refuse(observer, KvError.USER_NOT_FOUND);
+    reject(observer, KvError.USER_NOT_FOUND);
   }
 
   // ---- roles
@@ -155,31 +156,31 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> observer) {
-    answer(observer, AuthRoleListResponse.newBuilder().setHeader(header()).build());
+    respond(observer, AuthRoleListResponse.newBuilder().setHeader(header()).build());
   }
 
   @Override
   public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> observer) {
-    refuse(observer, KvError.ROLE_NOT_FOUND);
+    reject(observer, KvError.ROLE_NOT_FOUND);
   }
 
   @Override
   public void roleDelete(
       AuthRoleDeleteRequest request, StreamObserver<AuthRoleDeleteResponse> observer) {
-    refuse(observer, KvError.ROLE_NOT_FOUND);
+    reject(observer, KvError.ROLE_NOT_FOUND);
   }
 
   @Override
   public void roleGrantPermission(
       AuthRoleGrantPermissionRequest request,
       StreamObserver<AuthRoleGrantPermissionResponse> observer) {
-    refuse(observer, KvError.ROLE_NOT_FOUND);
+    reject(observer, KvError.ROLE_NOT_FOUND);
   }
 
   @Override
   public void roleRevokePermission(
       AuthRoleRevokePermissionRequest request,
       StreamObserver<AuthRoleRevokePermissionResponse> observer) {
-    refuse(observer, KvError.ROLE_NOT_FOUND);
+    reject(observer, KvError.ROLE_NOT_FOUND);
   }
 }

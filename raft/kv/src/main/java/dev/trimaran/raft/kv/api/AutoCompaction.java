@@ -18,36 +18,36 @@ final class AutoCompaction {
   static final long NOTHING = 0;
 
   private static final Duration BY_REVISIONS = Duration.ofMinutes(5);
-  private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+  private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
   /**
    * The number of revision samples taken between two compactions. A revision is therefore compacted
    * at most one tenth of the interval late.
    */
-  private static final int NOTES = 10;
+  private static final int SAMPLES = 10;
 
-  private record Note(long at, long revision) {}
+  private record Sample(long at, long revision) {}
 
   private final HistoryRetention retention;
-  private final long pauseNanos;
-  private final Deque<Note> notes = new ArrayDeque<>();
-  private long nextNote;
-  private long nextCut;
+  private final long intervalNanos;
+  private final Deque<Sample> samples = new ArrayDeque<>();
+  private long nextSample;
+  private long nextCompaction;
 
   /** The revision that was current one period ago. */
   private long old = NOTHING;
 
   /** The last revision that was due; it stays due until it is compacted. */
-  private long asked = NOTHING;
+  private long requested = NOTHING;
 
   AutoCompaction(HistoryRetention retention, long now) {
     this.retention = retention;
     Duration first =
         retention instanceof HistoryRetention.Period(var period) ? period : BY_REVISIONS;
-    Duration pause = first.compareTo(LONGEST_PAUSE) < 0 ? first : LONGEST_PAUSE;
-    this.pauseNanos = pause.toNanos();
-    this.nextNote = now;
-    this.nextCut = now + first.toNanos();
+    Duration pause = first.compareTo(MAX_INTERVAL) < 0 ? first : MAX_INTERVAL;
+    this.intervalNanos = pause.toNanos();
+    this.nextSample = now;
+    this.nextCompaction = now + first.toNanos();
   }
 
   /**
@@ -55,35 +55,35 @@ final class AutoCompaction {
    *
    * @param revision the current revision of the store
    * @param compacted the revision of the last compaction
-   * @param leads whether this node is the leader; only the leader compacts, and a new leader
+   * @param isLeader whether this node is the leader; only the leader compacts, and a new leader
    *     performs any overdue compaction
    */
-  long due(long now, long revision, long compacted, boolean leads) {
-    if (retention instanceof HistoryRetention.All || now - nextNote < 0) {
+  long due(long now, long revision, long compacted, boolean isLeader) {
+    if (retention instanceof HistoryRetention.All || now - nextSample < 0) {
       return NOTHING;
     }
-    nextNote = now + pauseNanos / NOTES;
+    nextSample = now + intervalNanos / SAMPLES;
     long wanted =
         switch (retention) {
           case HistoryRetention.All _ -> NOTHING;
           case HistoryRetention.Revisions(long count) -> revision - count;
-          case HistoryRetention.Period(Duration period) -> noted(now, revision, period.toNanos());
+          case HistoryRetention.Period(Duration period) -> sample(now, revision, period.toNanos());
         };
-    if (!leads) {
+    if (!isLeader) {
       return NOTHING;
     }
     long done = Math.max(NOTHING, compacted);
-    if (asked <= done && now - nextCut >= 0 && wanted > done) {
-      nextCut = now + pauseNanos;
-      asked = wanted;
+    if (requested <= done && now - nextCompaction >= 0 && wanted > done) {
+      nextCompaction = now + intervalNanos;
+      requested = wanted;
     }
-    return asked > done ? asked : NOTHING;
+    return requested > done ? requested : NOTHING;
   }
 
-  private long noted(long now, long revision, long periodNanos) {
-    notes.add(new Note(now, revision));
-    while (!notes.isEmpty() && now - notes.getFirst().at() >= periodNanos) {
-      old = notes.removeFirst().revision();
+  private long sample(long now, long revision, long periodNanos) {
+    samples.add(new Sample(now, revision));
+    while (!samples.isEmpty() && now - samples.getFirst().at() >= periodNanos) {
+      old = samples.removeFirst().revision();
     }
     return old;
   }

@@ -56,7 +56,7 @@ final class BlockingCall<R> {
         try {
           call.run(body);
         } finally {
-          leader.forget(leaderLost);
+          leader.unwatch(leaderLost);
         }
       });
     }

@@ -47,24 +47,24 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> observer) {
-    observer.onError(Statuses.unimplemented(NotServed.MEMBERS));
+    observer.onError(Statuses.unimplemented(UnsupportedCalls.MEMBERS));
   }
 
   @Override
   public void memberRemove(
       MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> observer) {
-    observer.onError(Statuses.unimplemented(NotServed.MEMBERS));
+    observer.onError(Statuses.unimplemented(UnsupportedCalls.MEMBERS));
   }
 
   @Override
   public void memberUpdate(
       MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> observer) {
-    observer.onError(Statuses.unimplemented(NotServed.MEMBERS));
+    observer.onError(Statuses.unimplemented(UnsupportedCalls.MEMBERS));
   }
 
   @Override
   public void memberPromote(
       MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> observer) {
-    observer.onError(Statuses.unimplemented(NotServed.MEMBERS));
+    observer.onError(Statuses.unimplemented(UnsupportedCalls.MEMBERS));
   }
 }

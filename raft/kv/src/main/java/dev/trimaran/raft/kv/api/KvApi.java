@@ -80,7 +80,7 @@ public final class KvApi implements AutoCloseable {
 
   private static void compact(ServiceContext services, AutoCompaction compaction, long now) {
     KvReader reader = services.reader();
-    boolean leads = services.node().view().role() == Role.LEADER && services.refusal() == null;
+    boolean leads = services.node().view().role() == Role.LEADER && services.alarmError() == null;
     long revision = compaction.due(now, reader.revision(), reader.compactedRevision(), leads);
     if (revision != AutoCompaction.NOTHING) {
       LOG.info("automatic compaction: removing history before revision {}", revision);

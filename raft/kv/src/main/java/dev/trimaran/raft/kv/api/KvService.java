@@ -38,7 +38,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
-    if (refused(RequestChecks.range(request), 0, observer)) {
+    if (rejected(RequestChecks.range(request), 0, observer)) {
       return;
     }
     Runnable read = () -> reply(observer, () -> readRange(request));
@@ -105,7 +105,7 @@ final class KvService extends KVGrpc.KVImplBase {
   public void put(PutRequest request, StreamObserver<PutResponse> observer) {
     int bytes = request.getSerializedSize();
     KvError error = quota.admits(request) ? RequestChecks.put(request) : KvError.NO_SPACE;
-    if (refused(error, bytes, observer)) {
+    if (rejected(error, bytes, observer)) {
       return;
     }
     services
@@ -121,7 +121,7 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void deleteRange(
       DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> observer) {
-    if (refused(RequestChecks.deleteRange(request), request.getSerializedSize(), observer)) {
+    if (rejected(RequestChecks.deleteRange(request), request.getSerializedSize(), observer)) {
       return;
     }
     services
@@ -142,7 +142,7 @@ final class KvService extends KVGrpc.KVImplBase {
     if (!readsOnly && !quota.admits(request)) {
       error = KvError.NO_SPACE;
     }
-    if (refused(error, readsOnly ? 0 : bytes, observer)) {
+    if (rejected(error, readsOnly ? 0 : bytes, observer)) {
       return;
     }
     if (readsOnly) {
@@ -172,7 +172,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> observer) {
-    if (refused(null, 0, observer)) {
+    if (rejected(null, 0, observer)) {
       return;
     }
     services
@@ -185,11 +185,11 @@ final class KvService extends KVGrpc.KVImplBase {
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  private <R> boolean refused(@Nullable KvError error, int bytes, StreamObserver<R> observer) {
+  private <R> boolean rejected(@Nullable KvError error, int bytes, StreamObserver<R> observer) {
     KvError reason = error;
     if (reason == null) {
       reason =
-          services.proposals().tooLarge(bytes) ? KvError.REQUEST_TOO_LARGE : services.refusal();
+          services.proposals().tooLarge(bytes) ? KvError.REQUEST_TOO_LARGE : services.alarmError();
     }
     if (reason == null) {
       return false;

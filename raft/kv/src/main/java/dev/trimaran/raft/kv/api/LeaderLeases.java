@@ -79,7 +79,7 @@ final class LeaderLeases implements LeaseTable.Listener {
    */
   void tick() {
     roleChanged(services.node().view());
-    if (!leases.primary() || services.refusal() != null) {
+    if (!leases.primary() || services.alarmError() != null) {
       return;
     }
     long now = clock.nanoTime();
@@ -149,25 +149,25 @@ final class LeaderLeases implements LeaseTable.Listener {
       byte kind, LeaseTimeToLiveRequest request, long deadline) {
     LeaseTimeToLiveResponse own = own(kind, request);
     if (own != null) {
-      return sure(kind, request, own)
+      return confirmNotFound(kind, request, own)
           .thenCompose(state ->
               state == null
-                  ? again(kind, request, deadline)
+                  ? retry(kind, request, deadline)
                   : CompletableFuture.completedFuture(state));
     }
     View view = services.node().view();
     NodeId leader = view.leader();
     if (leader == null || leader.equals(view.self())) {
-      return again(kind, request, deadline);
+      return retry(kind, request, deadline);
     }
     return services
         .node()
-        .ask(leader, question(kind, request), ASK_TIMEOUT)
+        .ask(leader, query(kind, request), ASK_TIMEOUT)
         .handle((answer, failure) -> {
           LeaseTimeToLiveResponse answered = failure == null ? parse(answer) : null;
           return answered != null
               ? CompletableFuture.completedFuture(answered)
-              : again(kind, request, deadline);
+              : retry(kind, request, deadline);
         })
         .thenCompose(next -> next);
   }
@@ -177,7 +177,7 @@ final class LeaderLeases implements LeaseTable.Listener {
    * have been committed, possibly by a previous leader, without being applied on this node yet.
    * Returns null if this node cannot confirm the result.
    */
-  private CompletableFuture<@Nullable LeaseTimeToLiveResponse> sure(
+  private CompletableFuture<@Nullable LeaseTimeToLiveResponse> confirmNotFound(
       byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse own) {
     if (own.getTTL() >= 0) {
       return CompletableFuture.completedFuture(own);
@@ -188,7 +188,7 @@ final class LeaderLeases implements LeaseTable.Listener {
         .handle((_, failure) -> failure == null ? own(kind, request) : null);
   }
 
-  private CompletableFuture<LeaseTimeToLiveResponse> again(
+  private CompletableFuture<LeaseTimeToLiveResponse> retry(
       byte kind, LeaseTimeToLiveRequest request, long deadline) {
     if (clock.nanoTime() - deadline >= 0 || services.node().stopped().isDone()) {
       boolean leaderless = services.node().view().leader() == null;
@@ -231,17 +231,17 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /** Handles a request that another node sent from {@link #fromLeader}. */
-  CompletableFuture<byte[]> answer(NodeId from, byte[] question) {
-    if (question.length == 0) {
+  CompletableFuture<byte[]> answer(NodeId from, byte[] query) {
+    if (query.length == 0) {
       return CompletableFuture.completedFuture(NOT_PRIMARY);
     }
     try {
       LeaseTimeToLiveRequest request =
-          LeaseTimeToLiveRequest.parser().parseFrom(question, 1, question.length - 1);
-      LeaseTimeToLiveResponse own = own(question[0], request);
+          LeaseTimeToLiveRequest.parser().parseFrom(query, 1, query.length - 1);
+      LeaseTimeToLiveResponse own = own(query[0], request);
       return own == null
           ? CompletableFuture.completedFuture(NOT_PRIMARY)
-          : sure(question[0], request, own)
+          : confirmNotFound(query[0], request, own)
               .thenApply(
                   state -> state == null ? NOT_PRIMARY : tagged(ANSWERED, state.toByteArray()));
     } catch (InvalidProtocolBufferException e) {
@@ -249,7 +249,7 @@ final class LeaderLeases implements LeaseTable.Listener {
     }
   }
 
-  private static byte[] question(byte kind, LeaseTimeToLiveRequest request) {
+  private static byte[] query(byte kind, LeaseTimeToLiveRequest request) {
     return tagged(kind, request.toByteArray());
   }
 

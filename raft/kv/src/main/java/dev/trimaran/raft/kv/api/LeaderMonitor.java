@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class LeaderMonitor {
 
-  private static final int PATIENCE = 3;
+  private static final int LEADERLESS_ELECTION_TIMEOUTS = 3;
 
   private final RaftNode node;
   private final long electionNanos;
@@ -43,7 +43,7 @@ final class LeaderMonitor {
     streams.add(end);
   }
 
-  void forget(Runnable end) {
+  void unwatch(Runnable end) {
     streams.remove(end);
   }
 
@@ -52,7 +52,7 @@ final class LeaderMonitor {
     if (!leaderless()) {
       lastSeen = now;
     }
-    lost = now - lastSeen >= PATIENCE * electionNanos;
+    lost = now - lastSeen >= LEADERLESS_ELECTION_TIMEOUTS * electionNanos;
     if (lost) {
       for (Runnable end : streams) {
         streams.remove(end);

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class LeaseClock {
 
   private static final long SECOND = 1_000_000_000L;
-  private static final long LONGEST_SECONDS = Long.MAX_VALUE / 4 / SECOND;
+  private static final long MAX_SECONDS = Long.MAX_VALUE / 4 / SECOND;
 
   /** How often the remaining time of a long lease is written to the log. */
   static final long CHECKPOINT_NANOS = 300 * SECOND;
@@ -120,7 +120,7 @@ final class LeaseClock {
    * than any process runs.
    */
   private static long nanos(long seconds) {
-    return Math.min(seconds, LONGEST_SECONDS) * SECOND;
+    return Math.min(seconds, MAX_SECONDS) * SECOND;
   }
 
   /** Renews a lease. Returns its TTL in seconds; empty when it is unknown or has expired. */
@@ -141,7 +141,7 @@ final class LeaseClock {
         ? OptionalLong.empty()
         : OptionalLong.of(
             Math.max(0, (lease.expiry - now) / SECOND)
-                + Math.max(0, lease.ttlSeconds - LONGEST_SECONDS));
+                + Math.max(0, lease.ttlSeconds - MAX_SECONDS));
   }
 
   /** Returns the IDs of all leases, sorted by expiry time. */

@@ -50,7 +50,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       observer.onError(Statuses.of(KvError.LEASE_TTL_TOO_LARGE));
       return;
     }
-    if (refused(observer)) {
+    if (rejected(observer)) {
       return;
     }
     LeaseGrantRequest command =
@@ -68,8 +68,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  private boolean refused(StreamObserver<?> observer) {
-    KvError error = services.refusal();
+  private boolean rejected(StreamObserver<?> observer) {
+    KvError error = services.alarmError();
     if (error != null) {
       observer.onError(Statuses.of(error));
     }
@@ -88,7 +88,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseRevoke(
       LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> observer) {
-    if (refused(observer)) {
+    if (rejected(observer)) {
       return;
     }
     services
@@ -139,7 +139,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     Runnable end = stream::endLeaderless;
     Runnable ended =
         () -> {
-          leader.forget(end);
+          leader.unwatch(end);
           stream.cancelled();
         };
     call.setOnCancelHandler(ended);

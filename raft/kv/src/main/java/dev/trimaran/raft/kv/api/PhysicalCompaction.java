@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class PhysicalCompaction {
 
   /** The maximum number of consecutive no-op commands, so that client requests are not delayed. */
-  private static final int ENTRIES = 100;
+  private static final int MAX_NO_OPS = 100;
 
-  private static final long LOOK_MS = 20;
-  private static final byte[] NOTHING =
+  private static final long POLL_MS = 20;
+  private static final byte[] NO_OP =
       KvCommand.leaseCheckpoint(LeaseCheckpointRequest.getDefaultInstance());
 
   private final ServiceContext services;
@@ -37,19 +37,19 @@ final class PhysicalCompaction {
   void tick() {
     boolean leads = services.node().view().role() == Role.LEADER;
     if (leads && !services.reader().isCompacted() && busy.compareAndSet(false, true)) {
-      goOn(ENTRIES);
+      proposeNoOps(MAX_NO_OPS);
     }
   }
 
-  private void goOn(int left) {
+  private void proposeNoOps(int left) {
     if (left == 0 || services.reader().isCompacted()) {
       busy.set(false);
       return;
     }
     services
         .node()
-        .propose(NOTHING)
-        .whenComplete((_, failure) -> goOn(failure == null ? left - 1 : 0));
+        .propose(NO_OP)
+        .whenComplete((_, failure) -> proposeNoOps(failure == null ? left - 1 : 0));
   }
 
   /**
@@ -74,7 +74,7 @@ final class PhysicalCompaction {
       @Override
       public void onCompleted() {
         if (!services.reader().isCompacted() && System.nanoTime() - deadline < 0) {
-          Executor later = CompletableFuture.delayedExecutor(LOOK_MS, TimeUnit.MILLISECONDS);
+          Executor later = CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS);
           later.execute(this::onCompleted);
           return;
         }

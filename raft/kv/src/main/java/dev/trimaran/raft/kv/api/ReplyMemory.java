@@ -21,16 +21,16 @@ final class ReplyMemory implements ServerInterceptor {
   /** Replies below this size are not counted against the limit. */
   private static final int LARGE = 64 << 10;
 
-  private static final long OVER = -1;
+  private static final long RELEASED = -1;
 
-  private final long most;
+  private final long maxBytes;
   private final AtomicLong taken = new AtomicLong();
 
   /**
-   * @param most the maximum total size of pending large replies, in bytes
+   * @param maxBytes the maximum total size of pending large replies, in bytes
    */
-  ReplyMemory(long most) {
-    this.most = most;
+  ReplyMemory(long maxBytes) {
+    this.maxBytes = maxBytes;
   }
 
   @Override
@@ -57,7 +57,7 @@ final class ReplyMemory implements ServerInterceptor {
 
   private boolean take(long bytes) {
     long now = taken.addAndGet(bytes);
-    if (now <= most || now == bytes) {
+    if (now <= maxBytes || now == bytes) {
       return true;
     }
     taken.addAndGet(-bytes);
@@ -67,12 +67,12 @@ final class ReplyMemory implements ServerInterceptor {
   private final class Counted<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     /**
-     * The size of this reply, or {@link #OVER} once it has been sent or the client has
+     * The size of this reply, or {@link #RELEASED} once it has been sent or the client has
      * disconnected.
      */
     private final AtomicLong own = new AtomicLong();
 
-    private boolean refused;
+    private boolean rejected;
 
     Counted(ServerCall<Q, R> call) {
       super(call);
@@ -82,7 +82,7 @@ final class ReplyMemory implements ServerInterceptor {
     public void sendMessage(R message) {
       int bytes = message instanceof MessageLite reply ? reply.getSerializedSize() : 0;
       if (bytes >= LARGE && !take(bytes)) {
-        refused = true;
+        rejected = true;
         delegate().close(Statuses.asStatus(KvError.TOO_MANY_REQUESTS), new Metadata());
         return;
       }
@@ -94,13 +94,13 @@ final class ReplyMemory implements ServerInterceptor {
 
     @Override
     public void close(io.grpc.Status status, Metadata trailers) {
-      if (!refused) {
+      if (!rejected) {
         super.close(status, trailers);
       }
     }
 
     void end() {
-      taken.addAndGet(-Math.max(0, own.getAndSet(OVER)));
+      taken.addAndGet(-Math.max(0, own.getAndSet(RELEASED)));
     }
   }
 }

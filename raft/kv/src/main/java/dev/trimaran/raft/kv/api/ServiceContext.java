@@ -18,7 +18,7 @@ record ServiceContext(
     RaftNode node, KvReader reader, Headers headers, Proposer proposals, ApiLimits limits) {
 
   /** Returns the error for otherwise valid requests while the CORRUPT alarm is active, or null. */
-  @Nullable KvError refusal() {
+  @Nullable KvError alarmError() {
     return reader.corrupt() ? KvError.CORRUPT : null;
   }
 }

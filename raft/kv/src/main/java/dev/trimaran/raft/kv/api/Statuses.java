@@ -42,7 +42,7 @@ final class Statuses {
             ? failure.getCause()
             : failure;
     return switch (cause) {
-      case RaftException raft -> of(meaning(raft));
+      case RaftException raft -> of(toKvError(raft));
       case StatusRuntimeException status -> status;
       default ->
           new Stackless(Status.INTERNAL.withDescription("trimaran: " + cause).withCause(cause));
@@ -59,7 +59,7 @@ final class Statuses {
    * timeout. Only lease requests, and clients that send {@code hasleader}, get the "no leader"
    * error.
    */
-  static KvError meaning(RaftException failure) {
+  static KvError toKvError(RaftException failure) {
     return switch (failure.reason()) {
       case OVERLOADED -> KvError.TOO_MANY_REQUESTS;
       case DISK_FULL -> KvError.NO_SPACE;

@@ -10,7 +10,7 @@ final class WatchCatchUp {
   private static final int SLICE = 1_000;
 
   private final WatchHub hub;
-  private final AtomicInteger wishes = new AtomicInteger();
+  private final AtomicInteger requests = new AtomicInteger();
 
   WatchCatchUp(WatchHub hub) {
     this.hub = hub;
@@ -18,7 +18,7 @@ final class WatchCatchUp {
 
   /** Requests a catch-up run. Never blocks, and several calls may be coalesced into one run. */
   void wake() {
-    if (wishes.getAndIncrement() == 0) {
+    if (requests.getAndIncrement() == 0) {
       Thread.startVirtualThread(this::run);
     }
   }
@@ -26,10 +26,10 @@ final class WatchCatchUp {
   private void run() {
     int seen;
     do {
-      seen = wishes.get();
+      seen = requests.get();
       while (hub.catchUp(SLICE)) {
         Thread.yield();
       }
-    } while (!wishes.compareAndSet(seen, 0));
+    } while (!requests.compareAndSet(seen, 0));
   }
 }

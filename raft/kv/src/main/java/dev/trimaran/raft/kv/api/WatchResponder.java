@@ -51,7 +51,7 @@ final class WatchResponder implements WatchSink {
     return due;
   }
 
-  void tellProgress(long revision) {
+  void sendProgress(long revision) {
     stream.send(
         WatchResponse.newBuilder()
             .setHeader(stream.services().headers().at(revision))

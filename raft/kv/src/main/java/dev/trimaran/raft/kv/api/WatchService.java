@@ -41,7 +41,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     Runnable ended =
         () -> {
           streams.remove(stream);
-          leader.forget(end);
+          leader.unwatch(end);
           stream.cancelled();
         };
     call.setOnCancelHandler(ended);

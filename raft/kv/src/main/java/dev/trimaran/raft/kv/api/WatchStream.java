@@ -52,7 +52,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   /**
    * The time of the last progress notification, or initially the time at which the stream opened.
    */
-  private long noticed;
+  private long lastNotified;
 
   WatchStream(
       ServiceContext services,
@@ -62,7 +62,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     this.services = services;
     this.hub = hub;
     this.observer = observer;
-    this.noticed = now;
+    this.lastNotified = now;
   }
 
   ServiceContext services() {
@@ -102,15 +102,15 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             request.getPrevKv());
     WatchResponder watch;
     synchronized (this) {
-      String refusal = refusal(request);
-      long id = refusal == null ? id(request.getWatchId()) : NO_WATCH;
+      String rejectionReason = rejectionReason(request);
+      long id = rejectionReason == null ? id(request.getWatchId()) : NO_WATCH;
       WatchResponse.Builder response =
           WatchResponse.newBuilder()
               .setHeader(services.headers().at(revision))
               .setWatchId(id)
               .setCreated(true);
-      if (refusal != null) {
-        send(response.setCanceled(true).setCancelReason(refusal).build());
+      if (rejectionReason != null) {
+        send(response.setCanceled(true).setCancelReason(rejectionReason).build());
         return;
       }
       watch = new WatchResponder(this, id, request.getProgressNotify(), request.getFragment());
@@ -133,7 +133,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     return KeySpan.of(key.toByteArray(), request.getRangeEnd().toByteArray());
   }
 
-  private @Nullable String refusal(WatchCreateRequest request) {
+  private @Nullable String rejectionReason(WatchCreateRequest request) {
     if (request.getStartRevision() < 0) {
       return KvError.COMPACTED.text(); // As etcd does since 3.4.38.
     }
@@ -196,10 +196,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         return; // a watch is being registered, and may have missed events
       }
     }
-    hub.progress(all, this::tellProgress);
+    hub.progress(all, this::sendProgress);
   }
 
-  private synchronized void tellProgress(long revision) {
+  private synchronized void sendProgress(long revision) {
     if (!progressWanted) {
       return; // the request thread and the catch-up thread can both get here
     }
@@ -214,8 +214,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   /** Must be called from a single thread, several times per progress interval. */
   void tick(long now) {
     answerProgress();
-    if (now - noticed >= services.limits().progressInterval().toNanos()) {
-      noticed = now;
+    if (now - lastNotified >= services.limits().progressInterval().toNanos()) {
+      lastNotified = now;
       notifyProgress();
     }
   }
@@ -234,7 +234,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       }
     }
     for (WatchResponder watch : idle) {
-      hub.progress(handles(List.of(watch)), watch::tellProgress);
+      hub.progress(handles(List.of(watch)), watch::sendProgress);
     }
   }
 

@@ -43,7 +43,7 @@ public final class LeaseTable {
     void removed(long id);
   }
 
-  private static final Listener NOBODY =
+  private static final Listener NO_LISTENER =
       new Listener() {
         @Override
         public void granted(Lease lease) {}
@@ -53,7 +53,7 @@ public final class LeaseTable {
       };
 
   private final Map<Long, Entry> entries = new TreeMap<>();
-  private volatile Listener listener = NOBODY;
+  private volatile Listener listener = NO_LISTENER;
 
   /** Sets the listener for granted and revoked leases. */
   public void listen(Listener next) {

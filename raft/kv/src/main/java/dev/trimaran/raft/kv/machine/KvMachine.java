@@ -105,13 +105,13 @@ public final class KvMachine implements StateMachine {
 
   private KvResult put(PutRequest request) {
     return reader.noSpace()
-        ? refused(KvCommand.PUT, KvError.NO_SPACE)
+        ? rejected(KvCommand.PUT, KvError.NO_SPACE)
         : capped(KvCommand.PUT, writes.put(request));
   }
 
   private KvResult txn(TxnRequest request) {
     return reader.noSpace() && Writes.puts(request)
-        ? refused(KvCommand.TXN, KvError.NO_SPACE)
+        ? rejected(KvCommand.TXN, KvError.NO_SPACE)
         : capped(KvCommand.TXN, writes.txn(request));
   }
 
@@ -124,9 +124,9 @@ public final class KvMachine implements StateMachine {
   }
 
   private KvResult compact(long revision) {
-    KvError refusal = reader.compactRefusal(revision, store.writerRevision());
-    if (refusal != null) {
-      return refused(KvCommand.COMPACT, refusal);
+    KvError error = reader.compactError(revision, store.writerRevision());
+    if (error != null) {
+      return rejected(KvCommand.COMPACT, error);
     }
     store.compact(revision);
     return ok(KvCommand.COMPACT, CompactionResponse.getDefaultInstance());
@@ -137,13 +137,13 @@ public final class KvMachine implements StateMachine {
   private KvResult grant(LeaseGrantRequest request) {
     byte kind = KvCommand.LEASE_GRANT;
     if (reader.noSpace()) {
-      return refused(kind, KvError.NO_SPACE);
+      return rejected(kind, KvError.NO_SPACE);
     }
     if (leases.contains(request.getID())) {
-      return refused(kind, KvError.LEASE_EXISTS);
+      return rejected(kind, KvError.LEASE_EXISTS);
     }
     if (leases.size() >= limits.maxLeases()) {
-      return refused(kind, KvError.TOO_MANY_REQUESTS);
+      return rejected(kind, KvError.TOO_MANY_REQUESTS);
     }
     leases.set(new LeaseTable.Lease(request.getID(), request.getTTL(), 0));
     store.counters().add(Counter.LEASES_GRANTED, 1);
@@ -162,7 +162,7 @@ public final class KvMachine implements StateMachine {
 
   private KvResult revoke(byte kind, long id) {
     if (!leases.contains(id)) {
-      return refused(kind, KvError.LEASE_NOT_FOUND);
+      return rejected(kind, KvError.LEASE_NOT_FOUND);
     }
     List<byte[]> keys = leases.keys(id);
     leases.remove(id);
@@ -198,7 +198,7 @@ public final class KvMachine implements StateMachine {
     return new KvResult(kind, store.writerRevision(), response, null);
   }
 
-  private KvResult refused(byte kind, KvError error) {
+  private KvResult rejected(byte kind, KvError error) {
     return new KvResult(kind, store.writerRevision(), null, error);
   }
 

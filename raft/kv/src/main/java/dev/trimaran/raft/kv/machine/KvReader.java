@@ -72,9 +72,9 @@ public final class KvReader {
   /** Reads a range. The response in the result is a {@code RangeResponse}. */
   public KvResult range(RangeRequest request) {
     return store.read(now -> {
-      KvError refusal = Ranges.refusal(store, request, now);
-      return refusal != null
-          ? new KvResult((byte) 0, now, null, refusal)
+      KvError error = Ranges.revisionError(store, request, now);
+      return error != null
+          ? new KvResult((byte) 0, now, null, error)
           : new KvResult((byte) 0, now, Ranges.read(store, request, now).build(), null);
     });
   }
@@ -88,11 +88,11 @@ public final class KvReader {
   }
 
   /** Returns the error that a compaction at {@code revision} would fail with, or null. */
-  public @Nullable KvError compactRefusal(long revision) {
-    return compactRefusal(revision, store.revision());
+  public @Nullable KvError compactError(long revision) {
+    return compactError(revision, store.revision());
   }
 
-  @Nullable KvError compactRefusal(long revision, long now) {
+  @Nullable KvError compactError(long revision, long now) {
     if (revision <= store.compactedRevision()) {
       return KvError.COMPACTED;
     }

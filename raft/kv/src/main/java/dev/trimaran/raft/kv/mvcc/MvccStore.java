@@ -28,7 +28,7 @@ public final class MvccStore {
   private static final int SLICE = 1024;
 
   /** How long compaction waits for readers before it defers its work to the next call. */
-  private static final long LONGEST_WAIT_MS = 2;
+  private static final long MAX_WAIT_MS = 2;
 
   private final ConcurrentNavigableMap<byte[], Version> index =
       new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
@@ -235,7 +235,7 @@ public final class MvccStore {
 
   private boolean lockForCompaction() {
     try {
-      return compacting.writeLock().tryLock(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS);
+      return compacting.writeLock().tryLock(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Outcome(long revision, @Nullable MessageLite response, @Nullable KvError error) {
 
-  static Outcome refused(long revision, KvError error) {
+  static Outcome rejected(long revision, KvError error) {
     return new Outcome(revision, null, error);
   }
 }

@@ -33,7 +33,7 @@ public final class Ranges {
    * Returns the error for a read whose revision is unavailable when the store is at {@code now}, or
    * null.
    */
-  public static @Nullable KvError refusal(MvccStore store, RangeRequest request, long now) {
+  public static @Nullable KvError revisionError(MvccStore store, RangeRequest request, long now) {
     if (request.getRevision() > now) {
       return KvError.FUTURE_REVISION;
     }
@@ -42,18 +42,18 @@ public final class Ranges {
   }
 
   /**
-   * Same as {@link #refusal}, but for a range inside a transaction, where etcd treats a negative
-   * revision as compacted.
+   * Same as {@link #revisionError}, but for a range inside a transaction, where etcd treats a
+   * negative revision as compacted.
    */
-  static @Nullable KvError nestedRefusal(MvccStore store, RangeRequest request, long now) {
+  static @Nullable KvError nestedRevisionError(MvccStore store, RangeRequest request, long now) {
     boolean negative = request.getRevision() < 0;
     return negative && request.getRevision() < store.compactedRevision()
         ? KvError.COMPACTED
-        : refusal(store, request, now);
+        : revisionError(store, request, now);
   }
 
   /**
-   * Executes a range read for which {@link #refusal} returned null.
+   * Executes a range read for which {@link #revisionError} returned null.
    *
    * @param now the revision to read at if the request does not specify one
    */

@@ -39,10 +39,10 @@ public final class Writes {
   public Outcome put(PutRequest request) {
     try (WriteTransaction transaction = store.begin()) {
       // As in etcd, a standalone put checks its lease first. In a transaction, the key comes first.
-      KvError refusal =
-          lacksLease(request) ? KvError.LEASE_NOT_FOUND : refusal(transaction, request);
-      if (refusal != null) {
-        return Outcome.refused(transaction.revision(), refusal);
+      KvError rejection =
+          hasUnknownLease(request) ? KvError.LEASE_NOT_FOUND : rejection(transaction, request);
+      if (rejection != null) {
+        return Outcome.rejected(transaction.revision(), rejection);
       }
       PutResponse.Builder response = put(transaction, request);
       return new Outcome(transaction.revision(), response.build(), null);
@@ -75,12 +75,12 @@ public final class Writes {
       List<Boolean> path = new ArrayList<>();
       choose(request, transaction.revision(), path);
       // As in etcd: all puts are checked before any range.
-      KvError refusal = check(request, new Path(path), op -> putRefusal(transaction, op));
-      if (refusal == null) {
-        refusal = check(request, new Path(path), op -> rangeRefusal(transaction, op));
+      KvError rejection = check(request, new Path(path), op -> putError(transaction, op));
+      if (rejection == null) {
+        rejection = check(request, new Path(path), op -> rangeError(transaction, op));
       }
-      if (refusal != null) {
-        return Outcome.refused(transaction.revision(), refusal);
+      if (rejection != null) {
+        return Outcome.rejected(transaction.revision(), rejection);
       }
       TxnResponse response = run(transaction, request, new Path(path)).build();
       return new Outcome(transaction.revision(), response, null);
@@ -95,9 +95,9 @@ public final class Writes {
       var answer = ResponseOp.newBuilder();
       switch (op.getRequestCase()) {
         case REQUEST_RANGE -> {
-          KvError refusal = Ranges.nestedRefusal(store, op.getRequestRange(), revision);
-          if (refusal != null) {
-            return Outcome.refused(revision, refusal);
+          KvError rejection = Ranges.nestedRevisionError(store, op.getRequestRange(), revision);
+          if (rejection != null) {
+            return Outcome.rejected(revision, rejection);
           }
           answer.setResponseRange(
               Ranges.read(store, op.getRequestRange(), revision).setHeader(header(revision)));
@@ -155,33 +155,33 @@ public final class Writes {
     List<RequestOp> ops = path.branch(request);
     path.advance();
     for (RequestOp op : ops) {
-      KvError refusal = op.hasRequestTxn() ? check(op.getRequestTxn(), path, of) : of.apply(op);
-      if (refusal != null) {
-        return refusal;
+      KvError rejection = op.hasRequestTxn() ? check(op.getRequestTxn(), path, of) : of.apply(op);
+      if (rejection != null) {
+        return rejection;
       }
     }
     return null;
   }
 
-  private @Nullable KvError putRefusal(WriteTransaction transaction, RequestOp op) {
-    return op.hasRequestPut() ? refusal(transaction, op.getRequestPut()) : null;
+  private @Nullable KvError putError(WriteTransaction transaction, RequestOp op) {
+    return op.hasRequestPut() ? rejection(transaction, op.getRequestPut()) : null;
   }
 
-  private @Nullable KvError rangeRefusal(WriteTransaction transaction, RequestOp op) {
+  private @Nullable KvError rangeError(WriteTransaction transaction, RequestOp op) {
     return op.hasRequestRange()
-        ? Ranges.nestedRefusal(store, op.getRequestRange(), transaction.revision())
+        ? Ranges.nestedRevisionError(store, op.getRequestRange(), transaction.revision())
         : null;
   }
 
-  private @Nullable KvError refusal(WriteTransaction transaction, PutRequest put) {
+  private @Nullable KvError rejection(WriteTransaction transaction, PutRequest put) {
     boolean keeps = put.getIgnoreValue() || put.getIgnoreLease();
     if (keeps && transaction.get(put.getKey().toByteArray()) == null) {
       return KvError.KEY_NOT_FOUND;
     }
-    return lacksLease(put) ? KvError.LEASE_NOT_FOUND : null;
+    return hasUnknownLease(put) ? KvError.LEASE_NOT_FOUND : null;
   }
 
-  private boolean lacksLease(PutRequest put) {
+  private boolean hasUnknownLease(PutRequest put) {
     return put.getLease() != 0 && !leases.contains(put.getLease());
   }
 

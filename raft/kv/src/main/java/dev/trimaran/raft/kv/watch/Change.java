@@ -23,20 +23,20 @@ final class Change {
   }
 
   Event event(boolean previous) {
-    Event made = previous ? withPrevious : plain;
-    if (made != null) {
-      return made;
+    Event event = previous ? withPrevious : plain;
+    if (event != null) {
+      return event;
     }
-    made = make(previous);
+    event = build(previous);
     if (previous) {
-      withPrevious = made;
+      withPrevious = event;
     } else {
-      plain = made;
+      plain = event;
     }
-    return made;
+    return event;
   }
 
-  private Event make(boolean previous) {
+  private Event build(boolean previous) {
     var event =
         Event.newBuilder()
             .setType(version.tombstone() ? EventType.DELETE : EventType.PUT)

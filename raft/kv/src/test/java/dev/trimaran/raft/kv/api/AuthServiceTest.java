@@ -91,7 +91,7 @@ class AuthServiceTest {
   void whatCannotBeKeptIsRefused() {
     var user = AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build();
     var role = AuthRoleAddRequest.newBuilder().setName("reader").build();
-    String refusal = Code.UNIMPLEMENTED + " " + NotServed.AUTH;
+    String refusal = Code.UNIMPLEMENTED + " " + UnsupportedCalls.AUTH;
     assertThat(answer(AuthGrpc.getUserAddMethod(), user)).isEqualTo(refusal);
     assertThat(answer(AuthGrpc.getRoleAddMethod(), role)).isEqualTo(refusal);
   }

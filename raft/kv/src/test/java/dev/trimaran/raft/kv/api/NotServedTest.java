@@ -42,16 +42,16 @@ class NotServedTest {
   void membersAndSnapshotsSayWhatIsMissing() {
     var cluster = ClusterGrpc.newBlockingStub(fixture.channel);
     var add = MemberAddRequest.getDefaultInstance();
-    assertNotServed(NotServed.MEMBERS, () -> cluster.memberAdd(add));
+    assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberAdd(add));
     var remove = MemberRemoveRequest.getDefaultInstance();
-    assertNotServed(NotServed.MEMBERS, () -> cluster.memberRemove(remove));
+    assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberRemove(remove));
     var update = MemberUpdateRequest.getDefaultInstance();
-    assertNotServed(NotServed.MEMBERS, () -> cluster.memberUpdate(update));
+    assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberUpdate(update));
     var promote = MemberPromoteRequest.getDefaultInstance();
-    assertNotServed(NotServed.MEMBERS, () -> cluster.memberPromote(promote));
+    assertNotServed(UnsupportedCalls.MEMBERS, () -> cluster.memberPromote(promote));
     var maintenance = MaintenanceGrpc.newBlockingStub(fixture.channel);
     var chunks = maintenance.snapshot(SnapshotRequest.getDefaultInstance());
-    assertNotServed(NotServed.SNAPSHOT, chunks::hasNext);
+    assertNotServed(UnsupportedCalls.SNAPSHOT, chunks::hasNext);
   }
 
   /** gRPC's own text for an unknown method never answers a method of etcd 3.4. */

@@ -36,7 +36,7 @@ public final class MemberFile {
   private static final int MAX_NODES = 1 << 16;
 
   /** The free space required for an update. It allows for whole blocks and the directory entry. */
-  private static final int ROOM_BYTES = 64 << 10;
+  private static final int MIN_FREE_BYTES = 64 << 10;
 
   private record Save(MemberRecord content, Runnable then) {}
 
@@ -135,7 +135,7 @@ public final class MemberFile {
    */
   private void written(DiskFile file, Save save, @Nullable IOException failure) {
     if (failure == null) {
-      file.sync(unforced -> loop.execute(() -> forced(file, save, unforced)));
+      file.sync(syncFailure -> loop.execute(() -> synced(file, save, syncFailure)));
       return;
     }
     file.close();
@@ -148,14 +148,14 @@ public final class MemberFile {
 
   private boolean hasRoom() {
     try {
-      return disk.usableBytes() >= ROOM_BYTES;
+      return disk.usableBytes() >= MIN_FREE_BYTES;
     } catch (IOException e) {
       onFailure.accept(e);
       return false;
     }
   }
 
-  private void forced(DiskFile file, Save save, @Nullable IOException failure) {
+  private void synced(DiskFile file, Save save, @Nullable IOException failure) {
     file.close();
     if (failure != null) {
       onFailure.accept(failure);
@@ -165,10 +165,10 @@ public final class MemberFile {
     disk.syncDirectory(
         DIRECTORY,
         Disk.IoQueue.BULK,
-        unnamed ->
+        directoryFailure ->
             loop.execute(() -> {
-              if (unnamed != null) {
-                onFailure.accept(unnamed);
+              if (directoryFailure != null) {
+                onFailure.accept(directoryFailure);
                 return;
               }
               writing = false;

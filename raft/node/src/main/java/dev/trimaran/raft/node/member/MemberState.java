@@ -18,7 +18,7 @@ public enum MemberState {
   REJOINED;
 
   /** Returns whether the node votes and can become leader. */
-  public boolean takesPart() {
+  public boolean participates() {
     return this == MEMBER || this == REJOINED;
   }
 }

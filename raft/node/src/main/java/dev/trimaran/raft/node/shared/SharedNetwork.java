@@ -73,7 +73,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
 
   @Override
   public long poll(long nowNanos) {
-    Map<NodeId, List<ByteBuffer>> leaving = new TreeMap<>();
+    Map<NodeId, List<ByteBuffer>> outgoing = new TreeMap<>();
     synchronized (waiting) {
       if (waiting.isEmpty()) {
         due = 0;
@@ -86,14 +86,14 @@ public final class SharedNetwork implements Poller, Network.Receiver {
         return due;
       }
       due = 0;
-      waiting.forEach((to, frames) -> leaving.put(to, new ArrayList<>(frames.values())));
+      waiting.forEach((to, frames) -> outgoing.put(to, new ArrayList<>(frames.values())));
       waiting.clear();
     }
-    leaving.forEach(this::leave);
+    outgoing.forEach(this::sendBundled);
     return IDLE;
   }
 
-  private void leave(NodeId to, List<ByteBuffer> frames) {
+  private void sendBundled(NodeId to, List<ByteBuffer> frames) {
     for (int from = 0; from < frames.size(); from += Bundle.MAX_FRAMES) {
       List<ByteBuffer> some =
           frames.subList(from, Math.min(frames.size(), from + Bundle.MAX_FRAMES));
@@ -110,17 +110,17 @@ public final class SharedNetwork implements Poller, Network.Receiver {
     try {
       if (Bundle.is(frame)) {
         for (ByteBuffer one : Bundle.split(frame)) {
-          handOn(from, one);
+          route(from, one);
         }
       } else {
-        handOn(from, frame);
+        route(from, frame);
       }
     } catch (MalformedFrameException e) {
       dropped.incrementAndGet();
     }
   }
 
-  private void handOn(NodeId from, ByteBuffer frame) throws MalformedFrameException {
+  private void route(NodeId from, ByteBuffer frame) throws MalformedFrameException {
     Network.Receiver group = receivers.get(Bundle.group(frame));
     if (group == null) {
       dropped.incrementAndGet();

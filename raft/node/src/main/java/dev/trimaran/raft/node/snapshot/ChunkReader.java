@@ -17,7 +17,7 @@ final class ChunkReader {
 
   private final Disk disk;
   private final StorageIdentity identity;
-  private final Set<String> sound = new HashSet<>();
+  private final Set<String> verified = new HashSet<>();
   private @Nullable DiskFile file;
 
   ChunkReader(Disk disk, StorageIdentity identity) {
@@ -48,11 +48,11 @@ final class ChunkReader {
       return known;
     }
     close();
-    if (!sound.contains(path)) {
+    if (!verified.contains(path)) {
       try (SnapshotReader reader = SnapshotReader.open(disk, path, identity)) {
         reader.verify();
       }
-      sound.add(path);
+      verified.add(path);
     }
     DiskFile opened = disk.open(path, Disk.IoQueue.BULK);
     file = opened;
@@ -62,7 +62,7 @@ final class ChunkReader {
   /** Discards the cached state for a path, which may now refer to a different file. */
   void forget(String path) {
     close();
-    sound.remove(path);
+    verified.remove(path);
   }
 
   void close() {

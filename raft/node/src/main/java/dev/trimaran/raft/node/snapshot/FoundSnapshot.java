@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * The snapshots that a node finds at startup. Older snapshots are deleted only after a newer one
  * has been fully verified. A damaged snapshot is kept until another replaces it.
  *
- * @param sound the latest readable snapshot, or null if there is none
+ * @param intact the latest readable snapshot, or null if there is none
  * @param damaged the latest snapshot if it is damaged, otherwise null
  */
-public record FoundSnapshot(SnapshotStore.@Nullable Stored sound, @Nullable Damaged damaged) {
+public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Damaged damaged) {
 
   /**
    * A damaged snapshot, identified by the index and term in its file name.

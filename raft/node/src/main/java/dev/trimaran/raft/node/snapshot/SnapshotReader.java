@@ -137,12 +137,12 @@ public final class SnapshotReader implements Closeable {
       chunks++;
       return data;
     }
-    boolean sound =
+    boolean valid =
         found == Format.END
             && length == Long.BYTES
             && ByteBuffer.wrap(data).getLong() == chunks
             && position == size;
-    if (!sound) {
+    if (!valid) {
       throw damage("a chunk is out of place");
     }
     ended = true;

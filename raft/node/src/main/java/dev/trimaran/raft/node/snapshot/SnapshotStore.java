@@ -56,7 +56,7 @@ public final class SnapshotStore {
   private static final String PENDING = Format.DIRECTORY + "/pending.tmp";
 
   /** The maximum amount of unsynced snapshot data in the operating system's cache. */
-  private static final long FORCED_BYTES = 8L << 20;
+  private static final long SYNC_BYTES = 8L << 20;
 
   /**
    * The number of snapshots to keep. The previous one is kept because a follower may still be
@@ -139,14 +139,14 @@ public final class SnapshotStore {
                   if (failed == null) {
                     then.run();
                   } else if (failed instanceof DiskFullException) {
-                    giveUp(writing, failed);
+                    abandon(writing, failed);
                   } else {
                     listener.failed(failed);
                   }
                 }));
   }
 
-  private void giveUp(Writing writing, IOException cause) {
+  private void abandon(Writing writing, IOException cause) {
     writing.machine().close();
     writing.file().close();
     disk.delete(WRITING, Disk.IoQueue.BULK, _ -> loop.execute(() -> listener.refused(cause)));
@@ -158,7 +158,7 @@ public final class SnapshotStore {
     ByteBuffer chunk = last ? Format.end(chunks) : Format.chunk(Format.MACHINE, data);
     long next = position + chunk.remaining();
     // Sync in small steps, because one large sync would stall the log's syncs until it finished.
-    boolean forced = !last && position / FORCED_BYTES != next / FORCED_BYTES;
+    boolean syncNow = !last && position / SYNC_BYTES != next / SYNC_BYTES;
     append(
         writing,
         position,
@@ -167,7 +167,7 @@ public final class SnapshotStore {
           if (last) {
             writing.machine().close();
             publish(writing.file(), WRITING, writing.meta(), done -> listener.taken(done.meta()));
-          } else if (forced) {
+          } else if (syncNow) {
             writing.file().sync(f -> onLoop(f, () -> writeNext(writing, next, chunks + 1)));
           } else {
             writeNext(writing, next, chunks + 1);

@@ -28,18 +28,18 @@ public final class FlightRecorder implements Consumer<String> {
   /** A block of lines. Old lines are discarded one block at a time. */
   private record Block(long offset, ByteBuffer bytes) {}
 
-  private final long mostBlocks;
+  private final long maxBlocks;
   private final ArrayDeque<Block> blocks = new ArrayDeque<>();
   private long end;
 
   /**
    * Creates an empty recorder.
    *
-   * @param mostBytes the maximum size in bytes, at least 128 KiB
+   * @param maxBytes the maximum size in bytes, at least 128 KiB
    */
-  public FlightRecorder(long mostBytes) {
-    mostBlocks = mostBytes / BLOCK_BYTES;
-    Checks.argument(mostBlocks >= 2, "a recorder must have at least 128 KiB");
+  public FlightRecorder(long maxBytes) {
+    maxBlocks = maxBytes / BLOCK_BYTES;
+    Checks.argument(maxBlocks >= 2, "a recorder must have at least 128 KiB");
   }
 
   /** Adds a line, given without its newline. Lines of 64 KiB or more are dropped. */
@@ -51,7 +51,7 @@ public final class FlightRecorder implements Consumer<String> {
     }
     if (blocks.isEmpty() || blocks.getLast().bytes().remaining() <= bytes.length) {
       ByteBuffer room =
-          blocks.size() < mostBlocks
+          blocks.size() < maxBlocks
               ? ByteBuffer.allocate(BLOCK_BYTES)
               : blocks.removeFirst().bytes().clear();
       blocks.add(new Block(end, room));

@@ -35,7 +35,7 @@ public final class Trace implements Consensus {
   /**
    * The burst limit for routine lines, in ticks' worth of lines. An election refills the allowance.
    */
-  private static final int SAVED_TICKS = 20;
+  private static final int BURST_TICKS = 20;
 
   /** The number of ticks after which an unchanged state is written again. */
   private static final int REPEAT_TICKS = 100;
@@ -75,14 +75,14 @@ public final class Trace implements Consensus {
     this.consensus = consensus;
     this.source = source;
     this.lines = lines;
-    allowance = mostAllowance();
+    allowance = maxAllowance();
     SnapshotMeta snapshot = restored.snapshot();
     if (snapshot != null) {
-      holds(snapshot.index(), snapshot.term());
+      recordLastEntry(snapshot.index(), snapshot.term());
     }
-    restored.entries().forEach(entry -> holds(entry.index(), entry.term()));
+    restored.entries().forEach(entry -> recordLastEntry(entry.index(), entry.term()));
     shown = consensus.view();
-    tell(shown);
+    write(shown);
   }
 
   @Override
@@ -93,32 +93,32 @@ public final class Trace implements Consensus {
   @Override
   public List<Effect> step(Input input) {
     if (input instanceof Input.Tick) {
-      allowance = Math.min(mostAllowance(), allowance + source.routineLines());
+      allowance = Math.min(maxAllowance(), allowance + source.routineLines());
       ticksSinceState++;
     } else if (input instanceof Input.Received(NodeId from, Message message)) {
-      tell("receive", from, message);
+      write("receive", from, message);
     } else if (input instanceof Input.SnapshotInstalled(SnapshotMeta meta)) {
       terms.clear();
-      holds(meta.index(), meta.term());
+      recordLastEntry(meta.index(), meta.term());
     }
     List<Effect> effects = consensus.step(input);
-    boolean isNews = takeIn(effects);
-    if (isNews || input instanceof Input.Tick || isAllowed()) {
+    boolean changed = trackLog(effects);
+    if (changed || input instanceof Input.Tick || isAllowed()) {
       View now = consensus.view();
-      if (isNews || ticksSinceState >= REPEAT_TICKS || !now.equals(shown)) {
-        tell(now);
+      if (changed || ticksSinceState >= REPEAT_TICKS || !now.equals(shown)) {
+        write(now);
       }
     }
     for (int i = 0; i < effects.size(); i++) {
       if (effects.get(i) instanceof Effect.Send(NodeId to, Message message)) {
-        tell("send", to, message);
+        write("send", to, message);
       }
     }
     return effects;
   }
 
-  private long mostAllowance() {
-    return (long) SAVED_TICKS * source.routineLines();
+  private long maxAllowance() {
+    return (long) BURST_TICKS * source.routineLines();
   }
 
   private boolean isAllowed() {
@@ -126,25 +126,25 @@ public final class Trace implements Consensus {
   }
 
   /** Tracks the terms in the log, and returns whether the role, term or vote has changed. */
-  private boolean takeIn(List<Effect> effects) {
-    boolean isNews = false;
+  private boolean trackLog(List<Effect> effects) {
+    boolean changed = false;
     for (int i = 0; i < effects.size(); i++) {
       if (effects.get(i) instanceof Effect.Persist persist) {
-        isNews |= persist.hardState() != null;
+        changed |= persist.hardState() != null;
         for (int j = 0; j < persist.entries().size(); j++) {
-          holds(persist.entries().get(j).index(), persist.entries().get(j).term());
+          recordLastEntry(persist.entries().get(j).index(), persist.entries().get(j).term());
         }
       }
-      isNews |= effects.get(i) instanceof Effect.RoleChanged;
+      changed |= effects.get(i) instanceof Effect.RoleChanged;
     }
-    if (isNews) {
-      allowance = mostAllowance();
+    if (changed) {
+      allowance = maxAllowance();
     }
-    return isNews;
+    return changed;
   }
 
   /** Records that this entry is the last in the log. */
-  private void holds(long index, long term) {
+  private void recordLastEntry(long index, long term) {
     while (!terms.isEmpty() && terms.getLast().index() >= index) {
       terms.removeLast();
     }
@@ -176,7 +176,7 @@ public final class Trace implements Consensus {
     };
   }
 
-  private void tell(String kind, NodeId peer, Message message) {
+  private void write(String kind, NodeId peer, Message message) {
     if (!isAllowed() && isRoutine(message)) {
       return;
     }
@@ -205,7 +205,7 @@ public final class Trace implements Consensus {
     end(line);
   }
 
-  private void tell(View view) {
+  private void write(View view) {
     shown = view;
     ticksSinceState = 0;
     TraceLine line = begin("state").with("role", word(view.role())).with("term", view.term());

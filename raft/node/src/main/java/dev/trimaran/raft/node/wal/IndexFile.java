@@ -137,10 +137,10 @@ final class IndexFile {
     }
     int stored = header.getInt(CRC_AT);
     header.putInt(CRC_AT, 0);
-    boolean sound = crc(header) == stored;
+    boolean valid = crc(header) == stored;
     var owner =
         new StorageIdentity(header.getLong(16), header.getLong(24), new NodeId(header.getLong(32)));
-    if (!sound
+    if (!valid
         || !owner.equals(identity)
         || header.getLong(40) != number
         || header.getLong(48) != salt) {

@@ -210,7 +210,7 @@ public final class KeptLogReader {
         return current;
       }
       leave();
-      SegmentFiles.Opened opened = files.take(number);
+      SegmentFiles.Opened opened = files.acquire(number);
       segment = opened;
       return opened;
     }
@@ -229,7 +229,7 @@ public final class KeptLogReader {
     private void leave() {
       SegmentFiles.Opened current = segment;
       if (current != null) {
-        files.giveBack(current);
+        files.release(current);
       }
       segment = null;
       cursor = null;

@@ -152,14 +152,14 @@ final class PreallocatedSegments {
       return;
     }
     try {
-      starved = disk.usableBytes() < config.bytesOf(number) - there(path);
+      starved = disk.usableBytes() < config.bytesOf(number) - existingBytes(path);
       if (starved) {
         preparing = false;
         return;
       }
       fill(disk.open(path, Disk.IoQueue.BULK), 0);
     } catch (IOException e) {
-      later();
+      postpone();
     }
   }
 
@@ -167,7 +167,7 @@ final class PreallocatedSegments {
    * Returns the size of a file left by a previous process. Overwriting those bytes needs no
    * additional space.
    */
-  private long there(String path) throws IOException {
+  private long existingBytes(String path) throws IOException {
     if (!disk.exists(path)) {
       return 0;
     }
@@ -232,13 +232,13 @@ final class PreallocatedSegments {
       starved = false;
       onReady.run();
     } catch (IOException e) {
-      later();
+      postpone();
     }
   }
 
   private void failed(IOException failure) {
     if (failure instanceof DiskFullException) {
-      later();
+      postpone();
     } else {
       onFailure.accept(failure);
     }
@@ -248,7 +248,7 @@ final class PreallocatedSegments {
    * Postpones preparation until {@link #retry}, because the disk is full or too many files are
    * open.
    */
-  private void later() {
+  private void postpone() {
     preparing = false;
     starved = true;
   }

@@ -268,7 +268,7 @@ public final class Recovery {
           unreadable = unreadable == null ? path : unreadable;
           yield null;
         }
-        case SOUND -> {
+        case VALID -> {
           if (SegmentHeader.version(sector) > Layout.REWRITTEN_VERSION) {
             throw new OtherReleaseException(
                 disk.describe(path), SegmentHeader.version(sector), Layout.REWRITTEN_VERSION);
@@ -344,7 +344,7 @@ public final class Recovery {
         break;
       }
       String wrong = replay.batch(batch.frames(), batch.end());
-      if (wrong != null && replay.isLater()) {
+      if (wrong != null && replay.isFromNewerRelease()) {
         throw new OtherReleaseException(disk.describe(segment.path()), wrong);
       }
       if (wrong != null) {
@@ -371,7 +371,7 @@ public final class Recovery {
     if (!last) {
       throw damage(segment.path(), position, "a batch is unreadable, and a segment follows");
     }
-    long later = reader.vouching(position, segment.header().salt(), sequence);
+    long later = reader.findProofOfDurability(position, segment.header().salt(), sequence);
     if (later >= 0) {
       throw damage(
           segment.path(),

@@ -25,7 +25,7 @@ final class Replay {
   private final IndexSampler indexSampler = new IndexSampler();
   private long segmentMaxIndex;
   private boolean sealed;
-  private boolean later;
+  private boolean fromNewerRelease;
 
   /** Resumes after skipped segments, with the term and vote from the last seal. */
   void resume(HardState state) {
@@ -60,8 +60,8 @@ final class Replay {
   }
 
   /** Returns whether the last error was caused by an intact frame from a newer release. */
-  boolean isLater() {
-    return later;
+  boolean isFromNewerRelease() {
+    return fromNewerRelease;
   }
 
   /** Returns whether the segment's final index batch has been read. */
@@ -116,7 +116,7 @@ final class Replay {
       case Layout.ENTRY -> {
         int kind = frames.get(start + Layout.FRAME_ENTRY_KIND);
         if (kind < 0 || kind >= KINDS.length) {
-          later = true;
+          fromNewerRelease = true;
           return "an entry of the unknown kind " + kind;
         }
         byte[] data = new byte[length];
@@ -124,7 +124,7 @@ final class Replay {
         return entry(new Entry(index, term, KINDS[kind], data));
       }
       default -> {
-        later = true;
+        fromNewerRelease = true;
         return "a frame of the unknown kind " + frames.get(start);
       }
     }

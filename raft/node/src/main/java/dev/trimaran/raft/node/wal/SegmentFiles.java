@@ -76,9 +76,9 @@ final class SegmentFiles {
 
   /**
    * Returns an open segment, opening it if necessary. The caller must release it with {@link
-   * #giveBack}.
+   * #release}.
    */
-  synchronized Opened take(long number) throws IOException {
+  synchronized Opened acquire(long number) throws IOException {
     if (closed) {
       throw new IOException("the node has stopped: its log is closed");
     }
@@ -92,7 +92,7 @@ final class SegmentFiles {
     return segment;
   }
 
-  synchronized void giveBack(Opened segment) {
+  synchronized void release(Opened segment) {
     segment.users--;
     if ((closed || segment.detached) && segment.users == 0) {
       segment.file.close();
@@ -100,8 +100,8 @@ final class SegmentFiles {
   }
 
   /**
-   * Removes a segment from the cache, so that the next {@link #take} reopens its file. The caller
-   * must still release it.
+   * Removes a segment from the cache, so that the next {@link #acquire} reopens its file. The
+   * caller must still release it.
    */
   synchronized void detach(Opened segment) {
     if (open.remove(segment.number, segment)) {
@@ -164,7 +164,7 @@ final class SegmentFiles {
     ByteBuffer sector = ByteBuffer.allocate(Layout.SEGMENT_HEADER_BYTES);
     file.read(0, sector);
     sector.flip();
-    if (SegmentHeader.kind(sector) != SegmentHeader.Kind.SOUND) {
+    if (SegmentHeader.kind(sector) != SegmentHeader.Kind.VALID) {
       file.close();
       throw new DamagedFileException(
           path, 0, "the header of the segment is unreadable", FrameCursor.REMEDY);

@@ -43,7 +43,7 @@ record SegmentHeader(
   enum Kind {
     /** All zeros: the segment was never used. */
     BLANK,
-    SOUND,
+    VALID,
     DAMAGED
   }
 
@@ -74,11 +74,11 @@ record SegmentHeader(
     }
     ByteBuffer copy = ByteBuffer.allocate(Layout.SEGMENT_HEADER_BYTES);
     copy.put(sector.duplicate().limit(Layout.SEGMENT_HEADER_BYTES)).putInt(12, 0);
-    boolean sound =
+    boolean valid =
         sector.getLong(0) == Layout.SEGMENT_MAGIC
             && sector.getInt(12) == crc(copy, 0)
             && sector.getLong(32) != 0;
-    return sound ? Kind.SOUND : Kind.DAMAGED;
+    return valid ? Kind.VALID : Kind.DAMAGED;
   }
 
   static int version(ByteBuffer sector) {

@@ -96,7 +96,7 @@ final class SegmentReader {
    *
    * @return the position of that batch, or -1 if there is none
    */
-  long vouching(long position, long salt, long sequence) throws IOException {
+  long findProofOfDurability(long position, long salt, long sequence) throws IOException {
     for (long at = position; at + Layout.BATCH_HEADER_BYTES <= size; ) {
       view(at, Layout.BATCH_HEADER_BYTES);
       int i = (int) (at - windowStart);

@@ -46,7 +46,7 @@ final class SegmentReplacement {
   private final DiskFile segment;
   private final Deque<CompletableFuture<?>> writes = new ArrayDeque<>();
   private final CompletableFuture<Long> done = new CompletableFuture<>();
-  private volatile @Nullable IOException refused;
+  private volatile @Nullable IOException writeFailure;
   private boolean changed;
 
   private SegmentReplacement(
@@ -72,11 +72,11 @@ final class SegmentReplacement {
   static SegmentReplacement begin(
       SegmentRewriter.Context context, SegmentFiles files, long number, boolean waits)
       throws IOException {
-    SegmentFiles.Opened old = files.take(number);
+    SegmentFiles.Opened old = files.acquire(number);
     try {
       return new SegmentReplacement(context, files, old, waits);
     } catch (IOException | RuntimeException e) {
-      files.giveBack(old);
+      files.release(old);
       throw e;
     }
   }
@@ -108,11 +108,11 @@ final class SegmentReplacement {
   void finish() throws IOException {
     if (!changed) {
       discard();
-      files.giveBack(old);
+      files.release(old);
       done.complete(oldBytes);
       return;
     }
-    boolean begun = false;
+    boolean submitted = false;
     try {
       ByteBuffer last = builder.take();
       write(last);
@@ -123,9 +123,9 @@ final class SegmentReplacement {
       write(end);
       DiskFile index = disk.open(indexTemporary, Disk.IoQueue.BULK);
       index.write(0, positions, failure -> written(index, failure));
-      begun = true;
+      submitted = true;
     } finally {
-      if (!begun) {
+      if (!submitted) {
         abandon();
       }
     }
@@ -134,23 +134,23 @@ final class SegmentReplacement {
   /** Abandons the replacement; the old segment stays. */
   void abandon() {
     discard();
-    files.giveBack(old);
+    files.release(old);
     done.completeExceptionally(new IOException("the rewrite of " + path + " was abandoned"));
   }
 
   private void write(ByteBuffer bytes) throws IOException {
-    if (refused == null && disk.usableBytes() < bytes.remaining()) {
-      refused = new DiskFullException(temporary);
+    if (writeFailure == null && disk.usableBytes() < bytes.remaining()) {
+      writeFailure = new DiskFullException(temporary);
     }
-    if (refused != null) {
-      throw refusal(refused);
+    if (writeFailure != null) {
+      throw rewriteFailure(writeFailure);
     }
     CompletableFuture<?> write = new CompletableFuture<>();
     segment.write(
         builder.position() - bytes.remaining(),
         bytes,
         failure -> {
-          refused = refused == null ? reported(failure) : refused;
+          writeFailure = writeFailure == null ? reported(failure) : writeFailure;
           write.complete(null);
         });
     writes.add(write);
@@ -162,19 +162,19 @@ final class SegmentReplacement {
   // The following steps run in order on a disk thread.
 
   private void written(DiskFile index, @Nullable IOException failure) {
-    IOException why = refused == null ? failure : refused;
+    IOException why = writeFailure == null ? failure : writeFailure;
     if (why != null) {
       index.close();
       discard();
-      files.giveBack(old);
-      done.completeExceptionally(refusal(why));
+      files.release(old);
+      done.completeExceptionally(rewriteFailure(why));
       return;
     }
     segment.sync(synced -> {
-      refused = synced;
+      writeFailure = synced;
     });
     index.sync(synced -> {
-      IOException first = refused == null ? synced : refused;
+      IOException first = writeFailure == null ? synced : writeFailure;
       index.close();
       segment.close();
       if (first != null) {
@@ -193,7 +193,7 @@ final class SegmentReplacement {
         path,
         Disk.IoQueue.BULK,
         failure -> {
-          refused = reported(failure);
+          writeFailure = reported(failure);
         });
     disk.rename(indexTemporary, indexPath, Disk.IoQueue.BULK, failure -> {}); // can be rebuilt
     disk.syncDirectory(
@@ -210,13 +210,13 @@ final class SegmentReplacement {
 
   private void renamed() {
     files.detach(old);
-    files.giveBack(old);
-    IOException failure = refused;
+    files.release(old);
+    IOException failure = writeFailure;
     if (failure == null) {
       done.complete(builder.position());
     } else {
       delete();
-      done.completeExceptionally(refusal(failure));
+      done.completeExceptionally(rewriteFailure(failure));
     }
   }
 
@@ -232,7 +232,7 @@ final class SegmentReplacement {
   }
 
   private void fault(IOException failure) {
-    files.giveBack(old);
+    files.release(old);
     context.onFault().accept(failure);
     done.completeExceptionally(failure);
   }
@@ -247,7 +247,7 @@ final class SegmentReplacement {
     disk.delete(indexTemporary, Disk.IoQueue.BULK, failure -> {});
   }
 
-  private IOException refusal(IOException cause) {
+  private IOException rewriteFailure(IOException cause) {
     return new IOException(
         path
             + " was not rewritten and is unchanged, because its replacement could not be written: "

@@ -110,16 +110,16 @@ public final class SegmentRewriter {
     List<Long> lost = new ArrayList<>();
     long next = span == null ? 0 : span.first();
     long last = span == null || span.last() > applied ? -1 : span.last();
-    int most = PAGE_ENTRIES;
+    int max = PAGE_ENTRIES;
     while (next <= last) {
       try {
-        next += reader.readSealed(number, next, last, most, PAGE_BYTES).size();
-        most = Math.min(PAGE_ENTRIES, most * 2);
+        next += reader.readSealed(number, next, last, max, PAGE_BYTES).size();
+        max = Math.min(PAGE_ENTRIES, max * 2);
       } catch (DamagedFileException e) {
-        if (most == 1) {
+        if (max == 1) {
           lost.add(next++);
         }
-        most = Math.max(1, most / 8); // narrow the read to find the bad entry
+        max = Math.max(1, max / 8); // narrow the read to find the bad entry
       }
     }
     return lost;
@@ -131,7 +131,7 @@ public final class SegmentRewriter {
    *
    * @param found the replacement entries from other nodes, by index
    */
-  public CompletableFuture<Long> mend(long number, long applied, NavigableMap<Long, Entry> found)
+  public CompletableFuture<Long> repair(long number, long applied, NavigableMap<Long, Entry> found)
       throws IOException {
     return begin(number, applied, new Changes(UnaryOperator.identity(), found), false);
   }
@@ -190,8 +190,8 @@ public final class SegmentRewriter {
       long end = lost == null ? last : lost - 1;
       List<Entry> page = reader.readSealed(span.number(), next, end, PAGE_ENTRIES, PAGE_BYTES);
       for (Entry entry : page) {
-        boolean inForce = entry.index() <= span.last();
-        Entry now = inForce ? rewritten(entry, changes.rewriter()) : emptied(entry);
+        boolean live = entry.index() <= span.last();
+        Entry now = live ? rewritten(entry, changes.rewriter()) : emptied(entry);
         replacement.add(now, now.data() != entry.data());
       }
       next += page.size();

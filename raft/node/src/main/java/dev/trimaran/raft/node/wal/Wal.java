@@ -140,10 +140,10 @@ public final class Wal {
     if (segments.fresh()) {
       encoder.hardState(hardState);
     }
-    boolean voids = fill(then);
+    boolean resets = fill(then);
     Checks.that(holdsEntry || !then.isEmpty(), "a batch is not empty");
     chain = encoder.finish();
-    write(sequence, then, voids);
+    write(sequence, then, resets);
   }
 
   /** Returns whether everything that was appended is durable. */
@@ -242,28 +242,28 @@ public final class Wal {
    * Encodes as much of the queue as fits into one batch, and returns whether it includes a reset.
    */
   private boolean fill(List<Runnable> then) {
-    boolean voids = false;
+    boolean resets = false;
     while (!queue.isEmpty()) {
       switch (queue.element()) {
         case Append append -> {
           if (!fill(append)) {
-            return voids;
+            return resets;
           }
           long sequence = append.sequence();
           then.add(() -> listener.persisted(sequence));
         }
         case Reset reset -> {
           if (!fits(Layout.FRAME_HEADER_BYTES)) {
-            return voids;
+            return resets;
           }
           encoder.reset(reset.meta());
           then.add(reset.then());
-          voids = true;
+          resets = true;
         }
       }
       queue.remove();
     }
-    return voids;
+    return resets;
   }
 
   private boolean fill(Append append) {
@@ -296,7 +296,7 @@ public final class Wal {
         && (batch <= config.maxBatchBytes() || !holdsEntry);
   }
 
-  private void write(long sequence, List<Runnable> then, boolean voids) {
+  private void write(long sequence, List<Runnable> then, boolean resets) {
     DiskFile file = segments.current();
     Checks.that(file != null, "a batch is written to a segment");
     if (file == null) {
@@ -316,7 +316,7 @@ public final class Wal {
             syncTimes.record(clock.nanoTime() - started);
             segments.durable(positions);
             durable = new EndFile.End(number, sequence);
-            synced(then, voids);
+            synced(then, resets);
           }
         }));
     if (acknowledgeEarly) {
@@ -325,12 +325,12 @@ public final class Wal {
     }
   }
 
-  private void synced(List<Runnable> then, boolean voids) {
+  private void synced(List<Runnable> then, boolean resets) {
     if (failed) {
       return;
     }
     writing = false;
-    if (voids) {
+    if (resets) {
       segments.dropSealed();
     }
     then.forEach(Runnable::run);

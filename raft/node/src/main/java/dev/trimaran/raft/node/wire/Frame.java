@@ -31,7 +31,7 @@ public sealed interface Frame {
    * @param rejoining whether the node has lost its directory and the operator has allowed it to
    *     rejoin
    */
-  record Greeting(boolean rejoining) implements Frame {}
+  record Handshake(boolean rejoining) implements Frame {}
 
   /**
    * The response to a handshake, sent after the node's storage ID has been durably recorded.
@@ -40,7 +40,7 @@ public sealed interface Frame {
    * @param refused whether the responder knows the node under a different storage ID
    * @param newborn whether the responder itself started with an empty directory
    */
-  record Welcome(long directory, boolean refused, boolean newborn) implements Frame {}
+  record HandshakeResponse(long directory, boolean refused, boolean newborn) implements Frame {}
 
   /**
    * The startup check, in which a member reports the term and last index on its disk before it

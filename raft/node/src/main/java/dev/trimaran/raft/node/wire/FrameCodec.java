@@ -19,8 +19,8 @@ public final class FrameCodec {
   private static final int ASK = 2;
   private static final int ANSWER = 3;
   private static final int FAILED_ANSWER = 4;
-  private static final int GREETING = 6;
-  private static final int WELCOME = 7;
+  private static final int HANDSHAKE = 6;
+  private static final int HANDSHAKE_RESPONSE = 7;
   private static final int ENTRIES_WANTED = 8;
   private static final int ENTRIES_FOUND = 9;
   private static final int START_CHECK = 10;
@@ -116,16 +116,16 @@ public final class FrameCodec {
   }
 
   /** Encodes the handshake of a node that has not been admitted yet. */
-  public ByteBuffer encode(Frame.Greeting greeting) {
-    return head(GREETING, SMALL_BYTES).flag(greeting.rejoining()).done();
+  public ByteBuffer encode(Frame.Handshake handshake) {
+    return head(HANDSHAKE, SMALL_BYTES).flag(handshake.rejoining()).done();
   }
 
   /** Encodes the response to a handshake. */
-  public ByteBuffer encode(Frame.Welcome welcome) {
-    return head(WELCOME, SMALL_BYTES)
-        .i64(welcome.directory())
-        .flag(welcome.refused())
-        .flag(welcome.newborn())
+  public ByteBuffer encode(Frame.HandshakeResponse response) {
+    return head(HANDSHAKE_RESPONSE, SMALL_BYTES)
+        .i64(response.directory())
+        .flag(response.refused())
+        .flag(response.newborn())
         .done();
   }
 
@@ -170,10 +170,10 @@ public final class FrameCodec {
           case ASK -> new Frame.Ask(in.i64(), in.bytes());
           case ANSWER -> new Frame.Answer(in.i64(), false, in.bytes());
           case FAILED_ANSWER -> new Frame.Answer(in.i64(), true, in.bytes());
-          case GREETING -> new Frame.Greeting(in.flag());
+          case HANDSHAKE -> new Frame.Handshake(in.flag());
           case ENTRIES_WANTED -> new Frame.EntriesWanted(in.i64(), in.i64(), in.i64());
           case ENTRIES_FOUND -> found(in);
-          case WELCOME -> new Frame.Welcome(in.i64(), in.flag(), in.flag());
+          case HANDSHAKE_RESPONSE -> new Frame.HandshakeResponse(in.i64(), in.flag(), in.flag());
           case START_CHECK -> new Frame.StartCheck(in.i64(), in.i64(), in.i64());
           case START_CHECK_REPLY -> new Frame.StartCheckReply(in.i64(), in.flag());
           default -> throw new MalformedFrameException("unknown frame kind " + kind);

@@ -58,7 +58,7 @@ class SnapshotStoreTest {
       this.disk = disk;
       store =
           new SnapshotStore(
-              disk, IDENTITY, FoundSnapshot.read(disk, IDENTITY).sound(), tasks::add, this);
+              disk, IDENTITY, FoundSnapshot.read(disk, IDENTITY).intact(), tasks::add, this);
     }
 
     void turn() {
@@ -103,7 +103,7 @@ class SnapshotStoreTest {
     if (found.damaged() != null) {
       throw found.damaged().cause();
     }
-    SnapshotStore.Stored stored = found.sound();
+    SnapshotStore.Stored stored = found.intact();
     if (stored == null) {
       return null;
     }

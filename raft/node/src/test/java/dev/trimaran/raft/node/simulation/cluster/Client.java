@@ -39,8 +39,8 @@ public final class Client {
   }
 
   private void think() {
-    long most = cluster.options().think().toNanos();
-    cluster.simulation().at(Duration.ofNanos((long) (random.nextDouble() * most)), this::act);
+    long max = cluster.options().think().toNanos();
+    cluster.simulation().at(Duration.ofNanos((long) (random.nextDouble() * max)), this::act);
   }
 
   private void act() {
@@ -70,8 +70,8 @@ public final class Client {
       }
       call.ended(answer, failure);
     });
-    long patience = 500_000_000L + random.nextInt(2_000_000_000);
-    cluster.simulation().at(Duration.ofNanos(patience), call::givenUp);
+    long timeout = 500_000_000L + random.nextInt(2_000_000_000);
+    cluster.simulation().at(Duration.ofNanos(timeout), call::givenUp);
   }
 
   private Command draw(String key, long number) {

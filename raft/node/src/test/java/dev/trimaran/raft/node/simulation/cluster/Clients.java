@@ -129,7 +129,7 @@ public final class Clients {
     Verdict verdict =
         new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT)
             .check(outcomeResolver.settle(recorder.history()));
-    if (!verdict.green()) {
+    if (!verdict.isLegal()) {
       throw new Invariant.Broken("linearizable", verdict.toString());
     }
   }

@@ -205,8 +205,8 @@ public final class Nemesis {
     return cluster.members().get(random.nextInt(cluster.members().size()));
   }
 
-  private Duration drawn(Duration most) {
-    return Duration.ofNanos((long) (random.nextDouble() * most.toNanos()));
+  private Duration drawn(Duration max) {
+    return Duration.ofNanos((long) (random.nextDouble() * max.toNanos()));
   }
 
   private void saw(CoveragePoint point) {

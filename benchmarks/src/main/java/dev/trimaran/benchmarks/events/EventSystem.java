@@ -1,0 +1,38 @@
+package dev.trimaran.benchmarks.events;
+
+import dev.trimaran.benchmarks.load.LoadGenerator;
+import dev.trimaran.benchmarks.load.LoadResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A running system under test, on loopback in a temporary directory. Closing it stops the system
+ * and deletes the directory.
+ */
+interface EventSystem extends AutoCloseable {
+
+  /** Returns whether the system supports the workload. */
+  boolean supports(EventRow row);
+
+  /** Writes the streams for the read workloads, if the system supports reads. */
+  void fill(EventsPlan plan) throws IOException, InterruptedException;
+
+  /**
+   * Runs a workload in a closed loop.
+   *
+   * @return the result, counted in calls rather than events
+   */
+  LoadResult run(EventRow row, Duration ramp, Duration window, LoadGenerator.Probe probe)
+      throws IOException, InterruptedException;
+
+  /** Returns the current process IDs of the servers. */
+  List<Long> pids();
+
+  /** Keeps the logs and data after closing, and returns their directory. */
+  Path keepFiles();
+
+  @Override
+  void close() throws IOException;
+}

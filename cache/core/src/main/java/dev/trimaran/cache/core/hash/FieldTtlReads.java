@@ -1,0 +1,58 @@
+package dev.trimaran.cache.core.hash;
+
+import dev.trimaran.cache.core.command.Call;
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.packed.View;
+import java.util.function.LongUnaryOperator;
+
+/** The commands that return the TTL or expiry time of hash fields. */
+final class FieldTtlReads {
+
+  private static final int NO_FIELD = -2;
+  private static final int NO_EXPIRY = -1;
+
+  private final Hashes hashes;
+  private final View field = new View();
+  private final View value = new View();
+
+  FieldTtlReads(Hashes hashes) {
+    this.hashes = hashes;
+  }
+
+  void left(Call call) {
+    long now = call.now();
+    reply(call, expiryTime -> (expiryTime - now + 999) / 1000);
+  }
+
+  void leftMs(Call call) {
+    long now = call.now();
+    reply(call, expiryTime -> expiryTime - now);
+  }
+
+  void at(Call call) {
+    reply(call, expiryTime -> (expiryTime + 999) / 1000);
+  }
+
+  void atMs(Call call) {
+    reply(call, expiryTime -> expiryTime);
+  }
+
+  private void reply(Call call, LongUnaryOperator form) {
+    HashValue hash = hashes.read(call);
+    int first = FieldList.first(call, 2, FieldList.NOT_POSITIVE);
+    if (hash == null) {
+      FieldList.replyNoFields(call, first);
+      return;
+    }
+    call.reply().array(call.count() - first);
+    for (int i = first; i < call.count(); i++) {
+      if (!hash.find(field.of(call.arguments(), i), value)) {
+        call.reply().integer(NO_FIELD);
+        continue;
+      }
+      long expiryTime = hash.expiryTime(field);
+      call.reply()
+          .integer(expiryTime == Keyspace.NO_EXPIRY ? NO_EXPIRY : form.applyAsLong(expiryTime));
+    }
+  }
+}

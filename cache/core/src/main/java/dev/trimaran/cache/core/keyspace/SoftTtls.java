@@ -1,0 +1,36 @@
+package dev.trimaran.cache.core.keyspace;
+
+/**
+ * The soft TTLs of the strings in a database. When its soft TTL runs out, a string becomes stale.
+ * Clients can still read it until it actually expires, and one of them should reload it. An entry
+ * without a soft TTL uses no extra memory. Writing the value removes the soft TTL; renaming the key
+ * or changing its regular TTL does not.
+ */
+public interface SoftTtls {
+
+  /** The implementation for a keyspace that does not support soft TTLs. */
+  SoftTtls NONE =
+      new SoftTtls() {
+        @Override
+        public long get(long handle) {
+          return Keyspace.NO_EXPIRY;
+        }
+
+        @Override
+        public long set(long handle, long atMs) {
+          return handle;
+        }
+      };
+
+  /**
+   * Returns the time at which the string becomes stale, in milliseconds since the epoch, or {@link
+   * Keyspace#NO_EXPIRY}.
+   */
+  long get(long handle);
+
+  /**
+   * Sets the time at which the string becomes stale; {@link Keyspace#NO_EXPIRY} removes the soft
+   * TTL. Returns the entry's handle, which may have changed.
+   */
+  long set(long handle, long atMs);
+}

@@ -1,0 +1,62 @@
+package dev.trimaran.cache.core.store;
+
+import dev.trimaran.cache.core.keyspace.Keyspace;
+import dev.trimaran.cache.core.keyspace.SoftTtls;
+import java.util.Arrays;
+
+/**
+ * The soft TTLs of a database. A soft TTL is stored in the entry's overflow value. An inline string
+ * is first converted to an overflow value, so that ordinary records need no space for a soft TTL.
+ */
+final class DatabaseSoftTtls implements SoftTtls {
+
+  private final StoreState state;
+  private final Entries entries;
+  private final Records records;
+  private final RecordAllocator allocator;
+
+  DatabaseSoftTtls(StoreState state, Entries entries, RecordAllocator allocator) {
+    this.state = state;
+    this.entries = entries;
+    this.allocator = allocator;
+    records = entries.records;
+  }
+
+  @Override
+  public long get(long handle) {
+    return records.isInline(handle) ? Keyspace.NO_EXPIRY : records.overflow(handle).softMs;
+  }
+
+  @Override
+  public long set(long handle, long atMs) {
+    long current = handle;
+    if (records.isInline(handle)) {
+      if (atMs == Keyspace.NO_EXPIRY) {
+        return handle;
+      }
+      current = moveOut(handle);
+    }
+    records.overflow(current).softMs = atMs;
+    entries.stamp(current);
+    return current;
+  }
+
+  private long moveOut(long handle) {
+    byte[] array = records.array(handle);
+    int from = records.valueOffset(handle);
+    OverflowValue overflow = new OverflowValue();
+    overflow.length = Records.valuePart(records.shape(handle));
+    overflow.bytes = Arrays.copyOfRange(array, from, from + overflow.length);
+    long meta = records.meta(handle);
+    long hash = records.hash(handle, state.hasher);
+    byte[] key = records.keyArray(handle);
+    long made =
+        allocator
+            .replacing(hash, handle)
+            .overflow(key, records.keyOffset(handle), records.keyLength(handle), overflow);
+    int flags = (int) meta & 0xFF & ~Records.KIND | Records.STRING_OVERFLOW;
+    entries.markLive(made, Records.expiryTime(meta), flags);
+    entries.settle(hash, handle, made);
+    return made;
+  }
+}

@@ -1,0 +1,28 @@
+package dev.trimaran.cli.cache;
+
+import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.cli.output.Console;
+import java.util.List;
+
+/** The subcommands of {@code trimaran cache}. */
+public final class CacheSubcommands {
+
+  private CacheSubcommands() {}
+
+  public static Subcommand of(Console console) {
+    return new Subcommand(
+        "cache",
+        CacheCommand::new,
+        List.of(
+            Subcommand.leaf("get", () -> new CacheSubcommand.Get(console)),
+            Subcommand.leaf("set", () -> new CacheSubcommand.Set(console)),
+            Subcommand.leaf("del", () -> new CacheSubcommand.Del(console)),
+            Subcommand.leaf("ttl", () -> new CacheSubcommand.Ttl(console)),
+            Subcommand.leaf("expire", () -> new CacheSubcommand.Expire(console)),
+            Subcommand.leaf("scan", () -> new ScanCommand(console)),
+            Subcommand.leaf("info", () -> new CacheSubcommand.Info(console)),
+            Subcommand.leaf("hotkeys", () -> new TopKeysCommand.Hot(console)),
+            Subcommand.leaf("bigkeys", () -> new TopKeysCommand.Big(console)),
+            Subcommand.leaf("do", () -> new CacheSubcommand.Do(console))));
+  }
+}

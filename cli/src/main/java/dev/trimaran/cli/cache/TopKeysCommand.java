@@ -1,0 +1,124 @@
+package dev.trimaran.cli.cache;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The subcommands that list the hottest and the largest keys. They work only with Trimaran. */
+abstract sealed class TopKeysCommand implements Runnable {
+
+  private final Console console;
+
+  @Mixin private final CacheOptions connection = new CacheOptions();
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "Maximum number of keys to list (default: ${DEFAULT-VALUE}).")
+  int count = 10;
+
+  TopKeysCommand(Console console) {
+    this.console = console;
+  }
+
+  /** Sends the command and prints a table with one column for each of the given fields. */
+  void show(String command, List<String> arguments, List<String> fields) {
+    if (count < 1) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "USAGE",
+          "--count is " + count + ", but must be at least 1",
+          "--count 10");
+    }
+    Object reply = connection.execute(open -> RedisReply.of(open, command, arguments));
+    List<Map<String, Object>> rows = new ArrayList<>();
+    if (reply instanceof List<?> all) {
+      all.forEach(each -> rows.add(row((List<?>) each)));
+    }
+    Table table =
+        new Table(
+            fields.stream()
+                .map(field -> field.replace('_', ' ').toUpperCase(Locale.ROOT))
+                .toArray(String[]::new));
+    for (Map<String, Object> row : rows) {
+      table.row(fields.stream().map(field -> row.getOrDefault(field, "")).toArray());
+    }
+    output.on(console).result(Map.of("keys", rows), table::print);
+  }
+
+  /** Converts a list of alternating names and values to a map. */
+  private static Map<String, Object> row(List<?> flat) {
+    Map<String, Object> row = new LinkedHashMap<>();
+    for (int i = 0; i + 1 < flat.size(); i += 2) {
+      Object value = flat.get(i + 1);
+      row.put(String.valueOf(flat.get(i)), value instanceof Number ? value : String.valueOf(value));
+    }
+    return row;
+  }
+
+  /** {@code trimaran cache hotkeys}. */
+  @Command(
+      name = "hotkeys",
+      description = "Lists the most requested keys of the last one to two minutes.",
+      footer = {"", "Example:", "  trimaran cache hotkeys --count 5"},
+      mixinStandardHelpOptions = true)
+  static final class Hot extends TopKeysCommand {
+
+    Hot(Console console) {
+      super(console);
+    }
+
+    @Override
+    public void run() {
+      show(
+          "HOTKEYS",
+          List.of(Integer.toString(count)),
+          List.of("key", "database", "ops_per_second", "error", "percent"));
+    }
+  }
+
+  /** {@code trimaran cache bigkeys}. */
+  @Command(
+      name = "bigkeys",
+      description = "Lists the largest keys.",
+      footer = {"", "Example:", "  trimaran cache bigkeys --by elements"},
+      mixinStandardHelpOptions = true)
+  static final class Big extends TopKeysCommand {
+
+    @Option(
+        names = "--by",
+        paramLabel = "WHAT",
+        description = "Measure by which keys are ranked: bytes or elements (default: bytes).")
+    String by = "bytes";
+
+    Big(Console console) {
+      super(console);
+    }
+
+    @Override
+    public void run() {
+      if (!by.equals("bytes") && !by.equals("elements")) {
+        throw new CliError(
+            ExitCode.USAGE,
+            "USAGE",
+            "--by is " + by + ", but must be bytes or elements",
+            "--by elements");
+      }
+      show(
+          "BIGKEYS",
+          List.of(Integer.toString(count), "BY", by),
+          List.of("key", "database", "type", "bytes", "elements"));
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package dev.trimaran.cli.kv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.etcd.EtcdCall;
+import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.OutputOptions;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The lease subcommands that send a single request. */
+abstract sealed class LeaseSubcommand implements Runnable {
+
+  final Console console;
+
+  @Mixin final ConnectionOptions connection = new ConnectionOptions();
+  @Mixin final OutputOptions output = new OutputOptions();
+
+  LeaseSubcommand(Console console) {
+    this.console = console;
+  }
+
+  static Map<String, Object> data(long id) {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("id", name(id));
+    return data;
+  }
+
+  /** Formats a lease ID in hexadecimal, as etcdctl does. */
+  static String name(long id) {
+    return Long.toHexString(id);
+  }
+
+  /** {@code trimaran kv lease grant}. */
+  @Command(
+      name = "grant",
+      description = "Creates a lease and prints its ID.",
+      footer = {"", "Example:", "  trimaran kv lease grant 60"},
+      mixinStandardHelpOptions = true)
+  static final class Grant extends LeaseSubcommand {
+
+    @Parameters(
+        paramLabel = "TTL",
+        converter = Converters.WholeSeconds.class,
+        description =
+            "Time to live, in seconds. The lease expires unless it is renewed within this time.")
+    long ttl;
+
+    Grant(Console console) {
+      super(console);
+    }
+
+    @Override
+    public void run() {
+      EtcdMessage response =
+          connection.execute(EtcdCall.LEASE_GRANT, new EtcdMessage().with("TTL", ttl));
+      long id = response.number("ID");
+      Map<String, Object> data = data(id);
+      data.put("ttl_seconds", response.number("TTL"));
+      output
+          .on(console)
+          .result(
+              data,
+              String.format(
+                  Locale.ROOT, "lease %s granted with TTL(%ds)", name(id), response.number("TTL")));
+    }
+  }
+
+  /** {@code trimaran kv lease revoke}. */
+  @Command(
+      name = "revoke",
+      description = "Revokes a lease and deletes the keys attached to it.",
+      footer = {"", "Example:", "  trimaran kv lease revoke 694d77aa9e38260f"},
+      mixinStandardHelpOptions = true)
+  static final class Revoke extends LeaseSubcommand {
+
+    @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
+    String id = "";
+
+    Revoke(Console console) {
+      super(console);
+    }
+
+    @Override
+    public void run() {
+      long lease = PutOptions.leaseId(id);
+      connection.execute(EtcdCall.LEASE_REVOKE, new EtcdMessage().with("ID", lease));
+      output.on(console).result(data(lease), "lease " + name(lease) + " revoked");
+    }
+  }
+
+  /** {@code trimaran kv lease timetolive}. */
+  @Command(
+      name = "timetolive",
+      description = "Prints the remaining time to live of a lease.",
+      footer = {"", "Example:", "  trimaran kv lease timetolive 694d77aa9e38260f --keys"},
+      mixinStandardHelpOptions = true)
+  static final class TimeToLive extends LeaseSubcommand {
+
+    @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
+    String id = "";
+
+    @Option(names = "--keys", description = "Also list the keys attached to the lease.")
+    boolean keys;
+
+    TimeToLive(Console console) {
+      super(console);
+    }
+
+    @Override
+    public void run() {
+      long lease = PutOptions.leaseId(id);
+      EtcdMessage response =
+          connection.execute(
+              EtcdCall.LEASE_TIME_TO_LIVE, new EtcdMessage().with("ID", lease).with("keys", keys));
+      if (response.number("TTL") < 0 && response.number("grantedTTL") == 0) {
+        throw new CliError(
+            ExitCode.NOT_FOUND,
+            "NOT_FOUND",
+            "lease " + name(lease) + " has expired, was revoked or never existed",
+            "trimaran kv lease list");
+      }
+      Map<String, Object> data = data(lease);
+      data.put("ttl_seconds", response.number("TTL"));
+      data.put("granted_ttl_seconds", response.number("grantedTTL"));
+      List<String> attached =
+          response.texts("keys").stream()
+              .map(key -> new String(Base64.getDecoder().decode(key), UTF_8))
+              .toList();
+      if (keys) {
+        data.put("keys", attached);
+      }
+      output.on(console).result(data, line(lease, response, attached));
+    }
+
+    private String line(long lease, EtcdMessage response, List<String> attached) {
+      if (response.number("TTL") < 0) {
+        return "lease " + name(lease) + " already expired";
+      }
+      String line =
+          String.format(
+              Locale.ROOT,
+              "lease %s granted with TTL(%ds), remaining(%ds)",
+              name(lease),
+              response.number("grantedTTL"),
+              response.number("TTL"));
+      return keys ? line + ", attached keys(" + String.join(" ", attached) + ")" : line;
+    }
+  }
+
+  /** {@code trimaran kv lease list}. */
+  @Command(
+      name = "list",
+      description = "Lists the IDs of all leases.",
+      footer = {"", "Example:", "  trimaran kv lease list"},
+      mixinStandardHelpOptions = true)
+  static final class ListAll extends LeaseSubcommand {
+
+    ListAll(Console console) {
+      super(console);
+    }
+
+    @Override
+    public void run() {
+      List<String> ids =
+          connection.execute(EtcdCall.LEASES, new EtcdMessage()).messages("leases").stream()
+              .map(lease -> name(lease.number("ID")))
+              .toList();
+      output.on(console).result(Map.of("leases", ids), out -> ids.forEach(out::println));
+    }
+  }
+}

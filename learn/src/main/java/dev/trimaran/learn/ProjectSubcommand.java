@@ -1,0 +1,31 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** A subcommand that works on a learner's project directory. */
+abstract class ProjectSubcommand extends Subcommand {
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description = "Directory of your project. Default: the current directory.")
+  private Path directory = Path.of(".");
+
+  final Project project() throws IOException {
+    return Project.find(directory);
+  }
+
+  /** Returns the suggested next command after all steps of a week pass. */
+  static String next(Project project, int week) {
+    if (week == 4 && project.number("finale") == 0) {
+      return command("finale", project);
+    }
+    return week == Course.WEEKS
+        ? "nothing; you have completed the course"
+        : trimaran() + " learn init " + (week + 1) + " " + shown(project.root());
+  }
+}

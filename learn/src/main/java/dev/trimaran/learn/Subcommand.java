@@ -1,0 +1,83 @@
+package dev.trimaran.learn;
+
+import dev.trimaran.learn.grader.Story;
+import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.project.Project;
+import dev.trimaran.learn.week.Course;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * The base class of the subcommands. It prints their output and formats commands that the user can
+ * copy.
+ */
+abstract class Subcommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  final void print(String line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
+  }
+
+  final void print(String format, Object first, Object... more) {
+    Object[] arguments = Stream.concat(Stream.of(first), Stream.of(more)).toArray();
+    print(String.format(Locale.ROOT, format, arguments));
+  }
+
+  final RuntimeException usageError(String message) {
+    return new CommandLine.ParameterException(spec.commandLine(), message);
+  }
+
+  final Week week(int number) {
+    try {
+      return Course.week(number);
+    } catch (IllegalArgumentException e) {
+      throw usageError(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns the launcher's name as the user typed it. */
+  static String trimaran() {
+    return quoted(System.getProperty("trimaran.command", "trimaran"));
+  }
+
+  static Path launcher() {
+    return Path.of(System.getProperty("trimaran.launcher", "trimaran"));
+  }
+
+  /**
+   * Formats a path as a shell argument. The path is relative if it is inside the current directory.
+   */
+  static String shown(Path path) {
+    Path here = Path.of("").toAbsolutePath();
+    Path full = path.toAbsolutePath().normalize();
+    return full.equals(here)
+        ? "."
+        : quoted((full.startsWith(here) ? here.relativize(full) : full).toString());
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w./+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** Returns the command line that runs a subcommand on this project. */
+  static String command(String verb, Project project) {
+    String root = shown(project.root());
+    return trimaran() + " learn " + verb + (root.equals(".") ? "" : " --dir " + root);
+  }
+
+  /** Writes a story's trace, and returns the command that shows it in the viewer. */
+  static String viewer(Story story, Path file) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    Files.write(file, story.trace());
+    return trimaran() + " trace open " + shown(file);
+  }
+}

@@ -1,0 +1,17 @@
+package dev.trimaran.raft.kv.api;
+
+/** Error messages for the etcd calls that are not supported. */
+final class UnsupportedCalls {
+
+  static final String AUTH =
+      "trimaran: users, roles and passwords are not supported: every client has full access, so"
+          + " allow only trusted clients to reach this port";
+  static final String MEMBERS =
+      "trimaran: cluster members cannot be added, removed or changed: they are fixed by"
+          + " --initial-cluster at the first start";
+  static final String SNAPSHOT =
+      "trimaran: downloading a snapshot is not supported: to make a backup, stop a node and copy"
+          + " its data directory, or read all keys at one revision";
+
+  private UnsupportedCalls() {}
+}

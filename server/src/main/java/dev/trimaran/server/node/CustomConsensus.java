@@ -1,0 +1,51 @@
+package dev.trimaran.server.node;
+
+import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Loads the custom {@link ConsensusFactory} that {@code --consensus} specifies. */
+final class CustomConsensus {
+
+  private CustomConsensus() {}
+
+  /**
+   * Loads the class and creates an instance.
+   *
+   * @throws IOException if the class cannot be loaded or instantiated; the message suggests a
+   *     remedy
+   */
+  static ConsensusFactory load(ServerConfig.Consensus config) throws IOException {
+    List<URL> places = new ArrayList<>();
+    for (Path place : config.path()) {
+      if (!Files.exists(place)) {
+        throw new IOException("--consensus-path contains " + place + ", which does not exist");
+      }
+      places.add(place.toUri().toURL());
+    }
+    // The loader is never closed, because it may load classes for the lifetime of the process.
+    var loader = new URLClassLoader(places.toArray(URL[]::new), RaftNode.class.getClassLoader());
+    try {
+      return Class.forName(config.className(), true, loader)
+          .asSubclass(ConsensusFactory.class)
+          .getConstructor()
+          .newInstance();
+    } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
+      throw new IOException(
+          "--consensus "
+              + config.className()
+              + " cannot be used ("
+              + (e.getCause() == null ? e : e.getCause())
+              + "); specify a public ConsensusFactory with a no-argument constructor, and give its"
+              + " location with --consensus-path",
+          e);
+    }
+  }
+}
