@@ -69,9 +69,9 @@ abstract class Subcommand implements Callable<Integer> {
   }
 
   /** Returns the command line that runs a subcommand on this project. */
-  static String command(String verb, Project project) {
+  static String command(String subcommand, Project project) {
     String root = shown(project.root());
-    return trimaran() + " learn " + verb + (root.equals(".") ? "" : " --dir " + root);
+    return trimaran() + " learn " + subcommand + (root.equals(".") ? "" : " --dir " + root);
   }
 
   /** Writes a story's trace, and returns the command that shows it in the viewer. */

@@ -117,9 +117,9 @@ final class EventParser {
     number();
     number();
     number();
-    long most = number();
+    long max = number();
     number();
-    return new UUID(most, number());
+    return new UUID(max, number());
   }
 
   /**

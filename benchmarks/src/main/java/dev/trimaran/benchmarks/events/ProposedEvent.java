@@ -37,10 +37,10 @@ final class ProposedEvent {
   }
 
   /** Writes a UUID in its structured form, as two numbers. */
-  static void id(ByteBuf out, long most, long least) {
+  static void id(ByteBuf out, long max, long min) {
     ByteBuf numbers = Unpooled.buffer();
-    Protobuf.number(numbers, 1, most);
-    Protobuf.number(numbers, 2, least);
+    Protobuf.number(numbers, 1, max);
+    Protobuf.number(numbers, 2, min);
     Protobuf.bytes(out, 1, numbers);
   }
 

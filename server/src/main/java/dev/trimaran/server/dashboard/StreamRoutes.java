@@ -106,7 +106,7 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   private static String idOf(RecordedEvent event) {
-    return new UUID(event.event().id().most(), event.event().id().least()).toString();
+    return new UUID(event.event().id().max(), event.event().id().min()).toString();
   }
 
   private static String causeOf(RecordedEvent event) {

@@ -136,7 +136,7 @@ public final class EventMetrics {
         registry,
         "scavenge_blocked",
         "Whether a scavenge is blocked, for example by a full disk, 1 or 0.",
-        n -> n.scavenging().status().trouble().isEmpty() ? 0 : 1);
+        n -> n.scavenging().status().problem().isEmpty() ? 0 : 1);
     gauge(
         registry,
         "scavenge_segments",

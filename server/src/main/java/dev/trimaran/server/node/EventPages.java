@@ -62,8 +62,7 @@ final class EventPages {
         continue;
       }
       Map<String, Object> member = new LinkedHashMap<>();
-      member.put(
-          "instanceId", new UUID(each.instance().most(), each.instance().least()).toString());
+      member.put("instanceId", new UUID(each.instance().max(), each.instance().min()).toString());
       member.put("timeStamp", Instant.now().toString());
       member.put("state", word(each.role()));
       member.put("isAlive", each.role() != ClusterView.Role.UNKNOWN);

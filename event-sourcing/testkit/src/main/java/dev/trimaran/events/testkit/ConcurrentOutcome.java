@@ -61,7 +61,7 @@ public final class ConcurrentOutcome<S, E> {
    */
   public ConcurrentOutcome<S, E> thenSecondRefused(
       Class<? extends RuntimeException> by, String message) {
-    ends.forEach(end -> Refusals.check(end, by, message));
+    ends.forEach(end -> Rejections.check(end, by, message));
     return this;
   }
 

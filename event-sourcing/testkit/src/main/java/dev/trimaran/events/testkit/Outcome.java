@@ -46,7 +46,7 @@ public final class Outcome<S, E> {
    * contains the given text.
    */
   public Outcome<S, E> thenRefused(Class<? extends RuntimeException> by, String message) {
-    Refusals.check(end, by, message);
+    Rejections.check(end, by, message);
     return this;
   }
 

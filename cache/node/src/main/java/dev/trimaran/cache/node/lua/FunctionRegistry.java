@@ -41,7 +41,7 @@ final class FunctionRegistry {
   int register(Lua lua) {
     Routines maker = routines;
     if (maker == null) {
-      throw refused("redis.register_function can only be called on FUNCTION LOAD command");
+      throw rejected("redis.register_function can only be called on FUNCTION LOAD command");
     }
     Set<ScriptFlag> flags = EnumSet.noneOf(ScriptFlag.class);
     String description = null;
@@ -49,22 +49,22 @@ final class FunctionRegistry {
       case 1 -> description = readNamed(lua, flags);
       case 2 -> {
         if (!lua.isString(NAME)) {
-          throw refused("first argument to redis.register_function must be a string");
+          throw rejected("first argument to redis.register_function must be a string");
         }
         if (lua.type(CALLBACK) != Lua.FUNCTION) {
-          throw refused("second argument to redis.register_function must be a function");
+          throw rejected("second argument to redis.register_function must be a function");
         }
       }
-      default -> throw refused("wrong number of arguments to redis.register_function");
+      default -> throw rejected("wrong number of arguments to redis.register_function");
     }
     String name = lua.text(NAME);
     if (!Script.isName(name)) {
-      throw refused(
+      throw rejected(
           "Library names can only contain letters, numbers, or underscores(_) and must be at least"
               + " one character long");
     }
     if (functions.containsKey(name)) {
-      throw refused("Function already exists in the library");
+      throw rejected("Function already exists in the library");
     }
     lua.pushValue(CALLBACK);
     functions.put(
@@ -79,7 +79,7 @@ final class FunctionRegistry {
    */
   private static @Nullable String readNamed(Lua lua, Set<ScriptFlag> flags) {
     if (lua.type(1) != Lua.TABLE) {
-      throw refused(
+      throw rejected(
           "calling redis.register_function with a single argument is only applicable to Lua table"
               + " (representing named arguments).");
     }
@@ -93,14 +93,14 @@ final class FunctionRegistry {
           description = new String(lua.bytes(-1), UTF_8);
         }
         case "flags" -> readFlags(lua, flags);
-        default -> throw refused("unknown argument given to redis.register_function");
+        default -> throw rejected("unknown argument given to redis.register_function");
       }
     }
     if (lua.field(1, "function_name") == Lua.NIL) {
-      throw refused("redis.register_function must get a function name argument");
+      throw rejected("redis.register_function must get a function name argument");
     }
     if (lua.field(1, "callback") == Lua.NIL) {
-      throw refused("redis.register_function must get a callback argument");
+      throw rejected("redis.register_function must get a callback argument");
     }
     lua.insert(1);
     lua.insert(1);
@@ -109,13 +109,13 @@ final class FunctionRegistry {
 
   private static void readFlags(Lua lua, Set<ScriptFlag> flags) {
     if (lua.type(-1) != Lua.TABLE) {
-      throw refused(
+      throw rejected(
           "flags argument to redis.register_function must be a table representing function flags");
     }
     for (int i = 1; lua.element(-1, i) != Lua.NIL; i++) {
       ScriptFlag flag = ScriptFlag.named(lua.text(-1).toLowerCase(Locale.ROOT));
       if (flag == null) {
-        throw refused("unknown flag given");
+        throw rejected("unknown flag given");
       }
       flags.add(flag);
       lua.pop();
@@ -125,11 +125,11 @@ final class FunctionRegistry {
 
   private static void expect(boolean holds, String argument, String what) {
     if (!holds) {
-      throw refused(argument + " argument given to redis.register_function must be " + what);
+      throw rejected(argument + " argument given to redis.register_function must be " + what);
     }
   }
 
-  private static LuaError refused(String why) {
+  private static LuaError rejected(String why) {
     return LuaError.reply("ERR " + why);
   }
 }

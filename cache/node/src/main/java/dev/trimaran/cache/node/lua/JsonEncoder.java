@@ -36,11 +36,11 @@ final class JsonEncoder {
       case Lua.BOOLEAN -> out.add(lua.bool(index) ? "true" : "false");
       case Lua.NIL, Lua.POINTER -> out.add("null");
       case Lua.TABLE -> table(index, depth + 1);
-      default -> throw refused(lua.typeName(index), "type not supported");
+      default -> throw rejected(lua.typeName(index), "type not supported");
     }
   }
 
-  private static LuaError refused(String type, String why) {
+  private static LuaError rejected(String type, String why) {
     return LuaError.of("Cannot serialise " + type + ": " + why);
   }
 
@@ -68,7 +68,7 @@ final class JsonEncoder {
     } else if (settings.encodesInvalid == JsonSettings.AS_NULL) {
       out.add("null");
     } else {
-      throw refused("number", "must not be NaN or Inf");
+      throw rejected("number", "must not be NaN or Inf");
     }
   }
 
@@ -112,7 +112,7 @@ final class JsonEncoder {
             && highest > count * settings.sparseRatio
             && highest > settings.sparseSafe;
     if (sparse && settings.convertsSparse != JsonSettings.ON) {
-      throw refused("table", "excessively sparse array");
+      throw rejected("table", "excessively sparse array");
     }
     return sparse ? 0 : highest;
   }
@@ -130,7 +130,7 @@ final class JsonEncoder {
           number(lua.number(key));
           out.add('"');
         }
-        default -> throw refused(lua.typeName(key), "table key must be a number or string");
+        default -> throw rejected(lua.typeName(key), "table key must be a number or string");
       }
       out.add(':');
       value(key + 1, depth);

@@ -42,7 +42,7 @@ final class RedisLibrary {
 
   private ScriptHost host() {
     if (host == null) {
-      throw refused("this can only be called inside a script invocation");
+      throw rejected("this can only be called inside a script invocation");
     }
     return host;
   }
@@ -108,7 +108,7 @@ final class RedisLibrary {
   private Arguments request(Lua lua) {
     int count = lua.top();
     if (count == 0) {
-      throw refused("Please specify at least one argument for this redis lib call");
+      throw rejected("Please specify at least one argument for this redis lib call");
     }
     request.begin(bytes.clear().array());
     for (int i = 1; i <= count; i++) {
@@ -116,7 +116,7 @@ final class RedisLibrary {
       switch (lua.type(i)) {
         case Lua.STRING -> bytes.addString(i);
         case Lua.NUMBER -> addNumber(lua.number(i));
-        default -> throw refused("Lua redis lib command arguments must be strings or integers");
+        default -> throw rejected("Lua redis lib command arguments must be strings or integers");
       }
       request.add(from, bytes.length() - from);
     }
@@ -137,17 +137,17 @@ final class RedisLibrary {
     try {
       return answer(lua, host().permits(request(lua)));
     } catch (CommandException _) {
-      throw refused("Invalid command passed to redis.acl_check_cmd()");
+      throw rejected("Invalid command passed to redis.acl_check_cmd()");
     }
   }
 
   private int setProtocol(Lua lua) {
     if (lua.top() != 1) {
-      throw refused("redis.setresp() requires one argument.");
+      throw rejected("redis.setresp() requires one argument.");
     }
     int version = (int) lua.number(1);
     if (version != 2 && version != 3) {
-      throw refused("RESP version must be 2 or 3.");
+      throw rejected("RESP version must be 2 or 3.");
     }
     host().resp3(version == 3);
     return 0;
@@ -155,7 +155,7 @@ final class RedisLibrary {
 
   private int sha1(Lua lua) {
     if (lua.top() != 1) {
-      throw refused("wrong number of arguments");
+      throw rejected("wrong number of arguments");
     }
     byte[] text = lua.bytes(1);
     lua.worked(text.length);
@@ -165,14 +165,14 @@ final class RedisLibrary {
 
   private static int log(Lua lua) {
     if (lua.top() < 2) {
-      throw refused("redis.log() requires two arguments or more.");
+      throw rejected("redis.log() requires two arguments or more.");
     }
     if (!lua.isNumber(1)) {
-      throw refused("First argument must be a number (log level).");
+      throw rejected("First argument must be a number (log level).");
     }
     int level = (int) lua.number(1);
     if (level < 0 || level >= LEVELS.size()) {
-      throw refused("Invalid debug level.");
+      throw rejected("Invalid debug level.");
     }
     ByteSink words = new ByteSink(lua);
     for (int i = 2; i <= lua.top(); i++) {
@@ -225,16 +225,16 @@ final class RedisLibrary {
    */
   private static int setTargets(Lua lua) {
     if (lua.top() != 1) {
-      throw refused("redis.set_repl() requires two arguments.");
+      throw rejected("redis.set_repl() requires two arguments.");
     }
     if (((int) lua.number(1) & ~ALL_TARGETS) != 0) {
-      throw refused(
+      throw rejected(
           "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
     }
     return 0;
   }
 
-  private static LuaError refused(String why) {
+  private static LuaError rejected(String why) {
     return LuaError.reply("ERR " + why);
   }
 }

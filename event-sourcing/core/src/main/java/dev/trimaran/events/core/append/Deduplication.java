@@ -162,8 +162,8 @@ public final class Deduplication {
 
   private boolean is(long number, StreamKey key, EventId id) {
     int row = row(number);
-    return rows[row + ID_HIGH] == id.most()
-        && rows[row + ID_LOW] == id.least()
+    return rows[row + ID_HIGH] == id.max()
+        && rows[row + ID_LOW] == id.min()
         && rows[row + STREAM] == key.low();
   }
 
@@ -178,7 +178,7 @@ public final class Deduplication {
   private int bucket(long low, EventId id) {
     // Clients choose the ids. Mixing the secret-keyed hash of the stream name into both halves
     // prevents a client from choosing ids that all fall into one bucket.
-    long mixed = SeededRandomness.mix(id.most() + low) + SeededRandomness.mix(id.least() ^ low);
+    long mixed = SeededRandomness.mix(id.max() + low) + SeededRandomness.mix(id.min() ^ low);
     return (int) (mixed >>> 33) & buckets.length - 1;
   }
 
@@ -186,8 +186,8 @@ public final class Deduplication {
   public void add(StreamKey key, EventId id, long revision, long position) {
     int bucket = bucket(key.low(), id);
     int row = row(count);
-    rows[row + ID_HIGH] = id.most();
-    rows[row + ID_LOW] = id.least();
+    rows[row + ID_HIGH] = id.max();
+    rows[row + ID_LOW] = id.min();
     rows[row + STREAM] = key.low();
     rows[row + PREVIOUS] = buckets[bucket];
     rows[row + REVISION] = revision;

@@ -75,7 +75,7 @@ public final class CommandCodec {
       case EventCommand.Tombstone tombstone -> {
         out.u8(TOMBSTONE).i64(tombstone.created()).string(tombstone.stream());
         expected(out, tombstone.expected());
-        out.i64(tombstone.id().most()).i64(tombstone.id().least());
+        out.i64(tombstone.id().max()).i64(tombstone.id().min());
       }
     }
     ByteBuffer encoded = out.toBuffer();

@@ -38,7 +38,7 @@ final class EventBytes {
     int flags = event.contentType() == ContentType.JSON ? JSON : 0;
     flags |= event.tags().isEmpty() ? 0 : TAGS;
     flags |= scavenged ? SCAVENGED : 0;
-    out.u8(flags).i64(event.id().most()).i64(event.id().least()).string(event.type());
+    out.u8(flags).i64(event.id().max()).i64(event.id().min()).string(event.type());
     if (!event.tags().isEmpty()) {
       out.varint(event.tags().size());
       event.tags().forEach(out::string);

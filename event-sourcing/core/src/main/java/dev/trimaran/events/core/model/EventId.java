@@ -6,7 +6,7 @@ import dev.trimaran.base.port.Randomness;
  * The UUID that a writer assigned to an event, as its most and least significant 64 bits. The store
  * uses event ids to detect retried appends.
  */
-public record EventId(long most, long least) {
+public record EventId(long max, long min) {
 
   /** Returns a random version 4 UUID (RFC 9562). */
   public static EventId random(Randomness randomness) {
@@ -17,8 +17,8 @@ public record EventId(long most, long least) {
    * Creates an id from 122 of the given bits. The remaining bits mark the id as a version 4 UUID,
    * because some clients reject ids without that marker.
    */
-  public static EventId ofBits(long most, long least) {
+  public static EventId ofBits(long max, long min) {
     return new EventId(
-        most & 0xffffffffffff0fffL | 0x4000L, least & 0x3fffffffffffffffL | 0x8000000000000000L);
+        max & 0xffffffffffff0fffL | 0x4000L, min & 0x3fffffffffffffffL | 0x8000000000000000L);
   }
 }

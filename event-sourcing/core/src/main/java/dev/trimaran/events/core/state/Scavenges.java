@@ -58,8 +58,8 @@ final class Scavenges {
       ScavengePoint point = now.point();
       ByteBuffer gone = now.removed().encode();
       return new Encoder(64 + gone.remaining())
-          .i64(point.id().most())
-          .i64(point.id().least())
+          .i64(point.id().max())
+          .i64(point.id().min())
           .varint(point.revision() + 1)
           .varint(point.position() + 1)
           .u8(point.stopped() ? 1 : 0)

@@ -95,7 +95,7 @@ final class StateHarness {
             if (position != log.size()) {
               throw new AssertionError("position " + position + " after " + log.size());
             }
-            log.add(stream + "@" + revision + "#" + event.id().least());
+            log.add(stream + "@" + revision + "#" + event.id().min());
           });
     } catch (DecodeException e) {
       throw new AssertionError(e);

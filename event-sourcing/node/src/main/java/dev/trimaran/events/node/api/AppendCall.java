@@ -108,7 +108,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
   private static AppendResp response(StreamAppend write, CommandResult result) {
     return switch (result) {
       case CommandResult.Written written -> success(write, written);
-      case CommandResult.Refused refused -> wrong(refused.violations().getFirst());
+      case CommandResult.Refused rejected -> wrong(rejected.violations().getFirst());
       case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };

@@ -119,8 +119,8 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
         }
         yield response.build();
       }
-      case CommandResult.Refused refused ->
-          throw RecordFailures.conflict(refused.violations().getFirst());
+      case CommandResult.Refused rejected ->
+          throw RecordFailures.conflict(rejected.violations().getFirst());
       case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };

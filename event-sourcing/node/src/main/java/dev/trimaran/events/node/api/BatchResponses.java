@@ -51,8 +51,8 @@ final class BatchResponses {
     var response = response(append);
     return switch (result) {
       case CommandResult.Written written -> response.setSuccess(success(append, written)).build();
-      case CommandResult.Refused refused ->
-          response.setError(rejection(append.options, refused.violations().getFirst())).build();
+      case CommandResult.Refused rejected ->
+          response.setError(rejection(append.options, rejected.violations().getFirst())).build();
       case CommandResult.ConditionFailed _ ->
           response.setError(badRequest("this call does not support append conditions")).build();
     };

@@ -53,14 +53,14 @@ final class Deletes {
   private static long position(String stream, ExpectedRevision expected, CommandResult result) {
     return switch (result) {
       case CommandResult.Written written -> written.position();
-      case CommandResult.Refused refused ->
-          throw refusal(stream, expected, refused.violations().getFirst().actual());
+      case CommandResult.Refused rejected ->
+          throw rejection(stream, expected, rejected.violations().getFirst().actual());
       case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("a delete does not support append conditions");
     };
   }
 
-  private static StatusRuntimeException refusal(
+  private static StatusRuntimeException rejection(
       String stream, ExpectedRevision expected, StreamState actual) {
     return Revisions.isDeleted(expected, actual)
         ? Failures.streamDeleted(stream)

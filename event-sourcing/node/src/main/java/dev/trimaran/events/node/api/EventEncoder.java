@@ -124,7 +124,7 @@ final class EventEncoder {
   }
 
   private static int structuredBytes(EventId id) {
-    return 2 + varintBytes(id.most()) + varintBytes(id.least());
+    return 2 + varintBytes(id.max()) + varintBytes(id.min());
   }
 
   private void id(EventId id, ReplyBuffer out) {
@@ -134,9 +134,9 @@ final class EventEncoder {
       out.tag(1, BYTES);
       out.varint(structuredBytes(id));
       out.tag(1, NUMBER);
-      out.varint(id.most());
+      out.varint(id.max());
       out.tag(2, NUMBER);
-      out.varint(id.least());
+      out.varint(id.min());
     } else {
       out.tag(2, BYTES);
       out.varint(ID_TEXT);

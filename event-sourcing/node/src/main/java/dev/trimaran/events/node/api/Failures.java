@@ -236,9 +236,9 @@ public final class Failures {
 
   /** Converts a rejected persistent subscription request to a client error. */
   public static StatusRuntimeException of(
-      GroupException refusal, ClusterView.@Nullable Member leader) {
-    String text = String.valueOf(refusal.getMessage());
-    return switch (refusal.reason()) {
+      GroupException rejection, ClusterView.@Nullable Member leader) {
+    String text = String.valueOf(rejection.getMessage());
+    return switch (rejection.reason()) {
       case NOT_LEADER -> notLeader(leader);
       case NOT_READY -> notReady(text);
       case DOES_NOT_EXIST ->
@@ -246,18 +246,19 @@ public final class Failures {
               Status.NOT_FOUND,
               "persistent-subscription-does-not-exist",
               "does not exist.",
-              refusal.key());
+              rejection.key());
       case EXISTS ->
-          group(Status.ALREADY_EXISTS, "persistent-subscription-exists", "exists.", refusal.key());
+          group(
+              Status.ALREADY_EXISTS, "persistent-subscription-exists", "exists.", rejection.key());
       case FAILED ->
           failure(
               Status.INTERNAL,
               "persistent-subscription-failed",
-              "Subscription " + named(refusal.key()) + " failed: '" + text + "'",
+              "Subscription " + named(rejection.key()) + " failed: '" + text + "'",
               "stream-name",
-              refusal.key().stream(),
+              rejection.key().stream(),
               "group-name",
-              refusal.key().name(),
+              rejection.key().name(),
               "reason",
               text);
     };
@@ -311,7 +312,7 @@ public final class Failures {
       case RaftException raft -> of(raft);
       case UncheckedIOException unreadable ->
           notReady("a read failed on this node: " + unreadable.getMessage());
-      case IllegalArgumentException refused -> invalid(String.valueOf(refused.getMessage()));
+      case IllegalArgumentException rejected -> invalid(String.valueOf(rejected.getMessage()));
       default ->
           Status.INTERNAL
               .withDescription("internal error on this node: " + failure)

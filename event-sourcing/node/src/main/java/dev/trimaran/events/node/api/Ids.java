@@ -45,12 +45,12 @@ final class Ids {
     return UUID.newBuilder()
         .setStructured(
             UUID.Structured.newBuilder()
-                .setMostSignificantBits(id.most())
-                .setLeastSignificantBits(id.least()))
+                .setMostSignificantBits(id.max())
+                .setLeastSignificantBits(id.min()))
         .build();
   }
 
   static String text(EventId id) {
-    return new java.util.UUID(id.most(), id.least()).toString();
+    return new java.util.UUID(id.max(), id.min()).toString();
   }
 }

@@ -52,9 +52,9 @@ final class OpenAppend {
 
   private static void checkPermission(String stream) {
     try {
-      String refusal = WritePermission.KEY.get().denialReason(stream);
-      if (!refusal.isEmpty()) {
-        throw Failures.accessDenied(refusal);
+      String rejection = WritePermission.KEY.get().denialReason(stream);
+      if (!rejection.isEmpty()) {
+        throw Failures.accessDenied(rejection);
       }
     } catch (IOException e) {
       throw Status.UNAVAILABLE

@@ -22,9 +22,9 @@ final class ProposedMessages {
   /** Reads the name of a stream for a write, and checks that clients can write to it. */
   static String stream(StreamIdentifier identifier, EventLimits limits) {
     String stream = name(identifier, limits);
-    String refusal = StreamNames.rejectionReason(stream);
-    if (!refusal.isEmpty()) {
-      throw Failures.accessDenied(refusal);
+    String rejection = StreamNames.rejectionReason(stream);
+    if (!rejection.isEmpty()) {
+      throw Failures.accessDenied(rejection);
     }
     return stream;
   }

@@ -32,9 +32,9 @@ final class ProposedRecords {
   /** Checks the name of a stream for a write. */
   static String stream(String name, EventLimits limits) {
     checkName(name, limits);
-    String refusal = StreamNames.rejectionReason(name);
-    if (!refusal.isEmpty()) {
-      throw Failures.accessDenied(refusal);
+    String rejection = StreamNames.rejectionReason(name);
+    if (!rejection.isEmpty()) {
+      throw Failures.accessDenied(rejection);
     }
     return name;
   }

@@ -89,7 +89,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
                 StreamRevision.newBuilder().setStream(stream).setRevision(revision)));
         yield response.build();
       }
-      case CommandResult.Refused refused -> throw rejection(refused.violations());
+      case CommandResult.Refused rejected -> throw rejection(rejected.violations());
       case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };

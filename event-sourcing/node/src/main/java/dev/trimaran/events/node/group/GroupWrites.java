@@ -119,8 +119,8 @@ final class GroupWrites {
     var link =
         new ProposedEvent(
             EventId.ofBits(
-                id.most() ^ PARKED ^ message.place(),
-                Long.rotateLeft(id.least(), 7) ^ incarnation << INCARNATION_SHIFT),
+                id.max() ^ PARKED ^ message.place(),
+                Long.rotateLeft(id.min(), 7) ^ incarnation << INCARNATION_SHIFT),
             LinkReader.Link.TYPE,
             ContentType.BINARY,
             target,

@@ -68,9 +68,9 @@ final class AppendMessages {
         response.setWritten(
             message.setPosition(written.position()).setWasThere(written.repeated()));
       }
-      case CommandResult.Refused refused -> {
+      case CommandResult.Refused rejected -> {
         var message = AppendEventsResponse.Refused.newBuilder();
-        for (CommandResult.Violation violation : refused.violations()) {
+        for (CommandResult.Violation violation : rejected.violations()) {
           message.addViolations(
               AppendEventsResponse.Violation.newBuilder()
                   .setWrite(violation.index())

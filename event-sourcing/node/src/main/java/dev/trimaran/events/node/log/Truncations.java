@@ -50,8 +50,8 @@ final class Truncations {
   }
 
   private static void check(String stream) {
-    String refusal = StreamNames.rejectionReason(stream);
-    Checks.argument(refusal.isEmpty(), refusal);
+    String rejection = StreamNames.rejectionReason(stream);
+    Checks.argument(rejection.isEmpty(), rejection);
   }
 
   private long now() {

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param done the number of segments processed
  * @param savedBytes the disk space freed
  * @param taken the time spent working
- * @param trouble the reason why the scavenge is paused, or an empty string if it is not paused
+ * @param problem the reason why the scavenge is paused, or an empty string if it is not paused
  */
 public record ScavengeStatus(
     String id,
@@ -22,7 +22,7 @@ public record ScavengeStatus(
     int done,
     long savedBytes,
     Duration taken,
-    String trouble) {
+    String problem) {
 
   /** The status before the first scavenge. */
   public static final ScavengeStatus NONE =
@@ -40,7 +40,7 @@ public record ScavengeStatus(
   }
 
   /** Returns a copy of this status with the given reason for a pause. */
-  public ScavengeStatus withTrouble(String why) {
+  public ScavengeStatus withProblem(String why) {
     return new ScavengeStatus(id, state, segments, done, savedBytes, taken, why);
   }
 
@@ -53,7 +53,7 @@ public record ScavengeStatus(
     statistics.put("done", done);
     statistics.put("savedBytes", savedBytes);
     statistics.put("takenMs", taken.toMillis());
-    statistics.put("trouble", trouble);
+    statistics.put("trouble", problem);
     return statistics;
   }
 }

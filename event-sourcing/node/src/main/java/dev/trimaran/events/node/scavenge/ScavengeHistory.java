@@ -98,13 +98,10 @@ public final class ScavengeHistory {
     data.put("scavengeId", Scavenger.text(run));
     data.put("nodeEndpoint", endpoint);
     data.putAll(more);
-    long own = SeededRandomness.mix(run.least() ^ node.value() << 8 ^ type.length());
+    long own = SeededRandomness.mix(run.min() ^ node.value() << 8 ^ type.length());
     waiting.add(
         new PendingEvent(
-            run,
-            type,
-            new EventId(run.most(), own),
-            JSON.writeValueAsString(data).getBytes(UTF_8)));
+            run, type, new EventId(run.max(), own), JSON.writeValueAsString(data).getBytes(UTF_8)));
   }
 
   /**

@@ -285,16 +285,16 @@ public final class Scavenger implements Poller {
    */
   private long retryLater(Throwable failure) {
     String why = String.valueOf(failure.getMessage());
-    if (!status.trouble().equals(why)) {
+    if (!status.problem().equals(why)) {
       LOG.warn("the scavenge is paused: {}", why);
     }
     clearPending();
     notBefore = clock.nanoTime() + config.retry().toNanos();
-    status = status.withTrouble(why);
+    status = status.withProblem(why);
     return notBefore;
   }
 
-  private void publishStatus(ScavengeStatus.State state, String trouble) {
+  private void publishStatus(ScavengeStatus.State state, String problem) {
     status =
         new ScavengeStatus(
             text(progress.run()),
@@ -303,7 +303,7 @@ public final class Scavenger implements Poller {
             done,
             progress.saved(),
             Duration.ofNanos(progress.nanos()),
-            trouble);
+            problem);
   }
 
   private void save() {
@@ -316,6 +316,6 @@ public final class Scavenger implements Poller {
   }
 
   static String text(EventId id) {
-    return new UUID(id.most(), id.least()).toString();
+    return new UUID(id.max(), id.min()).toString();
   }
 }

@@ -38,7 +38,7 @@ final class Envelope {
 
   static byte[] seal(DataKey key, String subject, EventId event, byte[] data) {
     byte[] sealed = AesGcm.encrypt(key.key(), data, associatedData(subject, event), HEADER_BYTES);
-    ByteBuffer.wrap(sealed).putInt(MAGIC).putLong(key.id().most()).putLong(key.id().least());
+    ByteBuffer.wrap(sealed).putInt(MAGIC).putLong(key.id().max()).putLong(key.id().min());
     return sealed;
   }
 
@@ -50,8 +50,8 @@ final class Envelope {
   private static byte[] associatedData(String subject, EventId event) {
     byte[] name = subject.getBytes(UTF_8);
     return ByteBuffer.allocate(2 * Long.BYTES + name.length)
-        .putLong(event.most())
-        .putLong(event.least())
+        .putLong(event.max())
+        .putLong(event.min())
         .put(name)
         .array();
   }

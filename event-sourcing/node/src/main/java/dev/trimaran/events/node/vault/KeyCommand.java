@@ -79,7 +79,7 @@ sealed interface KeyCommand {
   }
 
   static void key(Encoder out, WrappedKey key) {
-    out.i64(key.id().most()).i64(key.id().least()).bytes(ByteBuffer.wrap(key.bytes()));
+    out.i64(key.id().max()).i64(key.id().min()).bytes(ByteBuffer.wrap(key.bytes()));
   }
 
   static WrappedKey key(Decoder in) throws DecodeException {

@@ -206,7 +206,7 @@ final class KeyMachine implements StateMachine {
 
   private static void record(Encoder out, Object record) {
     if (record instanceof KeyId id) {
-      out.u8(2).i64(id.most()).i64(id.least());
+      out.u8(2).i64(id.max()).i64(id.min());
     } else if (record instanceof String subject) {
       out.u8(3).string(subject);
     } else if (record instanceof Map.Entry<?, ?> entry

@@ -67,7 +67,7 @@ public final class MasterKeys {
   }
 
   private static byte[] associatedData(KeyId id) {
-    return ByteBuffer.allocate(2 * Long.BYTES).putLong(id.most()).putLong(id.least()).array();
+    return ByteBuffer.allocate(2 * Long.BYTES).putLong(id.max()).putLong(id.min()).array();
   }
 
   private SecretKey current() {

@@ -99,8 +99,8 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       out.send(
           SubjectKey.newBuilder()
               .setSubject(entry.getKey())
-              .setIdMost(key.id().most())
-              .setIdLeast(key.id().least())
+              .setIdMost(key.id().max())
+              .setIdLeast(key.id().min())
               .setWrapped(ByteString.copyFrom(key.bytes()))
               .build());
     }

@@ -41,9 +41,9 @@ public final class IdempotentWriter implements EventWriter {
         .write(command)
         .thenCompose(result ->
             command instanceof EventCommand.Append append
-                    && result instanceof CommandResult.Refused refused
-                    && isLater(append.writes(), refused.violations())
-                ? search(append.writes(), refused)
+                    && result instanceof CommandResult.Refused rejected
+                    && isLater(append.writes(), rejected.violations())
+                ? search(append.writes(), rejected)
                 : CompletableFuture.completedFuture(result));
   }
 
@@ -79,12 +79,12 @@ public final class IdempotentWriter implements EventWriter {
 
   /** Searches on a separate thread, because reading may block on the disk. */
   private CompletableFuture<CommandResult> search(
-      List<StreamAppend> writes, CommandResult.Refused refused) {
+      List<StreamAppend> writes, CommandResult.Refused rejected) {
     var found = new CompletableFuture<CommandResult>();
     Thread.ofVirtual()
         .start(() -> {
           try {
-            found.complete(earlier(writes, refused));
+            found.complete(earlier(writes, rejected));
           } catch (IOException e) {
             found.completeExceptionally(new UncheckedIOException(e));
           } catch (RuntimeException e) {
@@ -97,7 +97,7 @@ public final class IdempotentWriter implements EventWriter {
   /**
    * Returns the original result if all events were already written, and otherwise the rejection.
    */
-  private CommandResult earlier(List<StreamAppend> writes, CommandResult.Refused refused)
+  private CommandResult earlier(List<StreamAppend> writes, CommandResult.Refused rejected)
       throws IOException {
     List<StreamRevisions> written = new ArrayList<>();
     long position = -1;
@@ -107,12 +107,12 @@ public final class IdempotentWriter implements EventWriter {
       for (long next = first; next <= last; ) {
         List<RecordedEvent> events = read(write.stream(), next, (int) (last - next + 1));
         if (events.isEmpty()) {
-          return refused; // hidden or scavenged by now
+          return rejected; // hidden or scavenged by now
         }
         for (RecordedEvent event : events) {
           ProposedEvent wanted = write.events().get((int) (next - first));
           if (event.revision() != next || !event.event().id().equals(wanted.id())) {
-            return refused;
+            return rejected;
           }
           position = Math.max(position, event.position());
           next++;

@@ -68,7 +68,7 @@ public final class MetadataOnlyWriter implements EventWriter {
         .write(new EventCommand.Append(append.created(), writes, append.condition()))
         .thenComposeAsync(
             result ->
-                result instanceof CommandResult.Refused refused && isOutdated(refused, own)
+                result instanceof CommandResult.Refused rejected && isOutdated(rejected, own)
                     ? retry(append, attempts - 1)
                     : CompletableFuture.completedFuture(asRequested(result, append.writes())),
             Thread::startVirtualThread);
@@ -86,8 +86,8 @@ public final class MetadataOnlyWriter implements EventWriter {
    * proposed the command. By now, the node has applied the rejected command and therefore also the
    * newer metadata.
    */
-  private boolean isOutdated(CommandResult.Refused refused, int own) {
-    return refused.violations().stream().anyMatch(one -> one.index() >= own || isOverlooked(one));
+  private boolean isOutdated(CommandResult.Refused rejected, int own) {
+    return rejected.violations().stream().anyMatch(one -> one.index() >= own || isOverlooked(one));
   }
 
   private boolean isOverlooked(Violation violation) {
@@ -105,9 +105,9 @@ public final class MetadataOnlyWriter implements EventWriter {
               written.written().subList(0, requested.size()),
               written.position(),
               written.repeated());
-      case CommandResult.Refused refused ->
+      case CommandResult.Refused rejected ->
           new CommandResult.Refused(
-              refused.violations().stream()
+              rejected.violations().stream()
                   .map(one -> asRequested(one, requested.get(one.index()).expected()))
                   .toList());
       case CommandResult.ConditionFailed failed -> failed;
@@ -135,8 +135,8 @@ public final class MetadataOnlyWriter implements EventWriter {
         .write(requested)
         .thenComposeAsync(
             result ->
-                result instanceof CommandResult.Refused refused
-                        && isOverlooked(refused.violations().getFirst())
+                result instanceof CommandResult.Refused rejected
+                        && isOverlooked(rejected.violations().getFirst())
                     ? writer.write(unconditional)
                     : CompletableFuture.completedFuture(result),
             Thread::startVirtualThread);

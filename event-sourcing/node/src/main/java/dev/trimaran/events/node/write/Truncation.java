@@ -93,10 +93,10 @@ public final class Truncation {
       EventWriter writer, StreamAppend guard, StreamAppend metadata, long created) {
     var append = new EventCommand.Append(created, List.of(guard, metadata), null);
     CommandResult result = writer.write(append).join();
-    if (!(result instanceof CommandResult.Refused refused)) {
+    if (!(result instanceof CommandResult.Refused rejected)) {
       return result;
     }
-    CommandResult.Violation first = refused.violations().getFirst();
+    CommandResult.Violation first = rejected.violations().getFirst();
     return first.index() == 0 || first.actual().kind() == StreamState.Kind.TOMBSTONED
         ? new CommandResult.Refused(
             List.of(

@@ -231,8 +231,8 @@ class ScavengeFailuresTest {
     NodeId full = story.follower();
     story.simulation.disk(full).settings(DiskSettings.HEALTHY.withCapacity(0));
     Scavenging.Run run = story.scavenge();
-    story.await(() -> !story.node(full).scavenging().status().trouble().isEmpty());
-    assertThat(story.node(full).scavenging().status().trouble()).contains("Free space");
+    story.await(() -> !story.node(full).scavenging().status().problem().isEmpty());
+    assertThat(story.node(full).scavenging().status().problem()).contains("Free space");
     assertThat(ClusterStory.positions(story.node(full), STREAM)).hasSize(OLD);
     story.simulation.disk(full).settings(DiskSettings.HEALTHY);
     story.awaitScavenged(run);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see of a group that falls behind. */
 @Tag("slow")
-class EventGroupFiguresTest {
+class EventGroupMetricsTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
   private static final StreamIdentifier STREAM =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who is told what over HTTP, where users have passwords. */
 @Tag("slow")
-class EventFiguresTest {
+class EventStatisticsTest {
 
   @TempDir private Path directory = Path.of("");
 

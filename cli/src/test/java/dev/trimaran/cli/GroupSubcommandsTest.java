@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the verbs of consumers' groups ask a node for. */
-class GroupVerbsTest {
+class GroupSubcommandsTest {
 
   /** Seven messages that were parked are gone. */
   private static final class Streams extends StreamsGrpc.StreamsImplBase {

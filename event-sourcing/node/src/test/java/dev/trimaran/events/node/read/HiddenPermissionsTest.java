@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Rights that were given, and whose document is gone from this node's log, or whose stream is. */
-class HiddenRightsTest {
+class HiddenPermissionsTest {
 
   private static final Identity ADA = new Identity("ada", Set.of("ada", Identity.ALL));
 

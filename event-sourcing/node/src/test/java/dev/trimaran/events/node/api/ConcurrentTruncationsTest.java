@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A stream is truncated while somebody else truncates or deletes it. */
-final class RivalTruncationsTest extends GroupsCase {
+final class ConcurrentTruncationsTest extends GroupsCase {
 
   @BeforeEach
   void fill() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class NotServedTest {
+class UnsupportedCallsTest {
 
   private ApiFixture fixture;
 

@@ -1,9 +1,9 @@
 package dev.trimaran.events.testkit;
 
 /** Checks that a command was rejected as expected. */
-final class Refusals {
+final class Rejections {
 
-  private Refusals() {}
+  private Rejections() {}
 
   static void check(Story.End<?, ?> end, Class<? extends RuntimeException> by, String message) {
     String expected =

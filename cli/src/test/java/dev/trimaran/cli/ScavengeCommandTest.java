@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A scavenge of two nodes, one of which is down. */
-class ScavengeVerbTest {
+class ScavengeCommandTest {
 
   private static final String ID = "the-id";
 

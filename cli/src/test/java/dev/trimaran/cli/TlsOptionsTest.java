@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verbs that speak to an event store whose certificate no public authority has signed. */
-class TlsVerbTest {
+class TlsOptionsTest {
 
   private static final String PASSWORD = "password";
 
