@@ -80,7 +80,7 @@ final class OperatorsTest {
       assertThat(client.call("LATENCY", "GRAPH", "command").string())
           .startsWith("command - high ")
           .contains("#");
-      assertThat(client.call("LATENCY", "DOCTOR").string()).contains("command: 1 delays");
+      assertThat(client.call("LATENCY", "DOCTOR").string()).contains("command: 1 latency spikes");
       assertThat(client.call("LATENCY", "RESET").string()).isEqualTo("1");
     }
   }
