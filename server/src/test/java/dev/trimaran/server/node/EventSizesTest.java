@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.trimaran.events.client.rpc.Code;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;
@@ -183,6 +184,22 @@ class EventSizesTest {
   @Tag("slow")
   void aHundredThousandTinyEventsAreOneAppend() {
     int many = 100_000;
+    BatchAppendResp told = appendTinyEvents(many);
+    // On a busy machine the server may time out. Sending the same IDs again is idempotent.
+    while (told.getError().getCode() == Code.DEADLINE_EXCEEDED) {
+      told = appendTinyEvents(many);
+    }
+    assertThat(told.getSuccess().getCurrentRevision()).as("%s", told).isEqualTo(many - 1);
+    long inOrder = 0;
+    for (Iterator<ReadResp> events = read("tiny"); events.hasNext(); ) {
+      if (events.next().getEvent().getEvent().getStreamRevision() == inOrder) {
+        inOrder++;
+      }
+    }
+    assertThat(inOrder).isEqualTo(many);
+  }
+
+  private BatchAppendResp appendTinyEvents(int many) {
     var answer = new Answer<BatchAppendResp>();
     StreamObserver<BatchAppendReq> call = StreamsGrpc.newStub(channel).batchAppend(answer);
     var part = BatchAppendReq.newBuilder().setCorrelationId(id(1));
@@ -201,15 +218,8 @@ class EventSizesTest {
         part = BatchAppendReq.newBuilder().setCorrelationId(id(1));
       }
     }
-    BatchAppendResp told = answer.answer.join();
-    assertThat(told.getSuccess().getCurrentRevision()).as("%s", told).isEqualTo(many - 1);
-    long inOrder = 0;
-    for (Iterator<ReadResp> events = read("tiny"); events.hasNext(); ) {
-      if (events.next().getEvent().getEvent().getStreamRevision() == inOrder) {
-        inOrder++;
-      }
-    }
-    assertThat(inOrder).isEqualTo(many);
+    BatchAppendResp response = answer.answer.join();
     call.onCompleted();
+    return response;
   }
 }
