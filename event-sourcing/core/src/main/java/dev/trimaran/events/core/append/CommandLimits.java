@@ -64,7 +64,8 @@ public final class CommandLimits {
   }
 
   /**
-   * Checks the size of a query, because each term adds work for the node that evaluates it.
+   * Checks the number of terms (event types and tags) in a query. The number is limited because
+   * each term adds work for the node that evaluates the query.
    *
    * @throws IllegalArgumentException if the limit is exceeded; the message names the limit and the
    *     offending value
@@ -78,7 +79,11 @@ public final class CommandLimits {
             + EventQuery.MAX_TERMS);
   }
 
-  /** Rejects metadata limits on streams that are read by position, where they have no effect. */
+  /**
+   * Rejects {@code $maxCount}, {@code $maxAge} and {@code $tb} in the metadata of a stream that is
+   * read by log position, such as {@code $all}. These settings would have no effect on such a
+   * stream.
+   */
   private static void metadata(String described, ProposedEvent event) {
     IndexedName name = IndexedName.parse(described);
     if (described.equals(StreamNames.ALL) || name != null && !name.hasRevisions()) {

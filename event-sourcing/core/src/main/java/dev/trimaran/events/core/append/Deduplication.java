@@ -14,12 +14,13 @@ import java.util.function.Supplier;
 
 /**
  * Remembers the id, revision and position of the most recent events in order to detect retried
- * appends. The table holds {@code capacity} events at about 60 bytes each. Ids are scoped to their
- * stream. If a stream contains the same id twice, a lookup returns the earlier event.
+ * appends. The table holds {@code capacity} events at about 60 bytes each. An id is compared only
+ * with ids in the same stream. If a stream contains the same id twice, a lookup returns the earlier
+ * event.
  */
 public final class Deduplication {
 
-  /** The result of a lookup: whether the events of a write have already been recorded. */
+  /** The result of a lookup: whether the events to be appended to a stream are already recorded. */
   public sealed interface Finding {
 
     /** None of the events is among the remembered events. */
@@ -37,7 +38,10 @@ public final class Deduplication {
     record Overlapping() implements Finding {}
   }
 
-  /** Marks the absence of an event. Events are numbered from 0 in the order of {@link #add}. */
+  /**
+   * The event number that means "no event". Events are numbered from 0 in the order in which they
+   * are passed to {@link #add}.
+   */
   private static final long NONE = -1;
 
   /** Wildcard that matches any revision. */
@@ -98,8 +102,8 @@ public final class Deduplication {
   }
 
   /**
-   * Looks for the events of a write at a known revision, the only place in the stream where they
-   * can have been recorded.
+   * Looks for the events of a write at a known revision. Use this method when that revision is the
+   * only place where an earlier attempt could have recorded them.
    *
    * @param first the revision that the first event would have
    */
@@ -117,8 +121,8 @@ public final class Deduplication {
   }
 
   /**
-   * Returns the number of the event that has this id and directly follows {@code before} in its
-   * stream, or {@link #NONE}.
+   * Returns the number of the event that has this id and directly follows event number {@code
+   * before} in its stream. Returns {@link #NONE} if there is no such event.
    */
   private long successor(long before, long found, StreamKey key, EventId id) {
     if (before == NONE) {
@@ -176,8 +180,9 @@ public final class Deduplication {
   }
 
   private int bucket(long low, EventId id) {
-    // Clients choose the ids. Mixing the secret-keyed hash of the stream name into both halves
-    // prevents a client from choosing ids that all fall into one bucket.
+    // Clients choose the ids. Both halves of the id are mixed with the hash of the stream name,
+    // which depends on a secret key. A client therefore cannot choose ids that all fall into one
+    // bucket.
     long mixed = SeededRandomness.mix(id.max() + low) + SeededRandomness.mix(id.min() ^ low);
     return (int) (mixed >>> 33) & buckets.length - 1;
   }
@@ -222,8 +227,8 @@ public final class Deduplication {
     var in = new Decoder(encoded);
     for (int left = in.count(26); left > 0; left--) {
       var id = new EventId(in.i64(), in.i64());
-      // Only the low half of the stream key is stored. It is enough to distinguish two streams that
-      // contain the same id.
+      // Only the low half of the stream key is stored. That half is enough to distinguish two
+      // streams that contain the same id.
       add(new StreamKey(0, in.i64()), id, in.varint(), in.varint());
     }
     in.end();

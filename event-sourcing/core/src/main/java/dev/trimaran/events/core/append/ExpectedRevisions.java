@@ -9,16 +9,17 @@ public final class ExpectedRevisions {
   private ExpectedRevisions() {}
 
   /**
-   * Returns whether the expectation of a write with events is met. A tombstoned stream rejects
-   * events regardless of the expectation.
+   * Returns whether a stream is in the state that a write with events expects. Always returns false
+   * for a tombstoned (permanently deleted) stream, which accepts no more events.
    */
   public static boolean met(ExpectedRevision expected, StreamState actual) {
     return actual.kind() != StreamState.Kind.TOMBSTONED && guarded(expected, actual);
   }
 
   /**
-   * Returns whether the expectation of a guard (a write without events) is met. A guard may expect
-   * a tombstoned stream.
+   * Returns whether a stream is in the state that a guard expects. A guard is a write without
+   * events, which only checks a stream's state. Unlike other writes, a guard can succeed on a
+   * tombstoned stream.
    */
   public static boolean guarded(ExpectedRevision expected, StreamState actual) {
     StreamState.Kind kind = actual.kind();

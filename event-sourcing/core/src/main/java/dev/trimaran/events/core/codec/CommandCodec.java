@@ -35,7 +35,7 @@ public final class CommandCodec {
   static final int APPEND = 1;
   static final int TOMBSTONE = 2;
 
-  /** The type of the event that tombstones a stream. */
+  /** The type of the event that marks a stream as permanently deleted (tombstoned). */
   public static final String TOMBSTONE_TYPE = "$streamDeleted";
 
   private static final int ANY = 0;
@@ -62,10 +62,11 @@ public final class CommandCodec {
   }
 
   /**
-   * Encodes a command, omitting the data and metadata of selected events. See {@link
-   * ScavengedCommand}.
+   * Encodes a command, omitting the data and metadata of the events that a scavenge removes. See
+   * {@link ScavengedCommand}.
    *
-   * @param scavenged selects those events by their number within the command
+   * @param scavenged tests whether to omit an event's payload, given the event's index in the
+   *     command
    */
   public static byte[] encode(EventCommand command, int version, Predicate<Integer> scavenged) {
     var out = new Encoder(size(command));
@@ -124,8 +125,9 @@ public final class CommandCodec {
   }
 
   /**
-   * Removes an event's data and metadata. An event in a metadata stream keeps its limits, because
-   * the results of later commands depend on them.
+   * Removes an event's data and metadata. An event in a metadata stream keeps its {@code
+   * $maxCount}, {@code $maxAge} and {@code $tb} values, because the results of later commands
+   * depend on them.
    */
   private static ProposedEvent withoutPayload(String stream, ProposedEvent event) {
     byte[] data =
@@ -178,7 +180,7 @@ public final class CommandCodec {
     return command.get(command.position());
   }
 
-  /** Checks the version and returns the kind. */
+  /** Reads a command's version and kind, checks that both are supported, and returns the kind. */
   static int kind(Decoder in) throws DecodeException {
     int version = in.u8();
     int kind = in.u8();

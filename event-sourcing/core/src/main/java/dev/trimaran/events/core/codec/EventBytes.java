@@ -29,7 +29,7 @@ final class EventBytes {
   private static final int JSON = 1;
   private static final int TAGS = 2;
 
-  /** Set if a scavenge removed the data and the metadata. */
+  /** Set if a scavenge (the cleanup of deleted events) removed the event's data and metadata. */
   private static final int SCAVENGED = 0x80;
 
   private EventBytes() {}

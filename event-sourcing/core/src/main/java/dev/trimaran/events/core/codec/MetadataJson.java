@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.events.core.model.StreamMetadata;
 
 /**
- * Extracts {@code $maxCount}, {@code $maxAge} and {@code $tb} from the top level of a stream's
- * metadata, a JSON object (RFC 8259). A malformed value is treated as missing, because the document
- * is already in the log and must not prevent the log from being applied.
+ * Extracts a stream's retention limits ({@code $maxCount}, {@code $maxAge} and {@code $tb}) from
+ * the top level of its metadata, which is a JSON object (RFC 8259). A malformed value is treated as
+ * missing. It cannot be an error, because the document is already in the log and the log must still
+ * be applied.
  */
 public final class MetadataJson {
 
@@ -72,7 +73,7 @@ public final class MetadataJson {
     }
   }
 
-  /** Consumes a value, and returns it if it is an integer or 0 otherwise. */
+  /** Consumes a JSON value. Returns the value if it is an integer, and 0 otherwise. */
   private long value(int depth) {
     if (depth > MAX_DEPTH) {
       throw malformed();

@@ -10,7 +10,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes results for a checkpoint, so that a proposer still gets the result after a restart. */
+/**
+ * Encodes command results for a checkpoint. Results are saved so that the node that proposed a
+ * command can still obtain its result after a restart.
+ */
 public final class ResultCodec {
 
   private static final int WRITTEN = 1;

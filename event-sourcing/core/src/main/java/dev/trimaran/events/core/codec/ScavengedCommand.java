@@ -7,10 +7,10 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites a command to remove the data and metadata of scavenged events. Everything that later
- * commands depend on is preserved: ids, types, tags, and the limits in stream metadata. A node that
- * applies the rewritten command therefore reaches the same state as a node that applied the
- * original.
+ * Rewrites a command for a scavenge, which reclaims the disk space of deleted and expired events by
+ * removing their data and metadata. Everything that later commands depend on is preserved: ids,
+ * types, tags, and the retention limits in stream metadata. A node that applies the rewritten
+ * command therefore reaches the same state as a node that applied the original.
  */
 public final class ScavengedCommand {
 

@@ -95,7 +95,10 @@ final class PositionList {
       }
     }
 
-    /** Returns the last block whose preceding position is less than {@code wanted}. */
+    /**
+     * Returns the last block for which the position just before the block is less than {@code
+     * wanted}.
+     */
     private int blockOf(long wanted) {
       int low = Math.max(0, block);
       int high = (count - 1) / BLOCK;

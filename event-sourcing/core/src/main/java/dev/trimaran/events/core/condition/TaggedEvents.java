@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The in-memory index that evaluates append conditions. It holds the position of every tagged
- * event, by tag and by type. For untagged events it holds only the last position of each type.
+ * The in-memory index that evaluates append conditions. A condition rejects an append if an event
+ * with given types and tags was recorded after a given log position. The index holds the position
+ * of every tagged event, by tag and by type. For untagged events it holds only the last position of
+ * each type.
  *
  * <p>A tagged event uses about three bytes per tag and three bytes for its type. Each distinct tag
- * or type uses about 200 bytes regardless of its length. Untagged events use no memory.
+ * or type uses about 200 bytes regardless of its length. Untagged events use no memory per event.
  */
 public final class TaggedEvents {
 
@@ -74,10 +76,10 @@ public final class TaggedEvents {
   }
 
   /**
-   * Finds an event that violates a condition.
+   * Finds an event that violates a condition. If several events match, the last of them is returned
+   * when it is known without a search; otherwise an earlier match may be returned.
    *
-   * @return the event's position, or -1 if there is none. If several events match, the last match
-   *     is returned when it is known without a search
+   * @return the event's position, or -1 if no event violates the condition
    */
   public long violation(AppendCondition condition) {
     EventQuery query = condition.none();

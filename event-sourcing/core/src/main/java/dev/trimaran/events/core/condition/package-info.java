@@ -1,4 +1,7 @@
-/** Dynamic consistency boundaries: finds events that match an append's condition. */
+/**
+ * Evaluates append conditions, also known as dynamic consistency boundaries. A conditional append
+ * is rejected if an event that matches the condition's query was recorded after a given position.
+ */
 @NullMarked
 package dev.trimaran.events.core.condition;
 

@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the consumers of a group and selects the consumer for each message.
  *
- * <p>Pinned strategies use rendezvous hashing: a message goes to the consumer with the highest hash
- * of (pin, consumer), so when a consumer joins or leaves, only its own pins move. A pin stays with
- * its consumer while it has messages in flight, so two consumers never hold messages with the same
- * pin at the same time.
+ * <p>With a pinned strategy, each message has a routing key called its <em>pin</em>: the stream
+ * name or the correlation id. Pins are assigned by rendezvous hashing: a message goes to the
+ * consumer with the highest hash of (pin, consumer). When a consumer joins or leaves, only the pins
+ * that this consumer gains or loses are reassigned. A pin is not reassigned while any of its
+ * messages is unacknowledged, so two consumers never hold messages with the same pin at the same
+ * time.
  */
 final class Consumers {
 
@@ -64,7 +66,7 @@ final class Consumers {
     room += consumer.buffer;
   }
 
-  /** Removes a consumer. Its messages must already have been released. */
+  /** Removes a consumer. The caller must first call {@link #release} for each of its messages. */
   void remove(Consumer consumer) {
     consumers.remove(consumer.number);
     turn.remove(consumer);
@@ -147,7 +149,7 @@ final class Consumers {
     }
   }
 
-  /** Takes a message back from the consumer that has it, if there is one. */
+  /** Takes a message back from its consumer. Does nothing if no consumer holds the message. */
   void release(Message message) {
     Consumer consumer = message.consumer;
     if (consumer == null) {

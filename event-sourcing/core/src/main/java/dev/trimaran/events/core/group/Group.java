@@ -14,9 +14,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The state machine of a consumer group. A message is redelivered until it is settled:
- * acknowledged, skipped or parked. If it is unclear whether a consumer handled a message, the group
- * delivers it again. Times are in milliseconds on a monotonic clock.
+ * The state machine of a consumer group. The group holds each message in memory and redelivers it
+ * until the message is <em>settled</em>: acknowledged, skipped, or parked (moved to a dead-letter
+ * stream). If it is unclear whether a consumer handled a message, the group delivers the message
+ * again.
+ *
+ * <p>A message's <em>place</em> is its revision in the source stream, or its position if the source
+ * is {@code $all}. Times are in milliseconds on a monotonic clock.
  */
 public final class Group {
 
@@ -47,10 +51,13 @@ public final class Group {
   private boolean reading;
   private boolean live;
 
-  /** The size of all held messages. */
+  /** The total size of the held messages, in bytes. */
   private long bytes;
 
-  /** The number of unsettled messages in {@link #retries}. Settled ones are removed lazily. */
+  /**
+   * The number of unsettled messages in {@link #retries}. The queue can also contain settled
+   * messages, because those are removed lazily.
+   */
   private int retrying;
 
   private long now;
@@ -62,7 +69,7 @@ public final class Group {
     this(settings, from, now, Set.of());
   }
 
-  /** Creates a group with planted bugs, for tests. */
+  /** Creates a group with deliberate bugs, which the tests must detect. */
   Group(GroupSettings settings, GroupStart from, long now, Set<PlantedBug> bugs) {
     this.settings = settings;
     this.consumers = new Consumers(settings.strategy());
@@ -111,8 +118,8 @@ public final class Group {
   }
 
   /**
-   * Returns the time of the next delivery timeout, when a {@link GroupInput.Tick} is due, or -1 if
-   * there is none.
+   * Returns the time of the next delivery timeout, or -1 if there is none. The caller should send a
+   * {@link GroupInput.Tick} at that time.
    */
   public long deadline() {
     while (!due.isEmpty() && stale(due.getFirst())) {
@@ -358,7 +365,8 @@ public final class Group {
       due.addLast(
           new DeliveryDeadline(message, message.deliveries, now + settings.messageTimeoutMs()));
       if (due.size() > STALE + 2 * consumers.inFlight()) {
-        due.removeIf(Group::stale); // frees settled messages before their deadline
+        // Lets settled messages be garbage collected before their deadline.
+        due.removeIf(Group::stale);
       }
     }
     effects.add(new GroupEffect.Deliver(consumer.number, message.event, message.retries));

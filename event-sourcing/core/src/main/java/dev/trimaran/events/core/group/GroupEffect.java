@@ -9,7 +9,7 @@ public sealed interface GroupEffect {
   /** Reject the consumer, because the group has reached its maximum number of consumers. */
   record Reject(long consumer) implements GroupEffect {}
 
-  /** Close the consumer's call, because the consumer was removed from the group. */
+  /** Close the consumer's connection, because the consumer was removed from the group. */
   record Drop(long consumer) implements GroupEffect {}
 
   /**
@@ -20,7 +20,8 @@ public sealed interface GroupEffect {
   record Deliver(long consumer, GroupEvent event, int retries) implements GroupEffect {}
 
   /**
-   * Append an event to the parked messages; {@link GroupInput.Parked} reports that it is durable.
+   * Append an event to the group's stream of parked (dead-letter) messages. When the append is
+   * durable, report it with {@link GroupInput.Parked}.
    */
   record Park(GroupEvent event, String reason) implements GroupEffect {}
 
@@ -40,8 +41,8 @@ public sealed interface GroupEffect {
   record ReadParked(long from, int max) implements GroupEffect {}
 
   /**
-   * Remove the parked messages below a place and report the outcome with {@link
-   * GroupInput.TruncateDone}. At most one truncation is outstanding.
+   * Remove the parked messages whose revision is less than {@code before}, and report the outcome
+   * with {@link GroupInput.TruncateDone}. At most one truncation is outstanding.
    */
   record TruncateParked(long before) implements GroupEffect {}
 }

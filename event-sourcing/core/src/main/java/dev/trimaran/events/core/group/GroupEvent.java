@@ -5,13 +5,15 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event that a consumer group has read.
+ * An event that a consumer group has read, either directly or through a link (an event that points
+ * to another event).
  *
  * @param id the id that consumers acknowledge: the link's id if there is a link, otherwise the
  *     event's id
- * @param place the revision in the group's source stream, the position if the source is {@code
- *     $all}, or the revision in the stream of parked messages
- * @param replayed whether the event is being replayed from the parked messages
+ * @param place where the group read the event: the revision in the group's source stream, or the
+ *     position if the source is {@code $all}. For a replayed event, the revision in the stream of
+ *     parked messages
+ * @param replayed whether the event is being replayed from the parked (dead-letter) messages
  * @param pin the routing key for pinned strategies, which send all messages with the same key to
  *     one consumer; empty for other strategies
  * @param event the event, or null if a link points to an event that does not exist

@@ -3,7 +3,10 @@ package dev.trimaran.events.core.group;
 import dev.trimaran.events.core.model.EventId;
 import java.util.List;
 
-/** The inputs of a group. */
+/**
+ * An input to the state machine of a consumer group. A <em>parked</em> message is a message that
+ * the group has moved to its dead-letter stream.
+ */
 public sealed interface GroupInput {
 
   /**
@@ -28,7 +31,7 @@ public sealed interface GroupInput {
    * The result of a {@link GroupEffect.Read}.
    *
    * @param events the events that passed the filter, in order
-   * @param next the place where the next read starts
+   * @param next the revision (or, in {@code $all}, the position) at which the next read starts
    * @param end whether the page reached the end of the stream
    */
   record Page(List<GroupEvent> events, long next, boolean end) implements GroupInput {}

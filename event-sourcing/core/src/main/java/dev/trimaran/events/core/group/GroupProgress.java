@@ -9,8 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tracks the unsettled messages of the source stream and decides when to write a checkpoint. The
- * checkpoint is always below the lowest held message: {@code written <= place() < next}.
+ * Tracks the unsettled messages of a consumer group's source stream and decides when to write a
+ * checkpoint. A message is <em>held</em> until it is <em>settled</em>: acknowledged, skipped or
+ * parked. Its <em>place</em> is its revision in the source stream, or its position if the source is
+ * {@code $all}. The checkpoint is always before the first held message: {@code written <= place() <
+ * next}.
  */
 final class GroupProgress {
 
@@ -33,7 +36,7 @@ final class GroupProgress {
   /** The place to read from. */
   private long next;
 
-  /** The place of the latest checkpoint, which may still be being written. */
+  /** The place of the latest checkpoint. The write of that checkpoint may still be in progress. */
   private long written;
 
   private long lastAt;
