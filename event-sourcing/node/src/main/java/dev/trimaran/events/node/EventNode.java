@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 
 /**
  * The event store on one node. It consists of a Raft group whose log is never compacted, and a
- * local index of that log. Both are stored in the {@code events} directory.
+ * local index of that log. The log and the index are stored in the {@code events} directory.
  *
  * <pre>
  *   writer -> Raft -> log -> machine -> index
@@ -74,7 +74,7 @@ public final class EventNode implements AutoCloseable {
     return start(groups, world, config, Set.of());
   }
 
-  /** Starts the node with planted bugs, for tests. */
+  /** Starts the node with deliberate bugs, which the tests must detect. */
   static EventNode start(
       RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {
@@ -97,7 +97,7 @@ public final class EventNode implements AutoCloseable {
           machine.stopped();
           index.close();
         });
-    // A failed fsync is never retried, so it stops the node.
+    // A failed fsync cannot safely be retried, so such a failure stops the node.
     broken.thenAccept(raft::fail);
     IndexRepair.start(raft, index, empty);
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
@@ -132,12 +132,15 @@ public final class EventNode implements AutoCloseable {
     return new EventNode(raft, machine, index, new EventNodeContext(world, writer, scavenger));
   }
 
-  /** Derives the index's secret by hashing the empty name, which no stream can have. */
+  /**
+   * Derives the secret seed for the index's hash tables. The seed is the hash of the empty string,
+   * which is not a valid stream name.
+   */
   private static long secret(SipHash hash) {
     return hash.hash("").low();
   }
 
-  /** Returns the environment for the index, whose disk is confined to a subdirectory. */
+  /** Returns a copy of the environment whose disk is confined to the index's subdirectory. */
   private static World indexEnvironment(World world) {
     return new World(
         world.clock(),
@@ -191,7 +194,10 @@ public final class EventNode implements AutoCloseable {
     return reader;
   }
 
-  /** Returns the reader for system link streams, which is thread-safe and blocking. */
+  /**
+   * Returns the reader for system link streams such as {@code $ce-<category>}. The reader is
+   * thread-safe, and its methods block.
+   */
   public LinkReader links() {
     return reader;
   }
@@ -201,12 +207,15 @@ public final class EventNode implements AutoCloseable {
     return reader;
   }
 
-  /** Returns a thread-safe view of the stream heads. */
+  /** Returns a thread-safe view of the current state of every stream. */
   public Heads heads() {
     return machine;
   }
 
-  /** Returns the component that starts and stops cluster-wide scavenges. */
+  /**
+   * Returns the component that starts and stops cluster-wide scavenges, which reclaim the disk
+   * space of deleted events.
+   */
   public ScavengeRuns scavenging() {
     return scavenging;
   }
@@ -222,8 +231,8 @@ public final class EventNode implements AutoCloseable {
   }
 
   /**
-   * Shuts down gracefully. Pending waits and reads fail. Must not be called from one of the node's
-   * own threads.
+   * Shuts down gracefully. Reads in progress fail, and so do calls that are waiting for new events.
+   * Must not be called from one of the node's own threads.
    */
   @Override
   public void close() {

@@ -33,7 +33,8 @@ public record EventNodeConfig(
   public static final long GROUP = 2;
 
   /**
-   * The cluster id of every embedded store. It is fixed so that the store can reopen its directory.
+   * The cluster id of every embedded store. The id is a constant, so that it matches the id in the
+   * data directory when a store is reopened.
    */
   public static final long EMBEDDED_CLUSTER = 0x656d626564646564L;
 

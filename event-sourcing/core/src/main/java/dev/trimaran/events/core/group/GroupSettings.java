@@ -5,19 +5,20 @@ import dev.trimaran.base.Checks;
 /**
  * The settings of a consumer group.
  *
- * @param resolveLinks whether links are resolved to their target events
+ * @param resolveLinks whether link events are resolved to the events that they point to
  * @param start where the group starts reading: a stream revision, or a position in {@code $all}
  * @param extraStatistics whether statistics include the age of the oldest unacknowledged message
  * @param messageTimeoutMs the time after which an unacknowledged message is retried, or 0 for no
  *     timeout
- * @param maxRetryCount the number of retries before a message is parked
+ * @param maxRetryCount the number of retries before a message is parked (moved to the group's
+ *     dead-letter stream)
  * @param liveBufferSize the maximum number of messages waiting for a consumer after the group has
  *     caught up
  * @param readBatchSize the number of messages per read
  * @param historyBufferSize the maximum number of messages waiting for a consumer while the group is
  *     catching up
  * @param checkpointAfterMs the time after which a checkpoint is written, provided that at least
- *     {@code minCheckpointCount} messages have been settled
+ *     {@code minCheckpointCount} messages have been settled (acknowledged, skipped or parked)
  * @param maxCheckpointCount the number of settled messages that triggers a checkpoint immediately
  * @param maxSubscriberCount the maximum number of connected consumers, or 0 for no limit
  */

@@ -3,7 +3,9 @@ package dev.trimaran.events.core.group;
 import java.util.List;
 
 /**
- * A snapshot of a consumer group's statistics.
+ * A snapshot of a consumer group's statistics. A message is <em>settled</em> once it is
+ * acknowledged, skipped, or parked (moved to a dead-letter stream). Its <em>place</em> is its
+ * revision in the source stream, or its position if the source is {@code $all}.
  *
  * @param live whether the group has caught up with the end of the stream
  * @param settled the place up to which all messages are settled
@@ -13,7 +15,8 @@ import java.util.List;
  * @param inFlight the number of messages that are delivered but not acknowledged
  * @param held the number of messages that have been read but not settled
  * @param parked the number of parked messages
- * @param oldestMs how long the oldest message has been held, or 0 if no message is held
+ * @param oldestMs the time in milliseconds since the oldest unsettled message was read, or 0 if
+ *     there is no such message
  */
 public record GroupStatistics(
     boolean live,

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A message that the group holds, and its phase. */
+/** An event that a consumer group holds in memory, together with its delivery state. */
 final class Message {
 
   /** The stages in the life cycle of a message. */
@@ -15,7 +15,7 @@ final class Message {
     DELIVERED,
     /** Waiting for redelivery. */
     RETRYING,
-    /** Being written to the parked messages. */
+    /** Being written to the group's stream of parked (dead-letter) messages. */
     PARKING,
     SETTLED
   }

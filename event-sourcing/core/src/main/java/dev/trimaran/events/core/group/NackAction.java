@@ -2,12 +2,12 @@ package dev.trimaran.events.core.group;
 
 /** The action to take for a message that a consumer could not handle. */
 public enum NackAction {
-  /** Park it; an operator can replay it. */
+  /** Move the message to the group's dead-letter stream, from which an operator can replay it. */
   PARK,
-  /** Deliver it again; park it after too many retries. */
+  /** Deliver the message again, or park it if it has reached the retry limit. */
   RETRY,
-  /** Drop it. */
+  /** Drop the message. */
   SKIP,
-  /** Deliver it to another consumer, and disconnect this one. */
+  /** Disconnect the consumer, and deliver the message to another consumer. */
   STOP
 }

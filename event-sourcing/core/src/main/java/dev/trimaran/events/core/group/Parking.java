@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Tracks a group's parked messages by their revision in the stream of parked messages. A replayed
- * message stays in that stream until it is settled, so a restart cannot lose it.
+ * Tracks a consumer group's parked messages, which are the messages in the group's dead-letter
+ * stream. A message's <em>place</em> is its revision in that stream. A replayed message stays in
+ * the stream until it is <em>settled</em> (acknowledged, skipped or parked again), so a restart
+ * cannot lose the message.
  *
  * <p>Invariant: {@code first <= next <= stop <= end}. After a failed truncation, {@code first} is
  * -1.
@@ -17,19 +19,19 @@ final class Parking {
   private final int batch;
   private final TreeMap<Long, Message> held = new TreeMap<>();
 
-  /** The first parked message that still exists. */
+  /** The place of the first parked message that still exists. */
   private long first;
 
   /** The place that the next parked message gets. */
   private long end;
 
-  /** The next message to replay. */
+  /** The place of the next message to replay. */
   private long next;
 
   /** Where the replay ends, exclusive. */
   private long stop;
 
-  /** Messages before this place are removed, settled or not. */
+  /** Messages before this place are to be removed, whether or not they are settled. */
   private long discarded;
 
   private boolean reading;
@@ -53,7 +55,10 @@ final class Parking {
     return end - next + held.size();
   }
 
-  /** Returns the creation time of the first held message. */
+  /**
+   * Returns the creation time of the first unsettled replayed message, or {@code otherwise} if
+   * there is none.
+   */
   long oldestCreated(long otherwise) {
     return held.isEmpty() ? otherwise : held.firstEntry().getValue().event.created();
   }

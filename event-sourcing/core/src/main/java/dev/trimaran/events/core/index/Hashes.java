@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The name hash and the block checksum of the index. Both are part of the file format. They are
- * implemented here because a core does not use the platform's CRC.
+ * The hash function for names and the checksum for blocks that the index uses. Both are part of the
+ * file format. They are implemented here because the pure core modules do not use the JDK's CRC
+ * classes.
  */
 public final class Hashes {
 

@@ -6,10 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An indexed property of an event, such as its type, category or tag. Terms are comparable so that
- * a hash map stays fast even if clients choose many names with the same hash code.
+ * An indexed property of an event, such as its type, category or tag. This record implements {@link
+ * Comparable} so that a hash map of terms stays fast even if clients choose many names with the
+ * same hash code.
  *
- * @param name the type, category or tag; empty for kinds that have only one term
+ * @param name the type, category or tag; empty for {@code STREAM_START} and {@code ORDINARY}
  */
 public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm> {
 

@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A serialized record of the events added to an open segment, in order. An open segment has no
- * index file, so checkpoints store this journal instead. Each term is written in full once and
- * referenced by number afterwards.
+ * A serialized record of the events added to an {@link OpenSegment}, in order. An open segment is
+ * the newest part of the index and has no index file yet, so checkpoints store this journal
+ * instead. Each index term (an event type, category or tag) is written in full once and referenced
+ * by number afterwards.
  */
 public final class Journal {
 
@@ -22,7 +23,7 @@ public final class Journal {
 
   Journal() {}
 
-  /** Writes an event. Its terms must be written next. */
+  /** Writes an event. The caller must then write each of the event's terms. */
   void event(EventLocation place, long newCreated, long streamHash, int terms) {
     events.varint(place.entry() - entry).varint(place.number()).varint(place.revision());
     events.varint(zigzag(newCreated - created)).i64(streamHash).varint(terms);

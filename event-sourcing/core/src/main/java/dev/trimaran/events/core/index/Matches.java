@@ -7,9 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the events in a segment that match a query by merging the posting lists of the query's
- * terms, without reading any event. An empty query, or an item with no types and no tags, matches
- * {@link IndexTerm#ORDINARY}.
+ * Finds the events in an index segment that match a query, without reading any event. It does so by
+ * merging the posting lists (sorted lists of positions) of the query's types and tags. An empty
+ * query, or an item with no types and no tags, matches all user events ({@link
+ * IndexTerm#ORDINARY}).
  */
 public final class Matches<X extends Exception> {
 
@@ -19,7 +20,10 @@ public final class Matches<X extends Exception> {
   private final boolean forwards;
   private final List<ItemMatches<X>> items;
 
-  /** For each item, the key of its next match. */
+  /**
+   * For each query item, the position of its next match. Positions are negated in a backward
+   * search, so that the values always ascend.
+   */
   private final long[] ahead;
 
   public Matches(Segment<X> segment, EventQuery query, Direction direction) {
@@ -37,10 +41,11 @@ public final class Matches<X extends Exception> {
   }
 
   /**
-   * Returns the first match at or beyond a position, or {@link #NONE} if the segment has no more
-   * matches.
+   * Returns the first match at or beyond a position in the search direction, or {@link #NONE} if
+   * the segment has no more matches.
    *
-   * @param position the start position; successive calls must not move against the search direction
+   * @param position the start position; it must not decrease between calls in a forward search, or
+   *     increase in a backward search
    */
   public long next(long position) throws X {
     long wanted = forwards ? position : -position;

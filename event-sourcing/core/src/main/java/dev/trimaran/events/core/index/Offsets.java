@@ -12,7 +12,7 @@ final class Offsets {
   /**
    * Creates an empty array.
    *
-   * @param number the term's number in the journal
+   * @param number the number that identifies the indexed term or stream within its segment
    */
   Offsets(int number) {
     this.number = number;

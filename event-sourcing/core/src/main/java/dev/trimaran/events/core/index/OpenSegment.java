@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * The newest index segment, which stays in memory until it is full. It uses about 30 bytes per
- * event, plus 60 bytes per distinct stream and term.
+ * event, plus 60 bytes for each distinct stream and each distinct {@link IndexTerm}.
  */
 public final class OpenSegment implements Segment<RuntimeException> {
 
@@ -18,7 +18,10 @@ public final class OpenSegment implements Segment<RuntimeException> {
   private int[] numbers;
   private long[] revisions;
 
-  /** {@code 0 <= size <= capacity}; the arrays hold entries for offsets below it. */
+  /**
+   * The number of events, and the number of elements in use in each array: {@code 0 <= size <=
+   * capacity}.
+   */
   private int size;
 
   private long latestCreated;

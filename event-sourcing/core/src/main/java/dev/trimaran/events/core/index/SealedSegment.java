@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A full index segment that is stored in a file. Its directory is kept in memory, and its blocks
- * are read on demand.
+ * A full index segment that is stored in a file. The file's table of contents ({@link
+ * SegmentDirectory}) is kept in memory, and its blocks are read on demand.
  *
  * @param <X> the exception thrown when a read fails
  */
@@ -93,7 +93,8 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
     count = Math.min(count, max);
     ByteBuffer block = read(Section.PLACES, offset / SegmentWriter.PLACES_EACH);
     long entry = varint(block);
-    int number = (int) varint(block) - 1; // the first delta is 0, so the loop adds 1 back
+    // Start one lower, because the loop adds 1 for the first event, whose entry delta is 0.
+    int number = (int) varint(block) - 1;
     long[] entries = new long[count];
     int[] numbers = new int[count];
     long[] revisions = new long[count];

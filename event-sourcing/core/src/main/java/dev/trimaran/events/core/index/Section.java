@@ -1,6 +1,6 @@
 package dev.trimaran.events.core.index;
 
-/** The kinds of blocks of an index file. The order is part of the format. */
+/** The kinds of blocks in an index file. The order of the constants is part of the file format. */
 public enum Section {
   /** Runs of consecutive revisions, sorted by stream hash and revision. */
   STREAMS,

@@ -38,7 +38,9 @@ public interface Segment<X extends Exception> {
    */
   EventLocations locations(long from, int max) throws X;
 
-  /** Returns the number of events in the segment that have a term. */
+  /**
+   * Returns the number of events in the segment that have the given term (type, category or tag).
+   */
   int count(IndexTerm term) throws X;
 
   /**

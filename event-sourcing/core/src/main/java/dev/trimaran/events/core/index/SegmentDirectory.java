@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of an index file that is kept in memory: the Bloom filter, and each block's location and
- * first key (its fence). It uses about 1.5 bytes per stream and term in the segment, plus 0.1 bytes
- * per event.
+ * The part of an index file that is kept in memory: the Bloom filter, the location of each block,
+ * and the first key in each block (called the block's <em>fence</em>). It uses about 1.5 bytes for
+ * each stream and each {@link IndexTerm} in the segment, plus 0.1 bytes per event.
  */
 public final class SegmentDirectory {
 
@@ -49,8 +49,8 @@ public final class SegmentDirectory {
   }
 
   /**
-   * Decodes the footer, which locates the directory, from the last {@link #FOOTER_BYTES} bytes of a
-   * file.
+   * Decodes the footer from the last {@link #FOOTER_BYTES} bytes of a file. The footer gives the
+   * location of the directory.
    */
   public static Footer footer(ByteBuffer bytes) throws DecodeException {
     Decoder in = new Decoder(bytes);
@@ -156,7 +156,8 @@ public final class SegmentDirectory {
   }
 
   /**
-   * Returns the first block that can contain a key. Greater keys are in that block or later ones.
+   * Returns the number of the first block that can contain the key {@code (hash, revision)}. All
+   * greater keys are in that block or in later blocks.
    */
   int firstBlock(Section section, long hash, long revision) {
     Fences fences = fences(section);

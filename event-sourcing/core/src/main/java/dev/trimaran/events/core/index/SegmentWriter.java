@@ -32,7 +32,7 @@ public final class SegmentWriter {
   static final int HEADER_BYTES = 12;
   static final int FOOTER_BYTES = 32;
 
-  /** About one page of the file system. A lookup reads one block. */
+  /** The target size of a block, which is about one file system page. A lookup reads one block. */
   static final int BLOCK_BYTES = 4096;
 
   static final int PLACES_EACH = 512;

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * An open-addressing hash table that maps each stream in an open segment to its events. Clients
- * choose stream names and therefore control the hashes. To prevent hash flooding, the first slot to
- * probe also depends on a secret. A client that does not know the secret cannot choose names that
- * all collide and make each insertion slower than the last.
+ * An open-addressing hash table that maps each stream in an {@link OpenSegment} to its events.
+ * Clients choose stream names and therefore control the hashes. To prevent hash flooding, the first
+ * slot to probe also depends on a secret. Without the secret, a client cannot choose names that all
+ * collide, which would make insertions progressively slower.
  */
 final class StreamTable {
 
@@ -105,9 +105,9 @@ final class StreamTable {
 
   /**
    * Returns the first slot to probe for a hash: the high bits of the product of the hash and a
-   * secret odd multiplier. Any two hashes collide for at most a fraction 2 / slots of all
-   * multipliers (Dietzfelbinger et al., "A reliable randomized algorithm for the closest-pair
-   * problem", 1997).
+   * secret odd multiplier. For a random multiplier, two different hashes select the same slot with
+   * a probability of at most {@code 2 / slots.length} (Dietzfelbinger et al., "A reliable
+   * randomized algorithm for the closest-pair problem", 1997).
    */
   int start(long hash) {
     return (int) ((hash * secret) >>> (Long.numberOfLeadingZeros(slots.length) + 1));

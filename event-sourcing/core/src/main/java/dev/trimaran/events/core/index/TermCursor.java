@@ -3,12 +3,13 @@ package dev.trimaran.events.core.index;
 import java.util.Arrays;
 
 /**
- * Iterates in one direction over the events in a segment that have a given term. Positions are
- * returned as keys that always ascend, so they are negated when iterating backwards.
+ * Iterates in one direction over the events in an index segment that have a given {@link
+ * IndexTerm}. The cursor returns <em>keys</em> instead of positions. A key is the position when
+ * iterating forwards and the negated position when iterating backwards, so keys always ascend.
  */
 final class TermCursor<X extends Exception> {
 
-  /** The key after the last event. */
+  /** The key that is returned when there are no more events. */
   static final long END = Long.MAX_VALUE;
 
   private static final int CHUNK = 256;

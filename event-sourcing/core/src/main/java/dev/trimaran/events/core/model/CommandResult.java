@@ -21,7 +21,7 @@ public sealed interface CommandResult {
   }
 
   /**
-   * The revisions assigned to one write.
+   * The revisions assigned to one write, which is the part of an append that goes to one stream.
    *
    * @param first the revision of the first event written
    * @param last the revision of the last event written, or the stream's current revision ({@link
@@ -30,8 +30,8 @@ public sealed interface CommandResult {
   record StreamRevisions(String stream, long first, long last) {}
 
   /**
-   * Nothing was written because expected revisions did not match. Lists every mismatch, in command
-   * order.
+   * Nothing was written because at least one expected revision did not match. {@code violations}
+   * lists every mismatch, in command order.
    */
   record Refused(List<Violation> violations) implements CommandResult {
     public Refused {
@@ -43,8 +43,8 @@ public sealed interface CommandResult {
    * The append condition failed, because a matching event was recorded after the condition's
    * position.
    *
-   * @param position the position of a matching event; for a condition with types only, the latest
-   *     match
+   * @param position the position of a matching event. If the condition names only types and no
+   *     tags, this is the latest matching event
    */
   record ConditionFailed(long position) implements CommandResult {}
 

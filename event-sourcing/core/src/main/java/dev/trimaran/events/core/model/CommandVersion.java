@@ -1,10 +1,10 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The versions of the command format. A node evaluates a command when it applies the log, and it
- * may replay the same log years later. A changed rule therefore applies only to commands of a new
- * version, and older commands keep the rules of their own version. Nodes start writing a version
- * only when every member of the cluster can read it.
+ * The versions of the command format. A node evaluates a command when it applies the log, and the
+ * result must be the same if the node replays the log years later. A change to the evaluation rules
+ * therefore applies only to commands of a new version, and older commands keep the rules of their
+ * own version. Nodes start writing a new version only when every member of the cluster can read it.
  */
 public final class CommandVersion {
 

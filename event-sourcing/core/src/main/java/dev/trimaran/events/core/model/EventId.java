@@ -3,8 +3,10 @@ package dev.trimaran.events.core.model;
 import dev.trimaran.base.port.Randomness;
 
 /**
- * The UUID that a writer assigned to an event, as its most and least significant 64 bits. The store
- * uses event ids to detect retried appends.
+ * The UUID that a writer assigned to an event. The store uses event ids to detect retried appends.
+ *
+ * @param max the most significant 64 bits
+ * @param min the least significant 64 bits
  */
 public record EventId(long max, long min) {
 

@@ -3,8 +3,9 @@ package dev.trimaran.events.core.model;
 import java.util.List;
 
 /**
- * Selects the events that a decision depends on. An event matches the query if it matches any item.
- * A query without items matches every event.
+ * A query that selects events by type and tag. A writer uses a query to describe the events that
+ * its decision depends on. An event matches the query if it matches any item. A query without items
+ * matches every event.
  *
  * @see <a href="https://dcb.events">Dynamic consistency boundary</a>
  */
@@ -18,8 +19,8 @@ public record EventQuery(List<Item> items) {
   }
 
   /**
-   * Matches an event whose type is one of {@code types} (any type when empty) and that has all of
-   * {@code tags}.
+   * Matches an event that has one of the {@code types} and all of the {@code tags}. If {@code
+   * types} is empty, any type matches.
    */
   public record Item(List<String> types, List<String> tags) {
     public Item {

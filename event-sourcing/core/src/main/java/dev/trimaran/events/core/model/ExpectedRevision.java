@@ -2,7 +2,7 @@ package dev.trimaran.events.core.model;
 
 import dev.trimaran.base.Checks;
 
-/** The state of a stream that a writer expects. */
+/** The state that a writer expects a stream to be in. */
 public sealed interface ExpectedRevision {
 
   ExpectedRevision ANY = new Any();
@@ -11,7 +11,7 @@ public sealed interface ExpectedRevision {
   ExpectedRevision SOFT_DELETED = new SoftDeleted();
   ExpectedRevision TOMBSTONED = new Tombstoned();
 
-  /** The revision of the event that tombstones a stream. */
+  /** The revision of the final event of a tombstoned (permanently deleted) stream. */
   long TOMBSTONE = Long.MAX_VALUE;
 
   /** Returns the expectation that the stream's last event has the given revision. */
@@ -22,7 +22,10 @@ public sealed interface ExpectedRevision {
   /** Any state. */
   record Any() implements ExpectedRevision {}
 
-  /** The stream has no events or is deleted. A write to a tombstoned stream still fails. */
+  /**
+   * The stream has no events or is deleted. A tombstoned stream satisfies this expectation, but
+   * appending events to it still fails.
+   */
   record NoStream() implements ExpectedRevision {}
 
   /** The stream has events and is not deleted. */
@@ -32,8 +35,8 @@ public sealed interface ExpectedRevision {
   record SoftDeleted() implements ExpectedRevision {}
 
   /**
-   * The stream is tombstoned. Only a guard can expect this state, because a tombstoned stream
-   * accepts no events.
+   * The stream is tombstoned. Only a write without events can use this expectation, because a
+   * tombstoned stream accepts no events.
    */
   record Tombstoned() implements ExpectedRevision {}
 

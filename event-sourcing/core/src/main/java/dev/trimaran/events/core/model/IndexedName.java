@@ -5,15 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The name of a virtual stream, which the store assembles from the events of other streams by using
- * its index. Writes to such a stream are rejected, because the written events could never be read.
+ * the index. Writes to a virtual stream are rejected, because the written events could never be
+ * read.
  *
  * @param of the category or event type; empty for kinds that have neither
  */
 public record IndexedName(Kind kind, String of) {
 
   /**
-   * The kinds of virtual stream. Streams of links are read by revision, and streams of events are
-   * read by position.
+   * The kinds of virtual stream. Some contain links (events that point to other events) and are
+   * read by revision. The others contain the events themselves and are read by log position.
    */
   public enum Kind {
     /** Links to the events of a category: {@code $ce-<category>}. */

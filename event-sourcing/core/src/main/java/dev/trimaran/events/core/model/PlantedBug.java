@@ -1,8 +1,8 @@
 package dev.trimaran.events.core.model;
 
 /**
- * Typical event store bugs, which tests enable to prove that the simulations detect them. They can
- * be enabled only through constructors, not through configuration.
+ * Typical event store bugs, which tests enable to prove that the simulations detect them. A bug can
+ * be enabled only through a constructor argument, never through configuration.
  */
 public enum PlantedBug {
   /** The check of an exact expected revision is not atomic with the write. */
@@ -13,7 +13,9 @@ public enum PlantedBug {
   HANDOVER_WITH_GAP,
   /** An event is treated as a duplicate if any stream contains its id. */
   REPEATED_BY_ID_ALONE,
-  /** A group's checkpoint is beyond messages that its consumers have not handled yet. */
+  /**
+   * A consumer group's checkpoint advances past messages that its consumers have not handled yet.
+   */
   CHECKPOINT_BEFORE_HANDLED,
   /** The ids of recent events are not in the checkpoint. */
   IDS_FORGOTTEN,
@@ -21,6 +23,9 @@ public enum PlantedBug {
   DELETIONS_FORGOTTEN,
   /** A stream subscriber keeps waiting for its next event even though that event was truncated. */
   TRUNCATED_AWAITED,
-  /** A scavenge uses the current state of streams instead of their state at the scavenge point. */
+  /**
+   * A scavenge decides what to remove from the current state of the streams, instead of from their
+   * state when the scavenge was started.
+   */
   SCAVENGED_BY_THE_PRESENT
 }

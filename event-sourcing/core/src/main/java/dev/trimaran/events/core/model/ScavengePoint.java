@@ -1,9 +1,10 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The point in the log on which a scavenge is based. Every node removes exactly the events that
- * were no longer visible to readers at this point. A scavenge point is recorded as an event in
- * {@link #STREAM}, and {@code $maxAge} is evaluated at that event's creation time.
+ * The point in the log at which a scavenge was started. A scavenge reclaims disk space: every node
+ * removes exactly the events that readers could no longer see at this point. A scavenge point is
+ * recorded as an event in {@link #STREAM}, and {@code $maxAge} is evaluated at that event's
+ * creation time.
  *
  * @param id the id of the scavenge point event, which identifies the scavenge
  * @param revision the revision of the scavenge point event
@@ -22,7 +23,7 @@ public record ScavengePoint(EventId id, long revision, long position, boolean st
   /** The type of an event that stops the latest scavenge. */
   public static final String STOP = "$scavengeStopped";
 
-  /** No scavenge was ever started. */
+  /** The value used before any scavenge has been started. */
   public static final ScavengePoint NONE = new ScavengePoint(new EventId(0, 0), -1, -1, true);
 
   /** Returns a copy of this point that is marked as stopped. */

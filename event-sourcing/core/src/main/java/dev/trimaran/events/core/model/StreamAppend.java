@@ -3,9 +3,10 @@ package dev.trimaran.events.core.model;
 import java.util.List;
 
 /**
- * Events for one stream.
+ * The part of an append that goes to one stream.
  *
- * @param events in order; without events the write only checks its expectation
+ * @param events the events to append, in order. If the list is empty, nothing is written and only
+ *     the expected revision is checked
  */
 public record StreamAppend(String stream, ExpectedRevision expected, List<ProposedEvent> events) {
 

@@ -1,12 +1,12 @@
 package dev.trimaran.events.core.model;
 
 /**
- * The limits in a stream's metadata that determine which events are visible to readers. The log
- * ignores all other metadata.
+ * The retention limits in a stream's metadata, which determine the events that readers can see. The
+ * state machine ignores all other metadata.
  *
  * @param maxCount the number of most recent events that are visible, or 0 for no limit
  * @param maxAgeSeconds the maximum age of a visible event in seconds, or 0 for no limit
- * @param truncateBefore the first visible revision
+ * @param truncateBefore the first visible revision ({@code $tb} in the metadata)
  */
 public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBefore) {
 
@@ -16,7 +16,7 @@ public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBef
   /** The limits of a metadata stream: only its last event is visible. */
   public static final StreamMetadata OF_METADATA = new StreamMetadata(1, 0, 0);
 
-  /** The {@code $tb} of a soft-deleted stream. */
+  /** The {@code truncateBefore} value that marks a stream as soft-deleted. */
   public static final long DELETED = Long.MAX_VALUE;
 
   /** The type of events in metadata streams. */
@@ -27,8 +27,8 @@ public record StreamMetadata(long maxCount, long maxAgeSeconds, long truncateBef
   }
 
   /**
-   * Returns the earliest creation time at which an event is still visible. The argument and the
-   * result are in milliseconds since 1970.
+   * Returns the creation time of the oldest event that would still be visible at {@code nowMillis}.
+   * Both times are in milliseconds since 1970.
    */
   public long oldestMillis(long nowMillis) {
     boolean unlimited = maxAgeSeconds == 0 || maxAgeSeconds > nowMillis / 1000;

@@ -56,9 +56,11 @@ public final class StreamNames {
   }
 
   /**
-   * Returns the reason why clients may not write to, delete, or expect a revision of the named
-   * stream, or an empty string if they may. The check applies only to requests; a node still
-   * applies log entries that contain such a name.
+   * Checks whether a client request may use a stream name in a write, a deletion or an expected
+   * revision. The check applies only to requests; a node still applies log entries that contain a
+   * rejected name.
+   *
+   * @return the reason for rejecting the name, or an empty string if the name is allowed
    */
   public static String rejectionReason(String name) {
     if (name.isEmpty()) {

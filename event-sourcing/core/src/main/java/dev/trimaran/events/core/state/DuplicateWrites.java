@@ -11,16 +11,18 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Determines whether an append is a retry of one that was already recorded. {@code EventState} adds
- * the lookup result for each write. The append is a retry only if all of its writes are duplicates.
+ * Determines whether an append is a retry of an append that was already recorded. An append
+ * consists of <em>writes</em>, each of which goes to one stream. {@code EventState} looks up the
+ * event ids of each write and passes the result to this class. The append is a retry only if all of
+ * its writes are duplicates.
  */
 final class DuplicateWrites {
 
   private final List<StreamRevisions> revisions = new ArrayList<>();
 
   /**
-   * Potential violations for the writes that are duplicates. They are reported only if another
-   * write in the append is not a duplicate.
+   * One violation for each write that is a duplicate. These violations are reported only if another
+   * write in the same append is not a duplicate.
    */
   private final List<Violation> recordedBefore = new ArrayList<>();
 

@@ -41,15 +41,15 @@ import java.util.function.Supplier;
  */
 public final class EventState {
 
-  /** The checkpoint format used while the log contains only commands of the first version. */
+  /** The checkpoint format used as long as the log contains only commands of the first version. */
   private static final int VERSION = 2;
 
   /** The checkpoint format that also stores the highest command version. */
   private static final int VERSION_WITH_COMMANDS = 3;
 
   /**
-   * A name whose hash is stored in each checkpoint, to verify on restore that the checkpoint was
-   * written with the same hash key.
+   * A fixed name whose hash is stored in each checkpoint. Comparing the hash on restore verifies
+   * that the checkpoint was written with the same hash key.
    */
   private static final String PROBE = "$";
 
@@ -76,7 +76,7 @@ public final class EventState {
     this(hash, remembered, Set.of());
   }
 
-  /** Creates an empty state with planted bugs, for tests. */
+  /** Creates an empty state with deliberate bugs, which the tests must detect. */
   public EventState(NameHash hash, int remembered, Set<PlantedBug> bugs) {
     heads = new StreamHeads(hash);
     recent = new Deduplication(remembered);
@@ -109,8 +109,8 @@ public final class EventState {
   }
 
   /**
-   * Returns the limits in a stream's metadata. For a metadata stream, the limits make only the last
-   * event visible.
+   * Returns the retention limits in a stream's metadata. For a metadata stream, returns fixed
+   * limits under which only the last event is visible.
    */
   public StreamMetadata metadata(String stream) {
     if (StreamNames.isMetadata(stream)) {
@@ -119,7 +119,10 @@ public final class EventState {
     return heads.metadata(heads.key(stream));
   }
 
-  /** Returns the latest scavenge. The result is immutable. */
+  /**
+   * Returns the latest scavenge, which defines the deleted and expired events that may be removed
+   * from disk. The result is immutable.
+   */
   public Scavenge scavenge() {
     Scavenge latest = scavenges.latest();
     return bugs.contains(PlantedBug.SCAVENGED_BY_THE_PRESENT)
@@ -163,8 +166,9 @@ public final class EventState {
   }
 
   /**
-   * Verifies after each command that a rejected or duplicate command recorded nothing, and that any
-   * other command's last event is the last event in the log.
+   * Checks the invariants after a command. A rejected or duplicate command must have recorded
+   * nothing. For any other command, the position in the result must be the last position in the
+   * log.
    */
   private void check(long before, CommandResult result) {
     if (result instanceof CommandResult.Written written && !written.repeated()) {
@@ -300,13 +304,19 @@ public final class EventState {
     return new CommandResult.Written(written, nextPosition - 1, false);
   }
 
-  /** Returns the position at which the event becomes visible. Only a planted bug alters it. */
+  /**
+   * Returns the position to report for an event. This is always {@code position}, unless a test has
+   * enabled {@link PlantedBug#POSITION_BEFORE_ORDER}.
+   */
   private long visiblePosition(long position, int number) {
     boolean disordered = number > 0 && bugs.contains(PlantedBug.POSITION_BEFORE_ORDER);
     return disordered ? position - 1 : position;
   }
 
-  /** Applies new metadata to the stream that it describes. Only the last event counts. */
+  /**
+   * If a write goes to a metadata stream, applies the write's last event to the stream that the
+   * metadata describes.
+   */
   private void applyMetadata(StreamAppend write, StreamKey key) {
     if (StreamNames.isMetadata(write.stream())) {
       heads.markAsMetadataStream(key);
@@ -337,8 +347,9 @@ public final class EventState {
   // ---- checkpoint
 
   /**
-   * Captures the current state as a sequence of pieces. Each piece is encoded only when the
-   * iterator returns it, so commands can be applied in the meantime.
+   * Captures the current state as a sequence of buffers, called pieces. Each piece is encoded only
+   * when the iterator returns it. Commands may be applied during the iteration and do not affect
+   * the captured state.
    */
   public Iterator<ByteBuffer> checkpoint() {
     StreamKey key = heads.key(PROBE);

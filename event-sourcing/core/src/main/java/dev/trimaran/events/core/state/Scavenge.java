@@ -4,7 +4,8 @@ import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.stream.ScavengedEvents;
 
 /**
- * The latest scavenge in the log. It is identical on all nodes that have applied the same entries.
+ * The latest scavenge (cleanup of deleted and expired events) recorded in the log. The value is
+ * identical on all nodes that have applied the same entries.
  *
  * @param removed the events that this scavenge and earlier scavenges remove
  */

@@ -13,7 +13,10 @@ import dev.trimaran.events.core.stream.StreamHeads;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
-/** Keeps the latest scavenge point of the log. */
+/**
+ * Tracks the latest scavenge point: the event in the log that starts a cleanup of deleted and
+ * expired events.
+ */
 final class Scavenges {
 
   private final StreamHeads heads;

@@ -3,9 +3,10 @@
  * dev.trimaran.events.core.state.EventState} applies commands and produces their results and
  * recorded events.
  *
- * <p>No node, not even the leader, evaluates a command before it is committed. As a result, no
- * other append can slip in between the check of an expected revision and the write. An append
- * passes through three checks, and the first one that fails determines the result:
+ * <p>No node, not even the leader, evaluates a command before the command is committed. The check
+ * of an expected revision and the write therefore happen in one step, and no other append can come
+ * between them. An append passes through three checks, and the first check that stops the append
+ * determines the result:
  *
  * <pre>
  *   append --> recorded before? --> streams as expected? --> condition holds? --> record
@@ -15,19 +16,19 @@
  * </pre>
  *
  * <ol>
- *   <li>A client retries an append when the response is lost. {@code Deduplication} detects the
- *       retry by its event ids.
- *   <li>Each write specifies the expected state of its stream. {@code StreamHeads} holds the actual
- *       state of every stream.
+ *   <li>A client retries an append when the response is lost. {@code Deduplication} recognizes the
+ *       retry by the event ids.
+ *   <li>An append specifies the expected state of each of its streams. {@code StreamHeads} holds
+ *       the actual state of every stream.
  *   <li>An append condition (a dynamic consistency boundary) requires that no event with certain
- *       types and tags exists after a position. {@code TaggedEvents} holds the positions of those
- *       events.
+ *       types and tags exists after a position. {@code TaggedEvents} indexes the positions of
+ *       events by type and tag.
  * </ol>
  *
  * <b>Invariant:</b> the state is a function of the log. The same commands in the same order produce
  * the same results, positions and revisions on every node and after every restart. A checkpoint
- * must therefore contain everything that results depend on, and changing a rule requires a new
- * {@code CommandVersion}.
+ * must therefore contain everything that results depend on, and changing an evaluation rule
+ * requires a new {@code CommandVersion}.
  *
  * <p>See {@code docs/internals/events.md}.
  */

@@ -4,10 +4,11 @@ import dev.trimaran.base.Checks;
 import java.util.Arrays;
 
 /**
- * One partition of the stream heads: an open-addressing hash table with linear probing, stored in a
- * single array. Each stream occupies four longs: two for the key, one for the last revision, and
- * one for the kind and metadata. At a load factor of 40 to 80%, that is 40 to 80 bytes per stream.
- * While a checkpoint shares the array, it is copied on write.
+ * One partition of {@link StreamHeads}, which holds the current state of every stream. The
+ * partition is an open-addressing hash table with linear probing, stored in a single array. Each
+ * stream occupies four longs: two for the key, one for the last revision, and one for the deletion
+ * state and a reference to the metadata. At a load factor of 40 to 80%, the table uses 40 to 80
+ * bytes per stream. If a checkpoint shares the array, the array is copied before the next write.
  */
 final class HeadTable {
 
@@ -35,8 +36,8 @@ final class HeadTable {
   }
 
   /**
-   * Mixes the key. Its high bits already selected this partition, so they would cover only part of
-   * the table.
+   * Derives the hash for this table from the low half of the key. The key's high bits are not used,
+   * because they selected this partition and are the same for all of its keys.
    */
   private static long mixed(StreamKey key) {
     return key.low() * 0x9E3779B97F4A7C15L >>> 32;
@@ -114,7 +115,10 @@ final class HeadTable {
     return copy;
   }
 
-  /** Returns the backing array as an immutable snapshot. The next modification copies it. */
+  /**
+   * Returns the backing array as an immutable snapshot. The table copies the array before its next
+   * modification.
+   */
   long[] share() {
     shared = true;
     return slots;

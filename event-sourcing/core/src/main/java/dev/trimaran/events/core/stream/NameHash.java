@@ -1,6 +1,6 @@
 package dev.trimaran.events.core.stream;
 
-/** Hashes the name of a stream to 128 bits, which identify the stream in memory. */
+/** Hashes a stream name to a 128-bit key, which identifies the stream in memory. */
 @FunctionalInterface
 public interface NameHash {
 

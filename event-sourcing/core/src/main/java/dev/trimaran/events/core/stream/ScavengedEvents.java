@@ -11,13 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The cumulative set of events that all scavenges so far remove. For each stream, it covers all
- * events before a certain revision, and events that exceeded the maximum age. Both limits are
- * capped at the stream's last revision at the scavenge point. Later events are therefore never
- * removed, and a node that scavenges late removes the same events as the other nodes.
+ * The cumulative set of events that are removed by all scavenges so far. A scavenge reclaims the
+ * disk space of events that readers can no longer see.
  *
- * <p>An instance is immutable once built. It uses a 32-byte slot, at a load factor of 40 to 80%,
- * for each stream that was deleted or has limits.
+ * <p>For each stream, the set contains all events before a certain revision, and the events that
+ * exceeded the maximum age. Neither rule reaches beyond the revision that the stream had when the
+ * scavenge was started. Events appended later are therefore never removed, and a node that runs the
+ * scavenge late removes the same events as the other nodes.
+ *
+ * <p>An instance is immutable once built. For each stream that was deleted or has retention limits,
+ * it uses a 32-byte slot in a table with a load factor of 40 to 80%.
  */
 public final class ScavengedEvents {
 
@@ -86,7 +89,7 @@ public final class ScavengedEvents {
 
   // ---- building
 
-  /** Returns a copy for the next scavenge to extend and then publish. */
+  /** Returns a copy to which the next scavenge can add events. This instance remains unchanged. */
   ScavengedEvents copy() {
     Map<StreamKey, List<AgeLimit>> copied = new TreeMap<>();
     stricter.forEach((key, list) -> copied.put(key, new ArrayList<>(list)));

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The heads of all streams, keyed by the hash of the stream name. A head consists of the last
- * revision, the state and the limits. Each stream uses 40 to 80 bytes, and slightly more if it has
- * metadata. The table is split into partitions that are resized independently, so that resizing
- * never delays a command for long.
+ * The heads of all streams, keyed by the hash of the stream name. A <em>head</em> consists of the
+ * stream's last revision, its deletion state and its retention limits. Each stream uses 40 to 80
+ * bytes, and slightly more if it has metadata. The table is split into partitions that are resized
+ * independently, so that resizing never delays a command for long.
  */
 public final class StreamHeads {
 
@@ -29,7 +29,10 @@ public final class StreamHeads {
   /** The flag that marks a metadata stream. */
   private static final long METADATA = 4;
 
-  /** The bits above the kind and the flag hold a 1-based index into the metadata list, or 0. */
+  /**
+   * The bit offset of the metadata number in a stream's state word. The number is a 1-based index
+   * into the metadata list, or 0 if the stream has no metadata.
+   */
   private static final int NUMBER_SHIFT = 3;
 
   private static final StreamState.Kind[] KINDS = StreamState.Kind.values();
@@ -72,8 +75,9 @@ public final class StreamHeads {
   }
 
   /**
-   * Records an append. A soft-deleted stream becomes live again, and its earlier events stay
-   * hidden. This also applies to a stream that was deleted before it had any events.
+   * Records an append. If the stream was soft-deleted, it becomes live again, and its earlier
+   * events stay hidden. The deletion is also cleared if the stream was soft-deleted before it had
+   * any events.
    *
    * @param last the revision of the last appended event
    */
@@ -151,9 +155,9 @@ public final class StreamHeads {
   }
 
   /**
-   * Computes the set of removed events for a new scavenge: the previously removed events, plus all
-   * events that are currently hidden from readers. The last event of a live stream is always
-   * retained, even if it is hidden.
+   * Computes the set of events that a new scavenge removes from disk: the previously removed
+   * events, plus all events that are currently hidden from readers. The last event of a live stream
+   * is always retained, even if it is hidden.
    *
    * @param nowMillis the time at which {@code $maxAge} is evaluated, in milliseconds since 1970
    */
@@ -209,7 +213,7 @@ public final class StreamHeads {
     return checkpoint(Set.of());
   }
 
-  /** Captures a checkpoint with planted bugs, for tests. */
+  /** Captures a checkpoint with deliberate bugs, which the tests must detect. */
   public Iterator<ByteBuffer> checkpoint(Set<PlantedBug> bugs) {
     long forgotten = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND : 0;
     List<StreamMetadata> described = List.copyOf(metadata);

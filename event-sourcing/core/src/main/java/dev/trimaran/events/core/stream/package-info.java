@@ -1,6 +1,7 @@
 /**
- * Tracks the head of each stream (its last revision, deletion state and limits) in 40 to 80 bytes,
- * and computes which events a scavenge removes.
+ * Tracks the <em>head</em> of each stream: its last revision, deletion state and retention limits.
+ * A head uses 40 to 80 bytes. This package also computes which deleted and expired events a
+ * scavenge removes from disk.
  */
 @NullMarked
 package dev.trimaran.events.core.stream;

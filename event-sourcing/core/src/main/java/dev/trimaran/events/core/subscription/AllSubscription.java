@@ -29,7 +29,10 @@ public final class AllSubscription {
   private final long interval;
   private final Set<PlantedBug> bugs;
 
-  /** {@code checkpoint < next}: a checkpoint is never beyond an event that is still to be sent. */
+  /**
+   * The position of the next event to read. Invariant: {@code checkpoint < next}, so a checkpoint
+   * never covers an event that has yet to be sent.
+   */
   private long next;
 
   private long checkpoint;
@@ -45,7 +48,7 @@ public final class AllSubscription {
     this(after, filter, interval, Set.of());
   }
 
-  /** Creates a subscription with planted bugs, for tests. */
+  /** Creates a subscription with deliberate bugs, which the tests must detect. */
   public AllSubscription(long after, EventFilter filter, long interval, Set<PlantedBug> bugs) {
     Checks.argument(after >= -1, "the start position must be -1 or greater");
     Checks.argument(interval > 0, "the checkpoint interval must be at least one event");
@@ -96,7 +99,7 @@ public final class AllSubscription {
     }
   }
 
-  /** Sends a checkpoint if one is due, before the event at {@code position}. */
+  /** Sends a checkpoint for the position just before {@code position}, if a checkpoint is due. */
   private void checkpointBefore(long position, SubscriptionSink sink) {
     if (filtered && position - 1 - checkpoint >= interval) {
       sendCheckpoint(position - 1, sink);

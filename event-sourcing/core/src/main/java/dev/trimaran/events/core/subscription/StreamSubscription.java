@@ -8,9 +8,9 @@ import java.util.Set;
 
 /**
  * A subscription to one stream. It reads the stream page by page and waits at the end for new
- * events. It also waits if the stream does not exist yet or is soft-deleted. A subscription that
- * starts beyond the end of the stream skips all events up to its start revision, and is not
- * reported as caught up until the stream reaches that revision.
+ * events. It also waits if the stream does not exist yet or is soft-deleted. If the start revision
+ * is beyond the end of the stream, the subscription skips all events up to that revision. It is not
+ * reported as caught up until the stream reaches the start revision.
  */
 public final class StreamSubscription {
 
@@ -27,7 +27,7 @@ public final class StreamSubscription {
     this(after, Set.of());
   }
 
-  /** Creates a subscription with planted bugs, for tests. */
+  /** Creates a subscription with deliberate bugs, which the tests must detect. */
   public StreamSubscription(long after, Set<PlantedBug> bugs) {
     Checks.argument(after >= -1, "the start revision must be -1 or greater");
     this.next = after + 1;

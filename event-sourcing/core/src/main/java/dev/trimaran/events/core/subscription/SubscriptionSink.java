@@ -20,7 +20,7 @@ public interface SubscriptionSink {
   void caughtUp(long last);
 
   /**
-   * Reports that the subscriber has fallen behind and is catching up until the next {@link
+   * Reports that the subscriber has fallen behind. It is catching up until the next call to {@link
    * #caughtUp}.
    */
   void fellBehind(long last);

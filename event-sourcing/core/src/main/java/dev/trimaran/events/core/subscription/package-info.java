@@ -1,6 +1,6 @@
 /**
- * The pure logic of catch-up subscriptions, which determines the events that a subscriber receives
- * and their order. The caller reads the pages and passes them in.
+ * The pure logic of catch-up subscriptions, which decides which events a subscriber receives and in
+ * what order. This package performs no I/O: the caller reads pages of events and passes them in.
  */
 @NullMarked
 package dev.trimaran.events.core.subscription;

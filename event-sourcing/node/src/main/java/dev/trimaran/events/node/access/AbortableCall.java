@@ -7,8 +7,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /**
- * A call that can be aborted while its service is still responding on another thread. Later
- * responses are dropped.
+ * A gRPC call that can be aborted while its service is still responding on another thread.
+ * Responses that the service sends after the abort are dropped.
  */
 final class AbortableCall<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
 

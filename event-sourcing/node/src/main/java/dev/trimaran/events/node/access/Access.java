@@ -25,7 +25,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point for an event store's users and permissions, and for the related gRPC services.
+ * The entry point to an event store's access control: its users, their permissions, and the related
+ * gRPC services.
  */
 public final class Access {
 
@@ -117,7 +118,7 @@ public final class Access {
 
   /**
    * Returns whether an {@code authorization} header contains a user's valid credentials. Always
-   * true if authentication is disabled. This method blocks.
+   * returns true if authentication is disabled. This method blocks.
    */
   public boolean isAuthenticated(String authorization) {
     return interceptor == null || interceptor.isAuthenticated(authorization);

@@ -1,7 +1,7 @@
 /**
  * Authentication and authorization: users and passwords, stream permissions, and the interceptor
- * that checks every call. All of this data is stored in streams: {@code $user-<login>}, each
- * stream's metadata, and {@code $settings}.
+ * that checks every call. Users are stored in the {@code $user-<login>} streams. Permissions are
+ * stored in each stream's metadata and in {@code $settings}.
  */
 @NullMarked
 package dev.trimaran.events.node.access;
