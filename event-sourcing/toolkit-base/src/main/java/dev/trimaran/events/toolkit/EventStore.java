@@ -25,7 +25,7 @@ import java.util.UUID;
 
 /**
  * An application's view of the event store: an {@link EventLog} whose events are instances of the
- * application's own classes. All calls block, so they are best made from virtual threads.
+ * application's own classes. All methods block, so prefer to call them from virtual threads.
  *
  * <pre>{@code
  * var store = EventStore.over(log, JsonEvents.of(BankEvent.class));
@@ -67,8 +67,9 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Returns a store that uses the same log and keeps snapshots of the given state types, so that it
-   * does not have to read a whole stream for every command.
+   * Returns a store that uses the same log and keeps snapshots of the given state types. A snapshot
+   * is a saved copy of a stream's state, so a command only has to read the events that follow the
+   * snapshot.
    */
   public EventStore keeping(Snapshots states) {
     return new EventStore(log, events, retries, states, listeners);
@@ -102,8 +103,9 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Handles a command using all events that match a query (a dynamic consistency boundary). The
-   * resulting events are appended only if no other matching event has been written in the meantime.
+   * Handles a command using all events that match a query, across streams. This is known as a
+   * dynamic consistency boundary. The resulting events are appended only if no other matching event
+   * has been written since the query was read.
    *
    * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
    *     a concurrent write
@@ -112,7 +114,10 @@ public final class EventStore implements AutoCloseable {
     return handler.handle(query.in(events), decider, command, null);
   }
 
-  /** Returns the current state of a stream. */
+  /**
+   * Returns the current state of a stream, computed by applying the stream's events with the
+   * decider.
+   */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     return handler.state(stream, decider);
   }

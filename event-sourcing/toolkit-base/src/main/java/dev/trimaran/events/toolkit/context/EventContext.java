@@ -10,14 +10,17 @@ import java.util.regex.Pattern;
  * {@linkplain #causedBy derived from that event}.
  *
  * @param correlationId the id shared by all events that have the same original cause; if empty, the
- *     next event starts a new correlation
- * @param causationId the id of the event or command that is the direct cause
+ *     next event's own id becomes the correlation id
+ * @param causationId the id of the event or command that directly caused the new events
  * @param traceParent the current span, as a W3C Trace Context {@code traceparent} value
  */
 public record EventContext(
     Optional<String> correlationId, Optional<String> causationId, Optional<String> traceParent) {
 
-  /** The empty context. The next event starts a new correlation. */
+  /**
+   * The empty context. An event that is written in this context uses its own id as its correlation
+   * id.
+   */
   public static final EventContext NONE =
       new EventContext(Optional.empty(), Optional.empty(), Optional.empty());
 

@@ -17,12 +17,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes commands with optimistic concurrency control. The handler rebuilds the state from the
- * events in the command's scope, calls the decider, and retries if another event was written to the
- * scope in the meantime.
+ * Executes commands with optimistic concurrency control. A command's <em>scope</em> is the set of
+ * events that the decision depends on: either one stream, or all events that match a query. The
+ * handler rebuilds the state from those events, calls the decider, and appends the result. If
+ * another writer has added an event to the scope since it was read, the handler retries.
  *
  * <p>A command can have an id, from which the ids of its events are derived. If the command is
- * resent with the same id, the handler finds its first event and does not call the decider again.
+ * resent with the same id, the handler finds the first event that the command produced and does not
+ * call the decider again.
  */
 public final class CommandHandler {
 
@@ -80,7 +82,7 @@ public final class CommandHandler {
         fold.saveSnapshotIfDue(snapshots);
         return new Decision<>(happened, fold.state(), fold.position());
       }
-      // Evolve before appending, so that events which evolve() rejects never reach the log.
+      // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
       S after = fold.evolved(happened);
       switch (log.append(scope.append(proposed(happened, id), fold.last()))) {
         case AppendResult.Written(_, long position, _) -> {

@@ -17,7 +17,11 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the state of a scope from its events. Later calls read only the events added since. */
+/**
+ * Builds a decider's state by applying, in order, the events of a {@link Scope}: one stream, or all
+ * events that match a query. Each call to {@link #catchUp} reads only the events that were added
+ * since the previous call.
+ */
 final class Fold<S, E> {
 
   private final EventLog log;
@@ -35,14 +39,15 @@ final class Fold<S, E> {
   private @Nullable KnownEvent known;
 
   /**
-   * The snapshot to start from. It is applied once the first page confirms that it matches the
-   * stream.
+   * The snapshot to start from. It is used only after the first page has confirmed that the stream
+   * still contains the snapshot's last event.
    */
   private @Nullable Snapshot<S> snapshot;
 
   /**
-   * Loads a snapshot written with the original JSON mapper settings. Such a snapshot is used only
-   * if the events before it have been truncated.
+   * Loads a snapshot in the legacy JSON format, which did not preserve all values exactly. Such a
+   * snapshot is used only if the stream has been truncated, so that the state cannot be rebuilt
+   * from the events.
    */
   private Supplier<@Nullable Snapshot<S>> former = () -> null;
 
@@ -52,8 +57,8 @@ final class Fold<S, E> {
   private KnownCommands commands = new KnownCommands();
 
   /**
-   * The data subjects whose data is in the state. At most two are tracked, which is enough to
-   * detect that there are several.
+   * The data subjects (people whose personal data can be erased) that have data in the state. At
+   * most two are tracked, which is enough to detect that there is more than one.
    */
   private final Set<String> subjects = new HashSet<>();
 
@@ -106,8 +111,9 @@ final class Fold<S, E> {
   }
 
   /**
-   * Reads the next page. For a stream, the read starts at the last known event to verify that the
-   * event still exists, because the stream may be deleted and rewritten between any two pages.
+   * Reads the next page. For a stream, the read starts at the last known event to verify that this
+   * event still exists. The check is needed because the stream may be deleted and rewritten between
+   * any two pages.
    */
   private Page read() {
     KnownEvent before = known;
@@ -169,8 +175,8 @@ final class Fold<S, E> {
   }
 
   /**
-   * Returns whether an event with this id precedes the snapshot. Falls back to reading the stream
-   * if the snapshot's list of ids is incomplete.
+   * Returns whether the stream has an event with this id among the events that the snapshot covers.
+   * The snapshot lists those ids. If its list is incomplete, this method reads the stream instead.
    */
   private boolean isOlder(UUID id) {
     boolean found = begin > 0 && commands.contains(id);
@@ -205,9 +211,10 @@ final class Fold<S, E> {
   }
 
   /**
-   * Saves a snapshot, unless no event has been read since the last snapshot. A state that contains
-   * the data of several data subjects is never saved, because erasing any one subject would have to
-   * erase the snapshot too.
+   * Saves a snapshot and returns whether it was saved. Nothing is saved if no event has been read
+   * since the last snapshot, or if the state contains the data of several data subjects. Such a
+   * snapshot would have to be erased with any one of its subjects, but a snapshot can belong to
+   * only one.
    */
   boolean saveSnapshot(SnapshotStore snapshots) {
     RecordedEvent event = newest;

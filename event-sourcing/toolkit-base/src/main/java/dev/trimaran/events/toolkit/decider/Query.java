@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Selects the events that a decision depends on, by event class and tag.
+ * Selects the events that a decision depends on, by event class and tag. A tag is a label, such as
+ * {@code course:1}, that is attached to an event when the event is written.
  *
  * <pre>{@code
  * Query.types(Enrolled.class).tags("course:1", "student:7")      // events with both tags

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The events that a decision depends on. No other event may be written to the scope between reading
- * and appending.
+ * The set of events that a decision depends on. The decision's events are appended only if no other
+ * event has been added to this set since it was read.
  */
 sealed interface Scope {
 
@@ -28,7 +28,10 @@ sealed interface Scope {
    */
   Append append(List<ProposedEvent> events, long last);
 
-  /** Deserializes an event to its current version, omitting values that are outside the scope. */
+  /**
+   * Deserializes a stored event and upcasts it to its current version, which can yield several
+   * event objects. Returns only the objects that belong to this scope.
+   */
   List<Object> within(RecordedEvent event, EventSerializer events);
 
   /** A scope that consists of one stream. */
@@ -58,9 +61,10 @@ sealed interface Scope {
   }
 
   /**
-   * A dynamic consistency boundary. Each new event is written to the stream named after its first
-   * tag (the tag {@code course:1} gives the stream {@code course-1}), or after its type if it has
-   * no tags.
+   * A scope that consists of all events matching a query (a dynamic consistency boundary). Each new
+   * event is written to a stream that is named after the event's first tag: the tag {@code
+   * course:1} gives the stream {@code course-1}. An event without tags is written to a stream that
+   * is named after the event's type.
    */
   record Boundary(EventQuery query) implements Scope {
 
@@ -79,8 +83,8 @@ sealed interface Scope {
     }
 
     /**
-     * Filters the values, because splitting an old event can yield types that the query does not
-     * select.
+     * Filters the deserialized events by type, because an upcaster can split an old event into
+     * several events, some of whose types the query does not select.
      */
     @Override
     public List<Object> within(RecordedEvent event, EventSerializer events) {

@@ -4,7 +4,7 @@ package dev.trimaran.events.toolkit.log;
  * A precondition of an append: no event that matches a query has been recorded after a given
  * position.
  *
- * @param none the query that no later event may match
- * @param after the last position that the decision took into account, or -1 if there is none
+ * @param none the query; the append is rejected if an event after the given position matches it
+ * @param after the last log position that the writer has read, or -1 if the log was empty
  */
 public record AppendCondition(EventQuery none, long after) {}

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * An event store. The in-memory, embedded and remote implementations behave identically.
- * Implementations are thread-safe. All calls block, so they are best made from virtual threads.
+ * Implementations are thread-safe. All methods block, so prefer to call them from virtual threads.
  *
  * <p>A read sees every event that this instance has previously acknowledged or returned, regardless
  * of which cluster node serves the read.
@@ -23,7 +23,8 @@ public interface EventLog extends AutoCloseable {
   /**
    * Soft-deletes a stream, which then reads as empty. The stream can be written to again, and its
    * revisions continue from where they left off. Queries may still return the deleted events until
-   * a scavenge removes them, and duplicate appends are still detected.
+   * a scavenge (the store's disk cleanup) removes them. A retry of an append from before the
+   * deletion is still detected as a duplicate.
    *
    * @return {@link AppendResult.Written} with the stream's last revision, or {@link
    *     AppendResult.Refused} if the expected revision did not match
@@ -33,8 +34,8 @@ public interface EventLog extends AutoCloseable {
 
   /**
    * Removes the events of a stream that precede a revision, for example after closing the books for
-   * a year. This cannot be undone. Queries may still return the events until a scavenge removes
-   * them.
+   * a year. Truncation cannot be undone. Queries may still return the events until a scavenge (the
+   * store's disk cleanup) removes them.
    *
    * @param before the first revision to keep; if it is past the end of the stream, all events are
    *     removed but the stream continues to exist
@@ -67,7 +68,7 @@ public interface EventLog extends AutoCloseable {
    */
   default void report(ProjectionReport report) {}
 
-  /** Closes all connections. Acknowledged events are durable. */
+  /** Closes all connections. No data is lost, because acknowledged events are already durable. */
   @Override
   void close();
 }

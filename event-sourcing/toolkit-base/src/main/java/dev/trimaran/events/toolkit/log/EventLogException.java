@@ -14,8 +14,8 @@ public final class EventLogException extends RuntimeException {
     UNAVAILABLE,
     /**
      * The request may or may not have taken effect. An append can be retried with the same event
-     * ids. Before retrying a delete or truncate, read the stream again, because it may have new
-     * events.
+     * ids. Before retrying a deletion or truncation, read the stream again, because the retry could
+     * remove events that were appended after the first attempt.
      */
     INDEFINITE,
     /** The caller does not have the required permission. */

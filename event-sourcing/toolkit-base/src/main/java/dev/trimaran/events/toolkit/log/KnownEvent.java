@@ -3,9 +3,9 @@ package dev.trimaran.events.toolkit.log;
 import java.util.UUID;
 
 /**
- * The last event of a stream that a reader has processed. If the stream still has this event at the
- * same revision, the reader can continue from there. Otherwise the stream was truncated or
- * rewritten and must be read from the start.
+ * Identifies the last event of a stream that a reader has processed. If the stream still has this
+ * event at the same revision, the reader can continue after the event. Otherwise the stream was
+ * truncated or rewritten and must be read from the start.
  */
 public record KnownEvent(long revision, UUID id) {
 

@@ -4,15 +4,15 @@ import java.util.List;
 
 /**
  * One page of events, in the direction of the read. A page can be empty even though more events
- * follow; in that case {@code next} has still advanced.
+ * follow, so keep reading from {@code next} until {@code end} is true.
  *
  * @param next the revision or position at which the next page starts, or -1 if a backward read has
  *     passed the first event
  * @param end whether there are currently no more events in this direction
- * @param last for a stream, its last revision, or {@link #NONE} if it is empty or soft-deleted, or
- *     {@link #ENDED} if it is permanently deleted. For a query, the position of the last event in
- *     the log, or {@link #NONE} if the log is empty; if {@code end} is true, all matching events up
- *     to that position have been returned
+ * @param last for a stream, its last revision. The value is {@link #NONE} if the stream is empty or
+ *     soft-deleted, and {@link #ENDED} if it is permanently deleted. For a query, the position of
+ *     the last event in the log, or {@link #NONE} if the log is empty. If {@code end} is true, all
+ *     matching events up to that position have been returned
  */
 public record Page(List<RecordedEvent> events, long next, boolean end, long last) {
 

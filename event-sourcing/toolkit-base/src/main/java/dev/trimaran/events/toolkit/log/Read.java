@@ -10,7 +10,7 @@ import dev.trimaran.base.Checks;
  * @param maxEvents the maximum number of events to return, from 1 to {@link #MAX_EVENTS}; the store
  *     may return fewer
  * @param latest whether the read must see every write that has been acknowledged to any client; if
- *     false, the result may be as stale as the node that serves it
+ *     false, a lagging node may omit recent writes of other clients
  */
 public record Read(
     Selection selection, long from, Direction direction, int maxEvents, boolean latest) {

@@ -9,8 +9,8 @@ import java.util.UUID;
  * @param position the event's position in the log; positions start at 0 and increase
  * @param stream the stream that the event was appended to
  * @param revision the event's number within its stream; revisions start at 0 and have no gaps
- * @param created the time on the clock of the node that accepted the event; a later event can have
- *     an earlier time
+ * @param created the time at which a node accepted the event, by that node's clock. Clocks can
+ *     differ, so a later event can have an earlier time
  */
 public record RecordedEvent(
     long position, String stream, long revision, Instant created, ProposedEvent event) {

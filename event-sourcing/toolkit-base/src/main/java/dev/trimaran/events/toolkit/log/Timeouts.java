@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /**
  * Clamps timeouts, delays and lease durations so that arithmetic on them cannot overflow. Callers
- * may pass {@code ChronoUnit.FOREVER.getDuration()} to wait indefinitely, which overflows when it
- * is converted to nanoseconds or added to an instant.
+ * may pass {@code ChronoUnit.FOREVER.getDuration()} to wait indefinitely. Without clamping, that
+ * duration would overflow when converted to nanoseconds or added to an instant.
  */
 public final class Timeouts {
 

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory {@link EventLog} for tests. It detects duplicate appends no matter how old the
- * original is.
+ * An in-memory {@link EventLog} for tests. It detects a duplicate append no matter how long ago the
+ * original append was made.
  */
 public final class MemoryEventLog implements EventLog {
 

@@ -10,7 +10,10 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import java.util.List;
 import java.util.Set;
 
-/** Enforces a cluster's default limits in memory, so that tests catch violations early. */
+/**
+ * Makes the in-memory log enforce the default size limits of a real cluster, so that tests catch
+ * violations early.
+ */
 final class MemoryLimits {
 
   private static final int EVENT_BYTES = 16 << 20;

@@ -18,7 +18,7 @@ final class MemoryStream {
   private final List<RecordedEvent> events = new ArrayList<>();
   private final Map<UUID, Integer> revisions = new HashMap<>();
 
-  /** The revision of the first visible event. */
+  /** The revision of the first visible event. Earlier events have been deleted or truncated. */
   private int first;
 
   private boolean deleted;

@@ -3,8 +3,8 @@ package dev.trimaran.events.toolkit.process;
 import java.time.Duration;
 
 /**
- * An action taken by a process manager. Actions are also the events from which the process's state
- * is rebuilt.
+ * An action taken by a process, which is one instance of a process manager. Actions are stored in
+ * the log, and the process's state is rebuilt by replaying them.
  */
 public sealed interface Action {
 
@@ -12,8 +12,9 @@ public sealed interface Action {
   record Send(String stream, Object command) implements Action {}
 
   /**
-   * Sets a deadline. The process receives {@link Input.Expired} once the given time has passed
-   * since the current input. An existing deadline with the same name is replaced.
+   * Sets a deadline: a named timer that sends {@link Input.Expired} to the process. The delay
+   * {@code after} is measured from the time of the input that is being handled. An existing
+   * deadline with the same name is replaced.
    */
   record Remind(String deadline, Duration after) implements Action {}
 

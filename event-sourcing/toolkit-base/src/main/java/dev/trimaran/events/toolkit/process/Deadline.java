@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.UUID;
 
 /**
- * A pending deadline of a process.
+ * A pending deadline (a named timer) of one process manager instance.
  *
  * @param name the deadline's current name, after any renames
- * @param id the id of the input that is delivered when the deadline expires
- * @param position the log position of the step that set the deadline
- * @param cause the event context for that input
+ * @param id the id of the {@link Input.Expired} input that is delivered when the deadline expires
+ * @param position the log position of the {@link ProcessStep} that set the deadline
+ * @param cause the event context in which the {@link Input.Expired} input is handled
  */
 record Deadline(
     String process, String name, Instant due, UUID id, long position, EventContext cause)

@@ -8,7 +8,10 @@ final class DerivedIds {
 
   private DerivedIds() {}
 
-  /** Returns the version 3 UUID (RFC 9562) for the given cause and part name. */
+  /**
+   * Returns a name-based (version 3) UUID, as defined by RFC 9562. Different values of {@code part}
+   * give different ids for the same cause.
+   */
   static UUID id(UUID cause, String part) {
     return UUID.nameUUIDFromBytes((cause + " " + part).getBytes(StandardCharsets.UTF_8));
   }

@@ -15,7 +15,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Routes each input to its process and tracks which processes are stuck. */
+/**
+ * Routes each input (an event or an expired deadline) to its process, which is one instance of a
+ * process manager. The dispatcher also tracks which processes are <em>stuck</em>: they have failed
+ * and receive no inputs until they are retried.
+ *
+ * <p>A <em>step</em> is the stored record of the actions that a process chose for one input.
+ */
 final class Dispatcher<S, E> {
 
   private final ProcessDefinition<S, E> definition;
@@ -66,8 +72,8 @@ final class Dispatcher<S, E> {
         timers.replace(process, deadlines.all());
       }
     });
-    // Events are read again after recovery, but an expired deadline is not redelivered. Its
-    // commands are recorded only in its step, so they must be resent from there.
+    // After recovery, events are read again, which resends their commands. An expired deadline is
+    // not delivered again, so the commands that it caused must be resent from the recorded step.
     for (String process : undone) {
       if (!stuckProcesses.contains(process)) {
         resume(process, undoneFrom, progress.position());
@@ -76,7 +82,8 @@ final class Dispatcher<S, E> {
   }
 
   /**
-   * Returns the progress to save once the commands of all steps so far have been executed.
+   * Returns the progress to save. Call this method only after the commands of all recorded steps
+   * have been executed.
    *
    * @param position the position of the next event to read
    */
@@ -104,9 +111,9 @@ final class Dispatcher<S, E> {
   }
 
   /**
-   * Delivers an event.
+   * Delivers an event to the processes that it belongs to.
    *
-   * @param only the only process to deliver the event to, or null for no restriction
+   * @param only if not null, the event is delivered only to the process with this id
    */
   void deliver(RecordedEvent event, @Nullable String only) {
     String stream = "stream:" + event.stream();
@@ -137,8 +144,8 @@ final class Dispatcher<S, E> {
 
   @SuppressWarnings("unchecked") // The worker reads only the definition's event classes.
   private Delivery<E> happened(RecordedEvent event, Object value, int part) {
-    // The event id alone is not unique enough: other process definitions may follow the same event,
-    // and event ids are unique only within a stream.
+    // The input id cannot be the event id alone, because other process definitions may follow the
+    // same event, and event ids are unique only within a stream.
     String input =
         String.format(Locale.ROOT, "%s %d part %d", definition.name(), event.position(), part);
     return new Delivery<>(
@@ -162,8 +169,8 @@ final class Dispatcher<S, E> {
   }
 
   /**
-   * Runs work for one process. If the process itself fails, it is marked as stuck. A failure of the
-   * store affects every process, so it is rethrown.
+   * Runs work for one process. If the failure is specific to the process, the process is marked as
+   * stuck. A failure of the event store affects every process, so that exception is rethrown.
    */
   private void attempt(String process, long at, Supplier<Collection<Deadline>> deadlines) {
     try {

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An LRU cache of process instances. For a cached process, only new steps have to be read. */
+/**
+ * An LRU cache of process manager instances. For a cached instance, only the events added to its
+ * stream since the last use have to be read.
+ */
 final class InstanceCache<S, E> {
 
   /** The maximum estimated memory of all cached processes, in bytes. */
@@ -15,8 +18,9 @@ final class InstanceCache<S, E> {
   private long bytes;
 
   /**
-   * Removes a process from the cache and returns it, or null if it is not cached. The caller puts
-   * it back only on success, so a partially updated state is never cached.
+   * Removes a process from the cache and returns it. Returns null if the process is not cached. The
+   * caller puts the process back only after handling an input successfully, so a partially updated
+   * state is never cached.
    */
   @Nullable ProcessInstance<S, E> take(String process) {
     ProcessInstance<S, E> known = cached.remove(process);

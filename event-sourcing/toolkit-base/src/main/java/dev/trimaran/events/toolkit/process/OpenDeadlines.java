@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** The pending deadlines of one process, computed from its steps. */
+/**
+ * The pending deadlines (named timers) of one process manager instance. They are computed by
+ * replaying the instance's steps, each of which records the actions chosen for one input.
+ */
 final class OpenDeadlines {
 
   private final UnaryOperator<String> currentName;

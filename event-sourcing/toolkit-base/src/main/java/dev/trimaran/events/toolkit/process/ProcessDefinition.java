@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a process manager: its decider, the events that it follows, and the deciders
- * that handle its commands. A definition is immutable, and each configuration method returns a
+ * that handle its commands. A <em>process</em> is one instance of the process manager, such as the
+ * workflow for one order. A definition is immutable, and each configuration method returns a
  * modified copy.
  *
  * <pre>{@code
@@ -77,8 +78,8 @@ public final class ProcessDefinition<S, E> {
   /**
    * Subscribes the process manager to events of the given class.
    *
-   * @param process returns the id of the process that an event belongs to, or null to ignore the
-   *     event; the first event for an id starts a new process
+   * @param process a function that returns the id of the process that an event belongs to, or null
+   *     to ignore the event. The first event for an id starts a new process
    */
   public <T extends E> ProcessDefinition<S, E> follows(
       Class<T> event, Function<T, @Nullable String> process) {
@@ -94,7 +95,10 @@ public final class ProcessDefinition<S, E> {
     return more;
   }
 
-  /** Declares the classes of facts that processes {@linkplain Action.Remember remember}. */
+  /**
+   * Declares the classes of the values (facts) that processes store in their state with {@link
+   * Action.Remember}.
+   */
   public ProcessDefinition<S, E> remembers(Class<?>... classes) {
     var more = new ProcessDefinition<>(this);
     more.facts.addAll(List.of(classes));
@@ -109,7 +113,8 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
-   * Registers upcasters for stored commands and facts, using the same {@link JsonEvents} methods as
+   * Registers upcasters, which convert stored commands and {@linkplain Action.Remember facts} to
+   * their current version. Configure them with the same {@link JsonEvents} methods that are used
    * for events.
    */
   public ProcessDefinition<S, E> since(UnaryOperator<JsonEvents> changes) {
@@ -158,7 +163,9 @@ public final class ProcessDefinition<S, E> {
     return List.copyOf(followed.keySet());
   }
 
-  /** Returns the id of the process that the event belongs to, or null. */
+  /**
+   * Returns the id of the process that the event belongs to, or null if the event is to be ignored.
+   */
   @Nullable String processOf(Object event) {
     for (var entry : followed.entrySet()) {
       if (entry.getKey().isInstance(event)) {

@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One process, with the state rebuilt from its steps. */
+/**
+ * One process, that is, one instance of a process manager. Its state is rebuilt from its
+ * <em>steps</em>. A step is an event in the process's own stream that records the actions chosen
+ * for one input.
+ */
 final class ProcessInstance<S, E> {
 
   /** The estimated memory overhead of a step in addition to its JSON, in bytes. */
@@ -42,8 +46,8 @@ final class ProcessInstance<S, E> {
   private @Nullable RecordedEvent newest;
 
   /**
-   * Whether the stream still contains {@link #newest}, so that later steps continue the cached
-   * state.
+   * Whether the stream is known to still contain {@link #newest}. Only then can newer steps be
+   * applied to the cached state.
    */
   private boolean continued;
 
@@ -60,8 +64,8 @@ final class ProcessInstance<S, E> {
   }
 
   /**
-   * Reads new steps. If the last known step no longer exists, the stream was truncated or
-   * rewritten, so it is read again from the start.
+   * Reads and applies new steps. If the last known step no longer exists, the stream was truncated
+   * or rewritten, so the state is rebuilt from the start of the stream.
    */
   void catchUp() {
     RecordedEvent known = newest;
@@ -134,8 +138,8 @@ final class ProcessInstance<S, E> {
   }
 
   /**
-   * Calls the decider with an input and writes the step, unless another worker has written a step
-   * first.
+   * Calls the decider with an input and writes the resulting step. If another worker has written a
+   * step first, nothing is written. Call {@link #catchUp} to see which step was stored.
    */
   void decide(Delivery<E> delivery) {
     List<ProcessStep.Entry> entries =
@@ -144,7 +148,7 @@ final class ProcessInstance<S, E> {
             .toList();
     var step = new ProcessStep(definition.name(), process, delivery.id(), delivery.at(), entries);
     checkLimits(step);
-    // Evolve before writing, so that actions which evolve() rejects never reach the log.
+    // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
     evolved(state, step);
     log.write(step, last, delivery.context());
   }
@@ -181,8 +185,8 @@ final class ProcessInstance<S, E> {
   // ---- actions in the log
 
   /**
-   * Returns the time at which a deadline is due. On overflow, a positive delay means never and a
-   * negative delay means immediately.
+   * Returns the time at which a deadline is due. If the calculation overflows, the deadline is
+   * never due for a positive delay, and due immediately for a negative delay.
    */
   private static Instant due(Instant now, Duration after) {
     try {

@@ -3,12 +3,13 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.base.Checks;
 
 /**
- * The limits that apply to each process. A process that would exceed a limit becomes {@linkplain
- * ProcessWorker#stuck stuck}, and its state is left unchanged.
+ * The limits that apply to each instance of a process manager. An instance that would exceed a
+ * limit becomes {@linkplain ProcessWorker#stuck stuck}: its state is left unchanged, and it
+ * receives no inputs until it is retried.
  *
- * @param steps the maximum number of inputs per process; a worker reads all steps of a process when
- *     it first handles that process
- * @param deadlines the maximum number of pending deadlines per process
+ * @param steps the maximum number of inputs per instance. Each input is stored as one step, and a
+ *     worker must read all steps of an instance when it loads that instance
+ * @param deadlines the maximum number of pending deadlines per instance
  */
 public record ProcessLimits(int steps, int deadlines) {
 

@@ -13,7 +13,8 @@ public interface ProcessListener {
    * @param process the name of the process definition
    * @param events the number of events processed since the last call
    * @param behind the number of events, across all streams, that the worker has not read yet
-   * @param stuck the number of stuck processes that are waiting for a retry
+   * @param stuck the number of process instances that have failed and are waiting for {@link
+   *     ProcessWorker#retry}
    */
   default void progressed(String process, int events, long behind, int stuck) {}
 

@@ -3,12 +3,13 @@ package dev.trimaran.events.toolkit.process;
 import java.util.List;
 
 /**
- * The checkpoint shared by the workers of one process definition.
+ * The checkpoint shared by the workers of one process definition. A step is the stored record of
+ * the actions that a process chose for one input.
  *
  * @param owner the id of the active worker, or an empty string if there is none
  * @param position the position of the next event to read
- * @param deadlinesFrom all pending deadlines were set by steps at or after this position
- * @param undoneFrom steps at or after this position may have commands that have not been executed
+ * @param deadlinesFrom the position from which steps must be read to recover all pending deadlines
+ * @param undoneFrom the position from which steps may contain commands that have not been executed
  */
 record ProcessProgress(
     String owner, long position, long deadlinesFrom, long undoneFrom, List<Stuck> stuck) {

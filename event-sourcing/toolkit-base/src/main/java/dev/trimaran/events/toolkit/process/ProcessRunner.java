@@ -13,10 +13,17 @@ import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Passes inputs to processes and executes the commands that they send. */
+/**
+ * Passes inputs to processes (instances of a process manager) and executes the commands that they
+ * send. The actions chosen for each input are recorded in the log as a <em>step</em> before any of
+ * them is executed.
+ */
 final class ProcessRunner<S, E> {
 
-  /** The maximum number of consecutive rejected commands before a process is marked as stuck. */
+  /**
+   * The maximum number of consecutive rejected commands. Beyond it, the process is marked as stuck
+   * and receives no inputs until it is retried.
+   */
   static final int MAX_REJECTIONS = 100;
 
   /** The maximum number of attempts to write a step when other workers write concurrently. */
@@ -54,9 +61,9 @@ final class ProcessRunner<S, E> {
   }
 
   /**
-   * Passes an input to a process, followed by the rejections of any commands that it sends. For a
-   * duplicate input, the decider is not called again, but the recorded commands are resent in case
-   * some were not executed.
+   * Passes an input to a process. If a command that the process sends is rejected, the rejection is
+   * passed to the process as a further input. For a duplicate input, the decider is not called
+   * again, but the recorded commands are resent in case some were not executed.
    *
    * @return the pending deadlines of the process
    */
@@ -117,7 +124,10 @@ final class ProcessRunner<S, E> {
     }
   }
 
-  /** Returns the step for an input, recording it if necessary, or null if the input is obsolete. */
+  /**
+   * Returns the step for an input. If there is no step yet, calls the decider and records one.
+   * Returns null if the process has ended or the input is a deadline that is no longer pending.
+   */
   private ProcessInstance.@Nullable RecordedStep decided(
       ProcessInstance<S, E> instance, Delivery<E> delivery) {
     for (int attempt = 0; attempt <= ATTEMPTS; attempt++) {
@@ -141,7 +151,8 @@ final class ProcessRunner<S, E> {
         List<Object> commands = json.fromJson(kept);
         for (int part = 0; part < commands.size(); part++) {
           Object command = commands.get(part);
-          // The first part keeps the id that the command had before an upcaster split it.
+          // An upcaster may split a stored command into parts. The first part keeps the original
+          // id, so that it is recognized as a duplicate if the original command was executed.
           UUID id =
               DerivedIds.id(step.input(), "command " + i + (part == 0 ? "" : " part " + part));
           UUID rejection = DerivedIds.id(id, "refused");

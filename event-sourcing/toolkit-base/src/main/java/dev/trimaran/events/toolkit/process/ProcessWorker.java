@@ -22,11 +22,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the processes of one {@link ProcessDefinition}. Any number of workers can run, in any number
- * of application instances. One worker is active and the others are on standby.
+ * Runs the processes of one {@link ProcessDefinition}. A process is one instance of a process
+ * manager. Any number of workers can run, in any number of application instances. The worker that
+ * holds a lease is active, and the others are on standby.
  *
- * <p>Deadlines and events are delivered in time order, even after the worker has been down: a
- * deadline that was due before an event was recorded is delivered before that event.
+ * <p>Expired deadlines and events are delivered in time order, even after the worker has been down.
+ * If a deadline was due before an event was recorded, the deadline is delivered first.
  */
 public final class ProcessWorker<S, E> implements AutoCloseable {
 
@@ -116,7 +117,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     while (!closed) {
       try {
         if (!runOnce(POLL_TIMEOUT) && !isAtWork()) {
-          // Poll often even if the lease is long, because its holder can release it at any time.
+          // Poll often even if the lease is long, because the active worker can release it at any
+          // time.
           Thread.sleep(
               Collections.min(List.of(definition.lease(), ProcessDefinition.LEASE)).dividedBy(4));
         }
@@ -157,9 +159,11 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
 
   /**
    * Returns the reason why a started worker currently cannot make progress, or why one of its
-   * processes is stuck. The worker retries automatically, except after an {@link Error}. In that
-   * case it stops, and another worker can take over immediately. A {@linkplain #stuck stuck}
-   * process waits for a call to {@link #retry}.
+   * processes is stuck. Returns an empty value if there is no failure.
+   *
+   * <p>The worker recovers from its own failures by retrying. After an {@link Error}, however, the
+   * worker stops, and another worker can take over immediately. A {@linkplain #stuck stuck} process
+   * is not retried automatically; call {@link #retry}.
    */
   public Optional<RuntimeException> failure() {
     RuntimeException own = failure;
@@ -256,7 +260,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * Runs one iteration: processes new events and due deadlines, or waits for them.
    *
    * @param timeout the maximum time to wait
-   * @return whether there was any input; always false while another worker is active
+   * @return whether the worker advanced in the log or delivered a deadline; always false while
+   *     another worker is active
    * @throws EventLogException if the store is unavailable; the next call resumes the work
    */
   public synchronized boolean runOnce(Duration timeout) throws InterruptedException {
@@ -316,7 +321,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     upToDate = true;
   }
 
-  /** Saves the progress. The commands of all steps so far must have been executed. */
+  /**
+   * Saves the progress. Call this method only after all commands that the processes have sent so
+   * far have been executed.
+   */
   private void save() {
     lease.write(dispatcher.progress(lease.progress(), position));
   }
@@ -324,8 +332,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   // ---- stuck processes
 
   /**
-   * Returns the stuck processes, which receive no inputs until they are {@linkplain #retry
-   * retried}.
+   * Returns the stuck processes. A process is stuck when it has failed to handle an input. It then
+   * receives no inputs until it is {@linkplain #retry retried}.
    */
   public synchronized List<Stuck> stuck() {
     return dispatcher.stuckProcesses().all();

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * Recognizes exceptions that indicate a bug in a decider rather than a rejected command. Such a
- * command may succeed once the bug is fixed.
+ * Distinguishes exceptions that indicate a bug in a decider from exceptions with which a decider
+ * deliberately rejects a command. A command that failed because of a bug must not be recorded as
+ * rejected, because it may succeed once the bug is fixed.
  */
 final class ProgrammingErrors {
 

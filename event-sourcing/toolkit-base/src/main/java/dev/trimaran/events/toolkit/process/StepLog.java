@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Stores the steps of one process definition. Each process has its own stream, such as {@code
- * process:transfer-7}.
+ * Stores the steps of all processes of one {@link ProcessDefinition}. A <em>process</em> is one
+ * instance of a process manager. A <em>step</em> is an event that records the actions that the
+ * process chose for one input. Each process has its own stream, such as {@code process:transfer-7}
+ * for process 7 of the definition {@code transfer}.
  */
 final class StepLog {
 
@@ -30,12 +32,18 @@ final class StepLog {
     this.definition = definition;
   }
 
-  /** Returns the event context of a step and its commands. */
+  /**
+   * Returns the context (correlation id, causation id and trace) that is stored with a step. The
+   * step's commands are executed in the same context.
+   */
   static EventContext contextOf(RecordedEvent event) {
     return JSON.contextOf(event);
   }
 
-  /** Returns the context for the events that a step causes. */
+  /**
+   * Returns a context that names the given step as its cause. It is used when a deadline that the
+   * step set expires.
+   */
   static EventContext causedBy(RecordedEvent event) {
     return JSON.contextOf(event).causedBy(event.id());
   }
@@ -45,15 +53,17 @@ final class StepLog {
   }
 
   /**
-   * Reads the steps of a process, starting at a revision.
+   * Passes each step of one process to the consumer, starting at the stream revision {@code from}.
    *
-   * @return the last revision, as defined by {@link Page#last}
+   * @return the last revision of the process's stream, as defined by {@link Page#last}
    */
   long read(String process, long from, BiConsumer<ProcessStep, RecordedEvent> to) {
     return read(Read.stream(streamOf(process)), from, to);
   }
 
-  /** Reads the steps of all processes, starting at a position. */
+  /**
+   * Passes the steps of all processes to the consumer, starting at the log position {@code from}.
+   */
   void readAll(long from, BiConsumer<ProcessStep, RecordedEvent> to) {
     var steps = new EventQuery.Item(List.of("ProcessStep"), List.of("process:" + definition));
     read(Read.matching(new EventQuery(List.of(steps))), from, to);
@@ -73,9 +83,11 @@ final class StepLog {
   }
 
   /**
-   * Writes a step, unless another worker has written one first. The next read reveals the outcome.
+   * Appends a step to its process's stream, unless another worker has appended a step since the
+   * stream was read. A conflict is not reported; read the stream again to see which step was
+   * written.
    *
-   * @param last the revision that the step is based on, as defined by {@link Page#last}
+   * @param last the stream's last revision when it was read, as defined by {@link Page#last}
    */
   void write(ProcessStep step, long last, EventContext context) {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);

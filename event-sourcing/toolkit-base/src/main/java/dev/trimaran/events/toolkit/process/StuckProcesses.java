@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The stuck processes, each with the position of its first waiting event. */
+/**
+ * Tracks the stuck processes: process manager instances that have failed and receive no inputs
+ * until they are retried. Each entry has the position of the first event that the process has
+ * missed.
+ */
 final class StuckProcesses {
 
   /**
@@ -22,7 +26,10 @@ final class StuckProcesses {
   private final String definition;
   private final Map<String, Stuck> stuck = new LinkedHashMap<>();
 
-  /** The first stuck process, for threads other than the worker's. */
+  /**
+   * The first stuck process. It is kept separately so that other threads can read it without
+   * accessing the map.
+   */
   private volatile @Nullable Stuck first;
 
   private volatile Consumer<? super Stuck> listener = _ -> {};
@@ -82,8 +89,8 @@ final class StuckProcesses {
   }
 
   /**
-   * Returns whether the process is stuck. If it is, the event at this position is marked as waiting
-   * too.
+   * Returns whether the process is stuck. If it is, also records that the process has missed the
+   * event at the given position, so that a retry delivers that event.
    */
   boolean holds(String key, long position) {
     return stuck.computeIfPresent(

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The pending deadlines of all processes, ordered by due time. */
+/** The pending deadlines of all process manager instances, ordered by due time. */
 final class Timers {
 
   private final TreeSet<Deadline> ordered = new TreeSet<>();
@@ -27,7 +27,9 @@ final class Timers {
     ordered.addAll(open);
   }
 
-  /** Returns the earliest deadline that is due at or before the given time, or null. */
+  /**
+   * Returns the earliest deadline if it is due at or before the given time. Otherwise returns null.
+   */
   @Nullable Deadline due(Instant by) {
     return ordered.isEmpty() || ordered.getFirst().due().isAfter(by) ? null : ordered.getFirst();
   }
@@ -37,7 +39,10 @@ final class Timers {
     return ordered.isEmpty() ? null : ordered.getFirst().due();
   }
 
-  /** Returns the position from which steps must be read to recover all pending deadlines. */
+  /**
+   * Returns the log position at which the oldest pending deadline was set. Recovery must read from
+   * there to find all deadlines. Returns {@code otherwise} if no deadline is pending.
+   */
   long since(long otherwise) {
     return ordered.stream().mapToLong(Deadline::position).min().orElse(otherwise);
   }

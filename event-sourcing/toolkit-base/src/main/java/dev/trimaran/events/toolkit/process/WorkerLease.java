@@ -16,8 +16,10 @@ import java.util.UUID;
 
 /**
  * Elects one active worker, using a stream to which the active worker writes its progress. Each
- * write expects the revision of the previous write, so a worker that has been replaced finds out on
- * its next write. A standby worker takes over when it has seen no write for the lease duration. It
+ * write is conditional on the revision of the previous write. If a worker has been replaced, its
+ * next write therefore fails.
+ *
+ * <p>A standby worker takes over when it has seen no write for the lease duration. The standby
  * measures that time on its own clock, so clocks do not have to be synchronized.
  */
 final class WorkerLease {
@@ -110,7 +112,9 @@ final class WorkerLease {
         };
     if (held && Long.bitCount(revision + 1) == 1) {
       log.append(
-          Append.limit(stream, 1)); // repeated at doubling intervals, in case the write is lost
+          // Keep only the newest event. This is repeated at doubling intervals in case an attempt
+          // is lost.
+          Append.limit(stream, 1));
     }
     return held;
   }

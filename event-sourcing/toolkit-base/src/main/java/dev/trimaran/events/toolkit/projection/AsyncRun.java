@@ -20,9 +20,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a projection in the background. One thread acquires and renews the lease, and while it holds
- * the lease, each partition runs on its own thread. Without the lease, the run stays on standby and
- * takes over when the owner stops renewing.
+ * Runs a projection in the background. Only one application process at a time, the <em>owner</em>,
+ * may write the projection's tables. One thread of this run acquires and renews the owner's lease.
+ * While the lease is held, each partition (a subset of the streams) is processed on its own thread.
+ * Without the lease, this run stays on standby and takes over when the owner stops renewing.
  */
 final class AsyncRun implements RunningProjection {
 
@@ -32,14 +33,14 @@ final class AsyncRun implements RunningProjection {
   private static final Duration IDLE = Duration.ofSeconds(1);
 
   /**
-   * How long {@link #start} waits for the tables if the database or the process creating them is
-   * unresponsive.
+   * How long {@link #start} waits for the tables to be created. The wait can time out if the
+   * database, or another process that is creating the tables, is unresponsive.
    */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * The number of startup attempts. An attempt can also fail because two processes start
-   * concurrently.
+   * The number of failed attempts after which {@link #start} stops waiting. More than one attempt
+   * is allowed, because an attempt can fail merely because two processes start concurrently.
    */
   private static final int START_ATTEMPTS = 3;
 
@@ -57,8 +58,8 @@ final class AsyncRun implements RunningProjection {
   private volatile List<PartitionWorker> parts = List.of();
 
   /**
-   * The workers from this run's most recent ownership. Unlike {@link #parts}, the list is kept
-   * after the ownership ends.
+   * The workers from the last time that this run held the lease. Unlike {@link #parts}, this list
+   * is kept after the lease is lost or released.
    */
   private volatile List<PartitionWorker> lastParts = List.of();
 
@@ -82,8 +83,9 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Starts the run and waits for its tables. The tables are created on the run's own thread,
-   * because interrupting the caller would make H2 close its database file.
+   * Starts the run and waits until its tables exist. The tables are created on the run's own thread
+   * rather than the caller's. The caller might be interrupted, and H2 closes its database file if a
+   * thread is interrupted while using it.
    *
    * @throws ProjectionException if the schema is invalid, in which case the run has been closed
    */
@@ -277,8 +279,8 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Returns the status. It is empty before the run has started, and on standby, when the owner
-   * reports instead.
+   * Returns the status to report. The result is empty before the run has started. It is also empty
+   * on standby, because only the owner reports.
    */
   Optional<ProjectionReport> status() {
     List<PartitionWorker> owned = lastParts;
@@ -312,9 +314,9 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Returns the position of this run's partitions or, on standby, the position that the owner has
-   * reached. If the log is shorter than that position, returns -1, and {@link #failure} gives the
-   * reason.
+   * Returns the lowest position of this run's partitions. On standby, returns the position that the
+   * owner has reached. If that position is past the end of the log or cannot be read, returns -1,
+   * and {@link #failure} gives the reason.
    */
   @Override
   public long position() {
@@ -339,7 +341,9 @@ final class AsyncRun implements RunningProjection {
   }
 
   /**
-   * Returns the position of the tables, and throws if another version of the definition built them.
+   * Returns the stored checkpoint position of the current tables.
+   *
+   * @throws ProjectionException if another version of the projection built the tables
    */
   private long positionOfTables(Connection db) throws SQLException {
     Ownership known = ProjectionRegistry.find(db, projection.name());

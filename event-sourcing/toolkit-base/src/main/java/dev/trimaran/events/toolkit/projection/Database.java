@@ -9,7 +9,10 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Transactional access to the database that stores the read models. */
+/**
+ * Transactional access to the database that stores the read models. The same database holds the
+ * <em>registry tables</em>, in which the toolkit keeps its own state, such as checkpoints.
+ */
 final class Database {
 
   private final DataSource source;
@@ -54,8 +57,8 @@ final class Database {
   }
 
   /**
-   * Creates any missing registry tables. The method is synchronized because SQLite fails one of two
-   * concurrent transactions that read the schema and then change it.
+   * Creates any missing registry tables. The method is synchronized because, if two concurrent
+   * transactions both read the schema and then change it, SQLite fails one of them.
    *
    * @throws ProjectionException if the tables are not visible to another connection, or were
    *     created by a newer release

@@ -35,8 +35,8 @@ enum Dialect {
   private static final Set<String> PERMANENT_CLASSES = Set.of("28", "3D");
 
   /**
-   * The PostgreSQL driver's code for a server that requires a password when none was given, or that
-   * does not support TLS.
+   * The SQLSTATE with which the PostgreSQL driver reports that the server requires a password but
+   * none was given, or that the server does not support TLS.
    */
   private static final String REJECTED = "08004";
 
@@ -72,8 +72,9 @@ enum Dialect {
   }
 
   /**
-   * Makes the database abort the transaction if its owner hangs, because the transaction holds
-   * locks that the next owner needs. Only PostgreSQL supports this.
+   * Makes the database abort the current transaction if this process hangs. Otherwise the
+   * transaction would keep locks that another process needs to take over the projection. Only
+   * PostgreSQL supports this timeout.
    */
   void setIdleTimeout(Connection db, Duration lease) throws SQLException {
     if (this == POSTGRESQL) {
@@ -108,8 +109,8 @@ enum Dialect {
   }
 
   /**
-   * Serializes schema changes, because PostgreSQL fails one of two transactions that create the
-   * same table concurrently.
+   * Acquires a lock that serializes schema changes. Without it, if two transactions create the same
+   * table concurrently, PostgreSQL fails one of them.
    */
   void lockSchema(Connection db) throws SQLException {
     if (this == POSTGRESQL) {
@@ -118,9 +119,9 @@ enum Dialect {
   }
 
   /**
-   * Creates a table or index if it does not exist. H2 checks for existence before it waits for
-   * other transactions, and then fails if one of them created the object. A second attempt sees the
-   * object and succeeds.
+   * Creates a table or index if it does not exist. H2 first checks whether the object exists and
+   * then waits for other transactions, so the statement fails if one of those transactions has
+   * created the object. The statement is therefore run a second time on H2.
    */
   void createMissing(Connection db, String sql) throws SQLException {
     try {
@@ -182,9 +183,9 @@ enum Dialect {
   }
 
   /**
-   * Returns whether the failure requires an operator's intervention even though no event caused it.
-   * This takes precedence over a transient exception in the same chain, such as a connection pool
-   * timeout.
+   * Returns whether the failure is a database setup problem that an operator must fix, such as a
+   * wrong password. Callers give this result priority over {@link #isTransient}, because a
+   * connection pool may wrap such a failure in a transient timeout.
    */
   static boolean needsRepair(Throwable failure) {
     return anyCause(failure, Dialect::indicatesRepairNeeded);

@@ -8,10 +8,11 @@ package dev.trimaran.events.toolkit.projection;
 public interface Handler<E> {
 
   /**
-   * Handles an event. Changes made through {@code db} are committed together with the checkpoint.
+   * Handles an event. Changes made through {@code db} are committed together with the projection's
+   * checkpoint.
    *
-   * @throws Exception if the event cannot be handled. The event is retried, and its stream is
-   *     quarantined if the retries fail too
+   * @throws Exception if the event cannot be handled. The event is retried. If the retries fail
+   *     too, the event's stream is {@linkplain Quarantined quarantined}
    */
   void on(E event, ReadModel db) throws Exception;
 }

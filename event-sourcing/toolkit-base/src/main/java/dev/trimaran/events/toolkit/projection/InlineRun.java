@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a projection on the threads that call {@link #await}, without a background thread. Several
- * processes can run the same projection. Each process takes over ownership whenever it has work to
- * do.
+ * application processes can run the same projection, but only its current owner may write. Each
+ * process therefore takes over ownership whenever it has events to apply.
  */
 final class InlineRun implements RunningProjection {
 
@@ -63,7 +63,7 @@ final class InlineRun implements RunningProjection {
         }
         return true;
       } catch (FencedException _) {
-        part = null; // another process has taken over in the meantime
+        part = null; // another process has taken over, so take ownership back
         lastPart = null;
       } catch (SQLException e) {
         failure = e;
@@ -85,8 +85,8 @@ final class InlineRun implements RunningProjection {
   }
 
   /**
-   * Returns the status, which is empty until the run has done some work. Never blocks, even during
-   * {@link #await}.
+   * Returns the status, which is empty until the run has done some work. Never blocks, even while
+   * another thread is in {@link #await}.
    */
   Optional<ProjectionReport> status() {
     PartitionWorker worker = lastPart;

@@ -9,9 +9,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Blocking operations of worker threads that {@link #close} can interrupt. Workers are never
- * interrupted anywhere else, because H2 closes its database file if a thread is interrupted while
- * using it.
+ * Runs the blocking operations of projection worker threads, so that {@link #close} can interrupt a
+ * thread while it is waiting. A worker must not be interrupted at any other time, because H2 closes
+ * its database file if a thread is interrupted while using it.
  */
 final class InterruptibleWaits {
 

@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a projection that handles only new events and keeps no checkpoint. Every process that runs
- * it receives all events. Each event is attempted once, in its own transaction.
+ * Runs a <em>live</em> projection, which handles only new events and keeps no checkpoint. Every
+ * application process that runs the projection receives all events. Each event is attempted once,
+ * in its own transaction.
  */
 final class LiveRun implements RunningProjection {
 

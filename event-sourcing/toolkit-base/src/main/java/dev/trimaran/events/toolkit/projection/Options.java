@@ -9,11 +9,11 @@ import java.time.Duration;
 /**
  * Options that control how projections run.
  *
- * @param lease the time after which another process replaces an unresponsive owner; on PostgreSQL,
- *     also the maximum time that a transaction may be idle
+ * @param lease the time after which a standby process takes over a projection from an unresponsive
+ *     process; on PostgreSQL, also the maximum time that a transaction may be idle
  * @param batch the maximum number of events per transaction, from 1 to {@link Read#MAX_EVENTS}
- * @param poison the number of attempts for a failing event, and the delays between them, before its
- *     stream is quarantined
+ * @param poison the retry schedule for an event whose handler fails. When all attempts have failed,
+ *     the event's stream is {@linkplain Quarantined quarantined}
  */
 public record Options(Duration lease, int batch, Backoff poison) {
 

@@ -13,9 +13,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Delivers the effects stored in {@code trimaran_outbox}. Any number of processes can deliver
- * concurrently, because each process claims an effect for a limited time before delivering it. If a
- * process crashes, its claims expire and the effects are redelivered with the same keys.
+ * Delivers the effects (side effects requested by projection handlers) that are stored in the table
+ * {@code trimaran_outbox}. Any number of processes can deliver concurrently, because each process
+ * claims an effect for a limited time before delivering it. If a process crashes, its claims expire
+ * and the effects are redelivered with the same idempotency keys.
  */
 final class Outbox {
 
@@ -26,8 +27,9 @@ final class Outbox {
       new Backoff(Duration.ofMillis(200), Duration.ofMinutes(5), Integer.MAX_VALUE);
 
   /**
-   * Selects the due effects of the current and earlier generations, in order. An effect is excluded
-   * while an earlier effect of the same stream is not yet due.
+   * Selects the effects that are due, in order. Effects of a rebuild that is still in progress (a
+   * later table generation) are excluded. An effect is also excluded while an earlier effect of the
+   * same stream is not yet due.
    */
   private static final String DUE =
       """
@@ -49,8 +51,8 @@ final class Outbox {
   private final String projection;
 
   /**
-   * Defers an interrupt until delivery finishes, because H2 closes its database file if a thread is
-   * interrupted while using it.
+   * Whether the receiver was interrupted. The thread's interrupt flag is restored only after the
+   * connection is closed, because H2 closes its database file if an interrupted thread uses it.
    */
   private boolean interrupted;
 

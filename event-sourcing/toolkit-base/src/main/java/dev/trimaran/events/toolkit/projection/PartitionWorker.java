@@ -13,14 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the events of one partition's streams to a read model. Not thread-safe, except that any
- * thread may read the position.
+ * Applies the events of one partition (a subset of the streams) to a read model. Not thread-safe,
+ * except that any thread may read the position.
  */
 final class PartitionWorker implements AutoCloseable {
 
   /**
-   * The number of positions without relevant events after which the checkpoint is saved anyway.
-   * This bounds how much is read again after a crash.
+   * The checkpoint is saved after this many log positions even if none of them held an event for
+   * this partition. This bounds how much of the log is read again after a crash.
    */
   private static final long MAX_UNSAVED = 1000;
 
@@ -56,14 +56,17 @@ final class PartitionWorker implements AutoCloseable {
   }
 
   /**
-   * Returns the position after the last event in the log as of the last page, or 0 before the first
-   * page.
+   * Returns the end of the log (the position after its last event), as reported by the most recent
+   * read. Returns 0 before the first read.
    */
   long end() {
     return end;
   }
 
-  /** Returns the number of quarantined streams. */
+  /**
+   * Returns the number of quarantined streams, which are suspended because one of their events
+   * failed.
+   */
   int quarantined() {
     return quarantined;
   }
@@ -108,7 +111,7 @@ final class PartitionWorker implements AutoCloseable {
 
   /**
    * Applies at most one batch of events, or waits for new events. The first call only loads the
-   * checkpoint, which may already be the position that the caller is waiting for.
+   * checkpoint, because the checkpoint may already be at the position that the caller needs.
    *
    * @param until the position to stop at, exclusive
    * @return the number of events processed

@@ -67,10 +67,12 @@ public final class Projection {
   }
 
   /**
-   * Adds the statements that create the projection's tables and indexes. Table names are written in
-   * braces. An index name must include the name of its table, as in {@code CREATE INDEX
-   * {balances}_amount ON {balances} (amount)}, because each rebuild creates new indexes and index
-   * names must be unique within a database.
+   * Adds the statements that create the projection's tables and indexes. Write table names in
+   * braces.
+   *
+   * <p>An index name must include the name of its table, as in {@code CREATE INDEX
+   * {balances}_amount ON {balances} (amount)}. This keeps index names unique when a rebuild creates
+   * a second set of tables and indexes.
    *
    * @param statements the statements; each string may contain several, separated by semicolons
    * @throws ProjectionException if an index name does not include its table, or a table name is too
@@ -106,9 +108,9 @@ public final class Projection {
   }
 
   /**
-   * Sets the handler for events of a class, or for all records of a sealed interface. Each event
-   * goes to one handler: the handler for its exact class if there is one, and otherwise the first
-   * matching handler.
+   * Sets the handler for events of a class, or for all records that implement a sealed interface.
+   * Each event goes to only one handler. The handler for the event's exact class is preferred.
+   * Otherwise the first handler that was registered for one of its supertypes is used.
    */
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> more = new LinkedHashMap<>(classes);
@@ -172,8 +174,9 @@ public final class Projection {
   }
 
   /**
-   * Checks that this definition may replace tables built by the given version. During a rolling
-   * deployment, old instances must not modify the tables of new instances.
+   * Checks that this definition is not older than the version that built the tables. During a
+   * rolling deployment, old application instances must not modify tables that new instances have
+   * built.
    */
   void requireNotOlderThan(int filledBy) {
     if (version < filledBy) {

@@ -32,12 +32,12 @@ record ProjectionContext(
   }
 
   /**
-   * Checks that the log contains all events that a read model has already processed. Returns false
-   * if the event store is currently unavailable.
+   * Checks that the log contains all events that a read model has already processed.
    *
    * @param known the first position that the read model has not processed
-   * @throws ProjectionException if the log is shorter, which means that it was restored from an
-   *     older backup or is a different log
+   * @return true if the check passed, or false if the event store is currently unavailable
+   * @throws ProjectionException if the log ends before that position, which means that the log was
+   *     restored from an older backup or replaced
    */
   boolean reaches(String projection, long known) {
     if (known == 0) {

@@ -7,7 +7,7 @@ public final class ProjectionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** Whether the failure is that the projection's tables cannot be created. */
+  /** Whether the projection failed because its tables cannot be created. */
   private boolean ofSchema;
 
   static ProjectionException ofSchema(String projection, ProjectionException reason) {

@@ -12,7 +12,7 @@ public interface ProjectionListener {
    *
    * @param events the number of events since the last call, including events of quarantined streams
    * @param behind the number of events, across all streams, that the projection has not read yet
-   * @param quarantined the number of streams currently in quarantine
+   * @param quarantined the number of streams that are suspended because one of their events failed
    */
   default void progressed(String projection, int events, long behind, int quarantined) {}
 

@@ -16,12 +16,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores each projection's owner, current table generation and per-partition checkpoints in the
- * tables {@code trimaran_projections} and {@code trimaran_checkpoints}.
+ * Stores each projection's owner, current generation and checkpoints in the tables {@code
+ * trimaran_projections} and {@code trimaran_checkpoints}. The <em>owner</em> is the one process
+ * that may write the read model, and it holds a lease. A <em>generation</em> is one set of the read
+ * model's tables; each rebuild creates a new set. Each partition (a subset of the streams) has its
+ * own checkpoint.
  *
- * <p>The lease only limits how often ownership changes. Safety comes from the epoch in each
- * checkpoint, which prevents two owners from writing. Clock skew can therefore delay a projection
- * but never corrupt its rows.
+ * <p>The lease only limits how often ownership changes. Safety comes from the <em>epoch</em>, a
+ * fencing token that each new owner increments and stores in the checkpoints, so that writes by
+ * earlier owners fail. Clock skew can therefore delay a projection but never corrupt its rows.
  */
 final class ProjectionRegistry {
 
@@ -149,8 +152,8 @@ final class ProjectionRegistry {
       if (find(db, name) != null) {
         return null;
       }
-      // An owner from before a reset may still try to write with its old epoch. The initial epoch
-      // is random so that it does not collide with the old epoch.
+      // If the projection was reset, an earlier owner may still try to write with its old epoch.
+      // The initial epoch is random so that it does not collide with the old epoch.
       long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
       String insert = "INSERT INTO trimaran_projections VALUES (?, ?, 0, ?, ?, ?)";
       claim(db, insert, name, projection.version(), epoch, owner, now + lease.toMillis());
@@ -165,8 +168,8 @@ final class ProjectionRegistry {
   }
 
   /**
-   * Returns the current ownership of a projection, regardless of its owner, or null if the
-   * projection is unknown.
+   * Returns the current generation, version and epoch of a projection, whichever process owns it.
+   * Returns null if the projection is unknown.
    */
   static @Nullable Ownership find(Connection db, String name) throws SQLException {
     List<Ownership> found =
@@ -248,8 +251,8 @@ final class ProjectionRegistry {
   // ---- checkpoints
 
   /**
-   * Returns whether the ownership is still valid. This locks the checkpoints, so the result holds
-   * until the transaction ends.
+   * Returns whether the ownership is still valid. The check locks the checkpoints, so the result
+   * stays true until the transaction ends.
    */
   static boolean holds(Connection db, Ownership owner) throws SQLException {
     String sql =
@@ -303,8 +306,8 @@ final class ProjectionRegistry {
   }
 
   /**
-   * Returns the position before which all partitions of the current generation have processed every
-   * event.
+   * Returns the lowest checkpoint position of the current generation. Every event before that
+   * position has been processed.
    */
   static long completed(Connection db, String projection) throws SQLException {
     Ownership owner = find(db, projection);

@@ -38,7 +38,7 @@ final class ProjectionReporter {
     each(listener -> listener.progressed(projection, events, behind, quarantined));
   }
 
-  /** Reports that a stream is in quarantine. */
+  /** Reports that a stream has been quarantined (suspended) because one of its events failed. */
   void quarantined(String projection, Quarantined stream, Throwable reason) {
     var known = new QuarantineException(projection, stream);
     LOG.log(System.Logger.Level.ERROR, known.getMessage(), reason);
@@ -46,20 +46,25 @@ final class ProjectionReporter {
     failed(projection, reason);
   }
 
-  /** Reports that a live projection has permanently skipped an event. */
+  /**
+   * Reports that an event has failed and been skipped in a live projection, which never retries.
+   */
   void skipped(String projection, RecordedEvent event, Throwable reason) {
     String message = "projection " + projection + " skipped ";
     LOG.log(System.Logger.Level.ERROR, message + Quarantine.describe(event, reason), reason);
     failed(projection, reason);
   }
 
-  /** Reports that the whole projection has stopped. */
+  /** Logs that the whole projection has failed and will be retried. */
   void stopped(String projection, Throwable reason) {
     String message = "projection " + projection + " failed and will be retried";
     LOG.log(System.Logger.Level.WARNING, message, reason);
   }
 
-  /** Warns that a schema creates an object that does not belong to a generation. */
+  /**
+   * Warns that a schema creates a table or trigger whose name is not in braces. A rebuild cannot
+   * create a separate copy of such an object.
+   */
   void shared(String projection, String name) {
     LOG.log(
         System.Logger.Level.WARNING,

@@ -9,12 +9,12 @@ import java.util.List;
  * The state of a projection as stored in its database.
  *
  * @param version the version of the definition that built the tables
- * @param generation the generation of the tables in use
+ * @param generation the number of the set of tables in use; each rebuild creates a new set
  * @param tables the table names that readers query
  * @param position the first position that has not been processed
- * @param parts the number of partitions, each of which has its own worker
- * @param quarantined the quarantined streams
- * @param effects the number of effects that have not been delivered yet
+ * @param parts the number of partitions (subsets of the streams), each of which has its own worker
+ * @param quarantined the streams that are suspended because one of their events failed
+ * @param effects the number of {@linkplain Effect side effects} that have not been delivered yet
  */
 public record ProjectionState(
     String name,

@@ -4,11 +4,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task of populating one generation of a read model.
+ * The task of populating one generation (one set of tables) of a read model. Readers use the
+ * current generation, while a rebuild populates a new one.
  *
- * @param waiting null if the task writes the current generation. For a rebuild, maps each stream
- *     that is quarantined in the current generation to the position of its first waiting event.
- *     During a rebuild, only those waiting events may cause effects or fail
+ * @param waiting null if the task writes the current generation. For a rebuild, the streams that
+ *     the current generation has suspended after a failure, each with the position of its first
+ *     unapplied event. Only those unapplied events may cause side effects or fail without aborting
+ *     the rebuild, because the current generation handles all other events
  */
 record ProjectionTask(
     ProjectionContext context,

@@ -69,9 +69,10 @@ public final class Projector {
   }
 
   /**
-   * Returns a projector that calls the listener with the projection's name whenever a stream is
-   * {@linkplain Quarantined quarantined}. The listener runs on the thread that writes the tables.
-   * Quarantined streams are also logged, and reported by {@link RunningProjection#failure}.
+   * Returns a projector that calls the listener whenever a stream is {@linkplain Quarantined
+   * quarantined}, that is, suspended because one of its events failed. The listener receives the
+   * projection's name and the stream, and runs on the thread that writes the tables. Quarantined
+   * streams are also logged, and reported by {@link RunningProjection#failure}.
    */
   public Projector onQuarantine(BiConsumer<String, Quarantined> listener) {
     return new Projector(context.with(context.reporter().with(listener)), clock, started);
@@ -85,10 +86,12 @@ public final class Projector {
   // ---- running
 
   /**
-   * Runs a projection on the threads that call {@link RunningProjection#await}. To read its own
-   * write, a caller passes the position of its append to {@code await}, which brings the read model
-   * up to date. The tables normally exist when this method returns. If they could not be created,
-   * {@code await} retries and throws the failure.
+   * Runs a projection on the threads that call {@link RunningProjection#await}, without a
+   * background thread. To read your own write, pass the position of the append to {@code await},
+   * which brings the read model up to that position.
+   *
+   * <p>The tables normally exist when this method returns. If they could not be created, {@code
+   * await} tries again, and throws if creation still fails.
    */
   public RunningProjection inline(Projection projection) {
     var run = new InlineRun(context, generations, projection);
@@ -96,10 +99,12 @@ public final class Projector {
   }
 
   /**
-   * Runs a projection in the background, in one process at a time. The tables can be queried when
-   * this method returns, although they may not reflect all events yet. If the database is
-   * unavailable, the method still returns and the projection keeps retrying; {@link
-   * RunningProjection#failure} gives the reason.
+   * Runs a projection in the background. If several application processes start the same
+   * projection, one runs it and the others are on standby.
+   *
+   * <p>The tables can be queried when this method returns, although they may not reflect all events
+   * yet. If the database is unavailable, the method still returns and the projection keeps
+   * retrying; {@link RunningProjection#failure} gives the reason.
    *
    * @throws ProjectionException if the tables cannot be created because the schema is invalid
    */
@@ -109,8 +114,9 @@ public final class Projector {
 
   /**
    * Runs a projection in the background with 1 to 64 parallel workers. The events of one stream are
-   * handled in order, but events of different streams are not. Updates to a row that several
-   * streams share must therefore be independent of order.
+   * handled in order, but events of different streams may be handled in any order. If several
+   * streams update the same row, the result must therefore not depend on the order of those
+   * updates.
    */
   public RunningProjection async(Projection projection, int workers) {
     var run = new AsyncRun(context, generations, checked(projection), checked(workers));
@@ -149,8 +155,8 @@ public final class Projector {
   }
 
   /**
-   * Runs a projection that has no tables and handles only new events. Every process that starts it
-   * receives the events.
+   * Runs a projection that has no tables and handles only events that are written from now on.
+   * Every application process that starts the projection receives all of those events.
    */
   public RunningProjection live(Projection projection) {
     var run = new LiveRun(context, projection);
@@ -158,15 +164,15 @@ public final class Projector {
   }
 
   /**
-   * Rebuilds a projection by populating new tables alongside the active tables and then swapping
-   * them. Readers see no interruption, and effects are not repeated. A failed rebuild leaves the
-   * active tables unchanged.
+   * Rebuilds a projection by populating new tables alongside the active tables and then switching
+   * readers to the new tables. Readers see no interruption, and {@linkplain Effect side effects}
+   * are not repeated. A failed rebuild leaves the active tables unchanged.
    *
    * @param workers the number of parallel workers, from 1 to 64
    * @param watcher receives the progress several times per second
-   * @throws ProjectionException if a newer version built the tables, if an event fails that the
-   *     active tables have already processed, if the database fails, or if new events arrive faster
-   *     than the workers process them for ten minutes
+   * @throws ProjectionException if a newer version of the projection built the active tables; if a
+   *     handler fails for an event that was already applied to the active tables; if the database
+   *     fails; or if the rebuild cannot keep up with new events for ten minutes
    */
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
@@ -178,7 +184,8 @@ public final class Projector {
   }
 
   /**
-   * Rejects a projection that has no handlers, or a handler for an unknown class, before it starts.
+   * Validates a projection before it starts. Throws if it has no handlers, or has a handler for a
+   * class that the serializer does not know.
    */
   private Projection checked(Projection projection) {
     var unused = projection.query(context.events());
@@ -195,7 +202,8 @@ public final class Projector {
   // ---- quarantine
 
   /**
-   * Retries the waiting events of a quarantined stream, in order.
+   * Retries a {@linkplain Quarantined quarantined} stream by applying the failed event and the
+   * events after it, in order.
    *
    * @throws ProjectionException if an event fails; that event and all later events stay in
    *     quarantine
@@ -223,8 +231,9 @@ public final class Projector {
   // ---- effects
 
   /**
-   * Delivers the due effects of a projection, in order within each stream. Call this method
-   * periodically. Any number of processes can call it concurrently.
+   * Delivers the pending {@linkplain Effect side effects} of a projection to the receiver, in order
+   * within each stream. Call this method periodically. Any number of processes can call it
+   * concurrently.
    *
    * @return the number of effects delivered successfully; failed effects are redelivered after a
    *     delay

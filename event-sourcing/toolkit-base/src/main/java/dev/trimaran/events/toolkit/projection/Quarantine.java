@@ -18,8 +18,8 @@ final class Quarantine {
   private static final int MAX_FAILURE_LENGTH = 1000;
 
   /**
-   * The stored failure text for an event that has not been attempted, because a retry was
-   * interrupted before reaching it.
+   * The failure text that is stored for an event that has not been attempted yet. It remains in the
+   * table if a retry of the stream is interrupted before reaching that event.
    */
   static final String NOT_ATTEMPTED = "waits for another retry";
 
@@ -38,7 +38,10 @@ final class Quarantine {
         generation);
   }
 
-  /** Returns the position of the first waiting event of each quarantined stream. */
+  /**
+   * Returns, for each quarantined stream, the position of its first event that has not been
+   * applied.
+   */
   static Map<String, Long> positions(Connection db, String projection, int generation)
       throws SQLException {
     return list(db, projection, generation).stream()
@@ -58,7 +61,9 @@ final class Quarantine {
         event.error());
   }
 
-  /** Updates the first waiting event of a stream and its failure. */
+  /**
+   * Updates the row of a quarantined stream with its first unapplied event and the failure text.
+   */
   static void change(Connection db, Ownership owner, Quarantined event) throws SQLException {
     Database.update(
         db,
@@ -83,7 +88,7 @@ final class Quarantine {
         stream);
   }
 
-  /** An event that every generation skips. */
+  /** An event that an operator has chosen to skip. Later rebuilds skip it too. */
   record Skipped(String stream, long revision) {}
 
   static List<Skipped> skipped(Connection db, String projection) throws SQLException {

@@ -1,8 +1,9 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * Reports that a read model is running without the events of a stream, because one of those events
- * failed. {@link Projector#list} returns all quarantined streams.
+ * Reports that a projection has quarantined a stream: one of the stream's events failed, so that
+ * event and all later events of the stream are not applied. Other streams continue. {@link
+ * Projector#list} returns all quarantined streams.
  */
 public final class QuarantineException extends RuntimeException {
 

@@ -10,8 +10,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases a stream from quarantine by applying its waiting events in order, up to the read model's
- * position. No other process writes to the read model during that time.
+ * Releases a stream from quarantine. A stream is quarantined when one of its events fails; that
+ * event and all later events of the stream then wait. This class applies the waiting events in
+ * order, up to the read model's checkpoint. No other process writes to the read model while the
+ * retry runs.
  */
 final class QuarantineRetry {
 

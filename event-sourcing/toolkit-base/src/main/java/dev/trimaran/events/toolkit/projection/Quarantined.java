@@ -1,8 +1,9 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * A stream that is quarantined because one of its events failed. That event and all later events of
- * the stream wait, while other streams continue.
+ * A stream that a projection has suspended because one of the stream's events failed. That event
+ * and all later events of the stream wait for {@link Projector#retry} or {@link Projector#skip},
+ * while other streams continue.
  *
  * @param revision the revision of the first waiting event, which is the event that failed
  * @param position the log position of that event

@@ -50,7 +50,10 @@ public final class ReadModel {
     this.tables = tables;
   }
 
-  /** Sets the event that the next changes belong to. */
+  /**
+   * Sets the event that the next changes belong to. If {@code quietly} is true, calls to {@link
+   * #effect} are ignored for this event.
+   */
   void at(RecordedEvent next, boolean quietly) {
     event = next;
     silent = quietly;
@@ -110,10 +113,10 @@ public final class ReadModel {
 
   /**
    * Requests a side effect outside the database. The effect is stored in an outbox table, and
-   * {@link Projector#deliver} delivers it after the commit. A rebuild does not repeat it.
+   * {@link Projector#deliver} delivers it after the commit. A rebuild does not repeat the effect.
    *
-   * @throws ProjectionException if the projection is live, because every process that runs it would
-   *     deliver the effect
+   * @throws ProjectionException if the projection was started with {@link Projector#live}, because
+   *     every process that runs such a projection would deliver the effect
    */
   public void effect(String topic, String payload) {
     if (owner.equals(LiveRun.NO_OWNER)) {
@@ -190,7 +193,8 @@ public final class ReadModel {
   }
 
   private String checked(String sql) {
-    if (dialect != Dialect.H2) { // H2 ignores braces, and tables from earlier releases rely on that
+    // H2 accepts unresolved braces, and tables created by earlier releases rely on that.
+    if (dialect != Dialect.H2) {
       TableNames.requireResolved(sql, tables);
     }
     if (dialect == Dialect.SQLITE && SqlText.statements(sql).size() > 1) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * commit succeeded.
  *
  * <p>A failed batch is split in half and retried. This bisection finds the failing event in a few
- * transactions and commits all events before it.
+ * transactions and commits all events before it. If the event keeps failing, its stream is
+ * <em>quarantined</em>: the stream's remaining events are not applied until an operator retries it.
  */
 final class ReadModelWriter implements AutoCloseable {
 
@@ -136,9 +137,10 @@ final class ReadModelWriter implements AutoCloseable {
   }
 
   /**
-   * Runs one transaction.
+   * Applies the events and advances the checkpoint in one transaction.
    *
-   * @return null if the transaction committed, or the exception if an event caused it to fail
+   * @return null if the transaction committed, or the exception if an event caused the transaction
+   *     to fail
    * @throws SQLException if the transaction failed for another reason
    */
   @Nullable Exception attempt(List<RecordedEvent> events, long next, @Nullable TransactionStep step)

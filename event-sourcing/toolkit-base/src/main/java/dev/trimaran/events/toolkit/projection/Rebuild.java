@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Populates a new generation of tables alongside the current generation, and then swaps them.
+ * Rebuilds a read model. A <em>generation</em> is one set of the read model's tables. The rebuild
+ * populates a new generation alongside the current generation, and then switches readers to the new
+ * one.
  *
  * <pre>
  *   the rebuild                                    the current generation
@@ -27,14 +29,15 @@ import java.util.function.Consumer;
  *   3. catches up exactly and switches the views   is replaced; its workers use the new tables
  * </pre>
  *
- * <p>The new generation never overtakes the current generation, so exactly one of them is the first
- * to handle an event and causes its effects.
+ * <p>The new generation never overtakes the current generation. For each event, it is therefore
+ * clear which generation handles the event first, and only that generation causes the event's side
+ * effects.
  */
 final class Rebuild {
 
   /**
-   * The maximum lag, in positions, at which the rebuild takes ownership. The remainder is processed
-   * quickly.
+   * The rebuild takes ownership once it lags by at most this many log positions. The remaining
+   * events can be processed quickly, so updates to the read model pause only briefly.
    */
   private static final long CLOSE = 2000;
 
@@ -68,7 +71,7 @@ final class Rebuild {
     this.watcher = watcher;
   }
 
-  /** Returns when the new tables are in use. */
+  /** Runs the rebuild, and returns once readers use the new tables. */
   void run(int workers) throws SQLException, InterruptedException {
     List<String> shared = TableNames.shared(projection.schema());
     if (!shared.isEmpty()) {
@@ -109,7 +112,8 @@ final class Rebuild {
   }
 
   /**
-   * Catches up to within {@link #CLOSE} positions of the current generation, which keeps advancing.
+   * Advances the new generation until it is within {@link #CLOSE} positions of the current
+   * generation. This can take several rounds, because the current generation keeps advancing.
    */
   private void catchUp(Ownership current, Ownership next)
       throws SQLException, InterruptedException {

@@ -18,8 +18,8 @@ final class ReportingRun implements RunningProjection {
   private static final System.Logger LOG = System.getLogger(Projector.class.getName());
 
   /**
-   * The reporting interval starts here and doubles up to the maximum, so a new run becomes visible
-   * quickly.
+   * The first reporting interval, in milliseconds. It is short so that a new run becomes visible
+   * quickly, and it doubles up to {@link #MAX_PAUSE_MS}.
    */
   private static final long FIRST_PAUSE_MS = 100;
 

@@ -8,11 +8,13 @@ public interface RunningProjection extends AutoCloseable {
 
   /**
    * Waits until the read model reflects the given event and all earlier events. Events of
-   * quarantined streams count as processed.
+   * {@linkplain Quarantined quarantined} streams count as processed, although they have not been
+   * applied.
    *
    * @param position the position of the event, as returned by its append
    * @return true if the position was reached, or false if the timeout elapsed first
-   * @throws ProjectionException if an inline projection cannot continue
+   * @throws ProjectionException if the projection was started with {@link Projector#inline} and
+   *     cannot continue
    */
   boolean await(long position, Duration timeout) throws InterruptedException;
 
@@ -20,8 +22,9 @@ public interface RunningProjection extends AutoCloseable {
   long position();
 
   /**
-   * Returns the failure that currently blocks the projection, which retries automatically. If the
-   * projection is running but has quarantined a stream, returns a {@link QuarantineException}.
+   * Returns the failure that currently blocks the projection, if any. The projection retries
+   * automatically. If the projection is running but has suspended a stream because one of the
+   * stream's events failed, returns a {@link QuarantineException}.
    */
   Optional<Throwable> failure();
 

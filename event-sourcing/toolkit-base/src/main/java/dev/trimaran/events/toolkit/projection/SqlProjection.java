@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class SqlProjection {
 
   /**
-   * An event type or a name: letters, digits and common separators, or any text in double quotes.
+   * Matches an event type or a name in a directive: either letters, digits and common separators,
+   * or any text in double quotes.
    */
   private static final Pattern WORD = SqlText.pattern("\"([^\"]+)\"|[\\w$.:/+@#-]+");
 
@@ -109,7 +110,10 @@ public final class SqlProjection {
     return projection;
   }
 
-  /** Parses a comment on its own line as a directive. Returns null for any other token. */
+  /**
+   * Parses a token as a directive, which is a comment such as {@code -- on Opened} on a line of its
+   * own. Returns null if the token is not a directive.
+   */
   private static @Nullable Matcher directive(String script, MatchResult token) {
     if (!script.startsWith("--", token.start())) {
       return null;
@@ -161,8 +165,8 @@ is an ordinary comment, start it with a different word\
   }
 
   /**
-   * Groups the statements by event type. If a type appears in several sections, they run in file
-   * order.
+   * Groups the statements by event type. If a type appears in several sections, the statements of
+   * those sections run in file order.
    */
   private static Map<String, List<Statement>> byType(List<Section> sections) {
     Map<String, List<Statement>> byType = new LinkedHashMap<>();

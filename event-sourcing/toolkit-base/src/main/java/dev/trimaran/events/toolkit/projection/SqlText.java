@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Lexical analysis of the SQL syntax common to SQLite, H2 and PostgreSQL. To find a keyword,
- * semicolon or parameter, callers search a masked copy of the text in which comments and literals
- * are replaced with spaces, so that every other character keeps its index.
+ * semicolon or parameter, callers search a masked copy of the text. In that copy, comments and
+ * literals are replaced with spaces, so all remaining characters keep their indexes.
  */
 final class SqlText {
 
@@ -59,7 +59,8 @@ final class SqlText {
   }
 
   /**
-   * Replaces no-break spaces outside quotes. They appear in SQL that was copied from a web page.
+   * Replaces no-break spaces outside quotes with ordinary spaces. No-break spaces appear in SQL
+   * that was copied from a web page.
    */
   private static String withPlainSpaces(String sql) {
     String code = withoutQuotes(sql);

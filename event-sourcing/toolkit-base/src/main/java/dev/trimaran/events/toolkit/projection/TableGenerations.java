@@ -11,9 +11,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the generations of a read model's tables, such as {@code balances_g1} and {@code
- * balances_g2}. Readers see one generation, through views that have the table names used in the
- * projection.
+ * Manages the generations of a read model's tables. A <em>generation</em> is one set of the tables,
+ * and each rebuild creates a new set: {@code balances_g1}, then {@code balances_g2}. Readers query
+ * views, such as {@code balances}, that point to the current generation. A <em>swap</em> points the
+ * views to a new generation.
+ *
+ * <p>Only one process at a time, the <em>owner</em>, may write to a generation. The {@link
+ * ProjectionRegistry} records owners and checkpoints.
  */
 final class TableGenerations {
 
@@ -21,8 +25,8 @@ final class TableGenerations {
   private static final Duration DROP_LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The grace period for H2 readers that have resolved a table name but have not started reading
-   * yet.
+   * How long to wait before dropping old tables in H2, because a reader may have resolved a table
+   * name without having started to read yet.
    */
   private static final Duration GRACE = Duration.ofMillis(50);
 
@@ -105,7 +109,9 @@ final class TableGenerations {
     }
   }
 
-  /** Drops views that depend on inactive tables. */
+  /**
+   * Drops the temporary views of a swap, because they depend on tables that are no longer in use.
+   */
   private void detach(Connection db, Projection projection) throws SQLException {
     completeSwap(db, projection);
     if (context.database().dialect(db).schemaCommits()) {
@@ -123,8 +129,8 @@ final class TableGenerations {
   }
 
   /**
-   * Returns the current generation, regardless of its owner, creating the first generation if
-   * necessary.
+   * Returns the current generation, whichever process owns it. Creates the first generation if
+   * there is none.
    */
   Ownership current(Projection projection) throws SQLException {
     Ownership known = find(projection);
@@ -135,7 +141,10 @@ final class TableGenerations {
     return known;
   }
 
-  /** Returns the current generation, regardless of its owner, or null if there is none yet. */
+  /**
+   * Returns the current generation, whichever process owns it. Returns null if there is no
+   * generation yet.
+   */
   @Nullable Ownership find(Projection projection) throws SQLException {
     prepare();
     Ownership known =
@@ -221,7 +230,10 @@ final class TableGenerations {
         .read(db -> ProjectionRegistry.positions(db, owner.projection(), owner.generation()));
   }
 
-  /** Returns the position of the first waiting event of each quarantined stream. */
+  /**
+   * Returns, for each stream that is suspended after a failure, the position of its first unapplied
+   * event.
+   */
   Map<String, Long> waiting(Ownership owner) throws SQLException {
     return context
         .database()
@@ -229,9 +241,9 @@ final class TableGenerations {
   }
 
   /**
-   * Creates a new, empty generation that is not visible to readers, and drops whatever an earlier
-   * rebuild left behind. If that rebuild is still running, it fails because its checkpoints no
-   * longer exist.
+   * Creates a new, empty generation that is not visible to readers, and drops any generation that
+   * an earlier rebuild left behind. If the earlier rebuild is still running, it will fail because
+   * its checkpoints no longer exist.
    */
   Ownership begin(Projection projection, Ownership current, int parts) throws SQLException {
     return context
@@ -251,7 +263,7 @@ final class TableGenerations {
             }
           }
           long epoch =
-              // differs from other rebuilds
+              // a random epoch distinguishes this rebuild from others
               ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0);
           var next = new Ownership(projection.name(), last + 1, projection.version(), epoch);
           create(db, projection, next, parts);
@@ -260,8 +272,8 @@ final class TableGenerations {
   }
 
   /**
-   * Makes the new generation visible and releases the projection, so that any process can acquire
-   * it.
+   * Makes the new generation visible to readers and releases ownership, so that any process can
+   * take over the projection.
    */
   void swap(Projection projection, Ownership taken, Ownership next) throws SQLException {
     context
@@ -302,8 +314,8 @@ final class TableGenerations {
   }
 
   /**
-   * Drops a generation unless it is in use. It can be in use if a swap committed but the database's
-   * response was lost.
+   * Drops a generation unless it is the current generation. After a seemingly failed swap, the new
+   * generation can be current if the swap committed but the database's response was lost.
    */
   void remove(Projection projection, int generation) throws SQLException {
     context
@@ -319,7 +331,10 @@ final class TableGenerations {
         });
   }
 
-  /** Drops the previous generation. If readers still use it, the next rebuild drops it instead. */
+  /**
+   * Drops the previous generation. If readers still use its tables, they are left for the next
+   * rebuild to drop.
+   */
   void retire(Projection projection, int generation, InterruptibleWaits waits)
       throws SQLException, InterruptedException {
     try {
@@ -368,8 +383,8 @@ final class TableGenerations {
   }
 
   /**
-   * Cleans up after a failed creation in a database that has already committed the first
-   * statements.
+   * Cleans up after table creation has failed in a database such as H2, where each DDL statement
+   * commits and a rollback is therefore not enough.
    */
   private static void discard(Connection db, Ownership owner) throws SQLException {
     db.rollback();
@@ -400,7 +415,8 @@ final class TableGenerations {
           projection,
           generation);
     }
-    // Effects of a generation that was in use still have to be delivered.
+    // Delete only the outbox entries of a generation that never became current. The entries of
+    // other generations still have to be delivered.
     Database.update(
         db,
         """

@@ -7,9 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds and resolves the table names in a projection's SQL. A name in braces, such as {@code
- * {balances}}, refers to the table of the generation being written, such as {@code balances_g2}.
- * Like other SQL identifiers, these names are case-insensitive.
+ * Finds and resolves the table names in a projection's SQL. Each rebuild creates a new set of
+ * tables, called a <em>generation</em>. A name in braces, such as {@code {balances}}, refers to the
+ * table of the generation being written, such as {@code balances_g2}. Like other SQL identifiers,
+ * these names are case-insensitive.
  */
 final class TableNames {
 
@@ -26,15 +27,18 @@ final class TableNames {
           + IF_NOT_EXISTS
           + ")?+";
 
-  /** Quotes directly around the braces are dropped, so that all statements name the same table. */
+  /**
+   * Matches a name in braces, including any quotes directly around the braces. The quotes are
+   * replaced too, so that quoted and unquoted uses name the same table.
+   */
   private static final Pattern PLACEHOLDER = SqlText.pattern("([\"`]?)" + BRACES + "\\1");
 
   private static final Pattern CREATED =
       SqlText.pattern(CREATE_TABLE + "[\"`]?" + BRACES + "(?!\\w)");
 
   /**
-   * Matches a table with a fixed name, or a trigger with a fixed name that a rebuild would silently
-   * fail to create.
+   * Matches the creation of a table whose name has no braces. Also matches {@code CREATE TRIGGER IF
+   * NOT EXISTS} with such a name, because a rebuild would silently skip that statement.
    */
   private static final Pattern SHARED =
       SqlText.pattern(
@@ -67,8 +71,8 @@ final class TableNames {
   }
 
   /**
-   * Returns the names that a schema creates without braces. All generations would share those
-   * objects.
+   * Returns the names of the tables and triggers that a schema creates without braces. All
+   * generations would share those objects.
    */
   static List<String> shared(List<String> schema) {
     return find(SHARED, schema);

@@ -11,13 +11,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Creates and drops the tables of each generation (such as {@code balances_g2}) and the views for
- * readers (such as {@code balances}). The tables are recorded in {@code trimaran_tables}, because
- * the definition may have changed since they were created.
+ * Creates and drops the tables of a read model and the views through which readers query them. Each
+ * rebuild creates a new set of tables, called a <em>generation</em>. For example, the view {@code
+ * balances} may point to the table {@code balances_g2}. The table names are recorded in {@code
+ * trimaran_tables}, because the projection's definition may have changed by the time the tables are
+ * dropped.
  */
 final class Tables {
 
-  /** How long a swap may block readers in PostgreSQL before the attempt is abandoned. */
+  /**
+   * How long switching the views to a new generation may block readers in PostgreSQL before the
+   * attempt is abandoned.
+   */
   private static final Duration SWAP_LOCK_TIMEOUT = Duration.ofMillis(200);
 
   private static final Pattern NAMED_OBJECT =
@@ -81,7 +86,10 @@ final class Tables {
     }
   }
 
-  /** Checks that a view with this name can be created, before any object is created. */
+  /**
+   * Checks that the table's name is available for a view. The check runs before anything is
+   * created.
+   */
   private static void requireUsable(Connection db, String table) throws SQLException {
     execute(
         db,

@@ -7,8 +7,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Atomically switches readers of all of a projection's tables to another generation, in databases
- * such as H2 where DDL statements commit the transaction.
+ * Atomically switches readers from one set of a projection's tables (a <em>generation</em>) to
+ * another. This class is needed for databases such as H2, where every DDL statement commits the
+ * transaction. The {@link ProjectionRegistry} records which generation is current.
  *
  * <pre>
  *   balances -> balances_g1                    normal state: a synonym for the table
@@ -17,25 +18,25 @@ import org.jspecify.annotations.Nullable;
  *   balances -> balances_g2                    normal state again
  * </pre>
  *
- * <p>If the swap is interrupted, readers still see one complete generation, and the next owner
- * restores the synonyms.
+ * <p>If the swap is interrupted, readers still see one complete generation. The next process that
+ * takes over the projection restores the synonyms.
  */
 final class ViewSwap {
 
   private ViewSwap() {}
 
   /**
-   * Returns the name of the view that selects the active generation. No real generation has the
-   * number 0.
+   * Returns the name of the view that selects the current generation. The suffix {@code _g0} cannot
+   * clash with a table, because generations are numbered from 1.
    */
   static String viewName(String table) {
     return table + "_g0";
   }
 
   /**
-   * Routes readers through views that follow the registry, which still names generation {@code
-   * from}. A table whose columns have changed cannot have such a view and is switched at the end
-   * instead.
+   * Routes readers through views that select whichever generation the registry names. At this point
+   * the registry still names generation {@code from}. A table whose columns have changed cannot
+   * have such a view, so {@link #end} switches it instead.
    */
   static void begin(Connection db, Dialect dialect, Projection projection, int from, int to)
       throws SQLException {
@@ -77,7 +78,7 @@ final class ViewSwap {
   }
 
   /**
-   * Points the synonyms directly at the current generation, repeating if the generation changes
+   * Points the synonyms directly at the current generation. Repeats if the generation changes
    * concurrently.
    */
   static void end(Connection db, Dialect dialect, String projection) throws SQLException {
@@ -91,8 +92,8 @@ final class ViewSwap {
   }
 
   /**
-   * Drops the views, which depend on the tables of two generations. A reader that has resolved a
-   * view's name but has not started reading will fail.
+   * Drops the temporary views, which depend on the tables of two generations. A reader fails if it
+   * has resolved a view's name but has not started reading yet.
    */
   static void clear(Connection db, String projection) throws SQLException {
     Ownership now = inUse(db, projection);

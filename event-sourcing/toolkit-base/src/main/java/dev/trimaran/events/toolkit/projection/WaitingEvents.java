@@ -9,9 +9,10 @@ import dev.trimaran.events.toolkit.log.Selection;
 import java.util.List;
 
 /**
- * Reads the waiting events of a quarantined stream, in order. Events are read from the stream as
- * long as they are visible there. If some have since been deleted or truncated, they are read with
- * a query instead, as in a rebuild.
+ * Reads the waiting events of a quarantined stream, in order. These are the events that a
+ * projection has not applied because the first of them failed. They are normally read from the
+ * stream itself. If the stream has since been deleted or truncated, they are read from the whole
+ * log with a query instead, as a rebuild would read them.
  */
 final class WaitingEvents {
 
@@ -72,7 +73,7 @@ final class WaitingEvents {
     return found.stream().filter(event -> query.matches(event.event())).toList();
   }
 
-  /** Returns whether the events after this page are past the limit. */
+  /** Returns whether all events after this page are at or past the position {@link #until}. */
   private boolean isBeyond(Page page) {
     return read.selection() instanceof Selection.Matching
         ? page.next() >= until

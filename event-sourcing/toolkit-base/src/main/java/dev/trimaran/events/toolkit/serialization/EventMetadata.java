@@ -19,7 +19,7 @@ final class EventMetadata {
   private static final String CORRELATION = "$correlationId";
   private static final String CAUSATION = "$causationId";
 
-  /** W3C Trace Context, section 3.2. */
+  /** The name of the field is defined by W3C Trace Context, section 3.2. */
   private static final String TRACE_PARENT = "traceparent";
 
   /**
@@ -28,7 +28,8 @@ final class EventMetadata {
   private static final String VERSION = "schemaVersion";
 
   /**
-   * The Java class that the event was written from, used to detect events of other applications.
+   * The name of the Java class that was serialized. It is used to detect events that another
+   * application wrote under the same type name.
    */
   private static final String CLASS = "javaClass";
 
@@ -47,7 +48,10 @@ final class EventMetadata {
     return mapper.writeValueAsBytes(metadata);
   }
 
-  /** Reads the context. Metadata from other writers that is not JSON is treated as empty. */
+  /**
+   * Reads the context. If the metadata is not JSON, which is possible for events from other
+   * clients, the context is empty.
+   */
   static EventContext read(JsonMapper mapper, byte[] metadata) {
     JsonNode root = parse(mapper, metadata);
     return new EventContext(
@@ -63,13 +67,16 @@ final class EventMetadata {
     return Math.max(1, parse(mapper, metadata).path(VERSION).asInt(1));
   }
 
-  /** Returns whether the event was written from this class, without parsing the metadata. */
+  /**
+   * Returns whether the event was serialized from this class. Searches the text instead of parsing
+   * it.
+   */
   static boolean hasClass(byte[] metadata, Class<?> event) {
     String written = "\"" + CLASS + "\":\"" + event.getName() + "\"";
     return new String(metadata, StandardCharsets.UTF_8).contains(written);
   }
 
-  /** Returns the name of the class that the event was written from, or null if it is unknown. */
+  /** Returns the name of the class that the event was serialized from, or null if it is unknown. */
   static @Nullable String classOf(JsonMapper mapper, byte[] metadata) {
     return new String(metadata, StandardCharsets.ISO_8859_1).contains(CLASS)
         ? text(parse(mapper, metadata), CLASS).orElse(null)

@@ -17,8 +17,9 @@ public interface EventSerializer {
   ProposedEvent write(UUID id, Object event, EventContext context);
 
   /**
-   * Deserializes a recorded event and upcasts it to the current version. The result normally has
-   * one element. It has several if the type has been split, and none if the type has been removed.
+   * Deserializes a recorded event and upcasts it, that is, converts it to the current version of
+   * its type. The result normally has one element. It has several elements if an upcaster splits
+   * the event, and none if the event's type has been removed.
    *
    * @throws SerializationException if the type is unknown or the data does not match the type
    */

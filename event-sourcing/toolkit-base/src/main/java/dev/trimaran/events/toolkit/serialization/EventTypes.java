@@ -50,8 +50,8 @@ final class EventTypes {
   }
 
   /**
-   * Returns whether every value of the class survives a round trip unchanged. If not, each value
-   * must be checked when it is written.
+   * Returns whether every value of the class survives a JSON round trip unchanged. If the result is
+   * false, each value must be checked when it is written.
    */
   boolean areExact(Class<?> event) {
     return exact.contains(event);

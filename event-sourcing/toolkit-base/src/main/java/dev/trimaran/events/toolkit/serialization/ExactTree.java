@@ -69,7 +69,10 @@ final class ExactTree<T extends JsonNode> extends StdDeserializer<T> {
     };
   }
 
-  /** Uses a double if that is lossless, because BigDecimal cannot represent negative zero. */
+  /**
+   * Parses a fractional number. A double is preferred if it is lossless, because BigDecimal cannot
+   * represent negative zero.
+   */
   private static JsonNode fraction(String text) {
     double value = Double.parseDouble(text);
     return Double.toString(value).equals(text)

@@ -35,6 +35,9 @@ import java.util.UUID;
 /**
  * Determines from a record's component types whether its values always survive a JSON round trip
  * unchanged. Such a type is called <em>exact</em>.
+ *
+ * <p>Version 1 of the JSON mapper settings, which earlier releases used, was exact for fewer types.
+ * This class also determines whether a type was exact with those settings.
  */
 final class ExactTypes {
 
@@ -164,8 +167,9 @@ final class ExactTypes {
   }
 
   /**
-   * Rejects function types, which can never be read from JSON. Other open types are allowed and
-   * checked value by value, because an annotation or a custom mapper may determine their class.
+   * Rejects function types, which can never be read from JSON. Other types that are not known to be
+   * exact are allowed, because an annotation or a custom mapper may make them readable. Their
+   * values are checked individually when they are written.
    */
   private static void rejectFunctionType(Class<?> type, String where) {
     if (type == Runnable.class || type.getName().startsWith("java.util.function.")) {

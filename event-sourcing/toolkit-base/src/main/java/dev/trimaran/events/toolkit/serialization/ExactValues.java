@@ -56,8 +56,8 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Uses the language tag if the locale has a script or extensions, which {@code toString} does not
-   * preserve reliably.
+   * Converts a locale to text. Uses the language tag if the locale has a script or extensions,
+   * because {@code toString} does not preserve those reliably.
    */
   private static String text(Locale locale) {
     return locale.getScript().isEmpty() && !locale.hasExtensions()
@@ -106,8 +106,9 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Reads a missing primitive component as zero, because the component may have been added after
-   * the JSON was written. Some Jackson versions would read null, which is an error for a primitive.
+   * Reads a missing primitive component as zero, because the component may have been added to the
+   * record after the JSON was written. Some Jackson versions would otherwise supply null, which is
+   * an error for a primitive.
    */
   private static final class MissingPrimitives extends ValueDeserializerModifier {
 
@@ -145,8 +146,8 @@ final class ExactValues extends SimpleModule {
   }
 
   /**
-   * Reads the legacy format for enum constants with class bodies, time zones and IP addresses,
-   * which was an array of class name and text.
+   * Reads the legacy format of enum constants with class bodies, of time zones and of IP addresses.
+   * Such a value was written as an array that held the class name and the value's text.
    */
   private static final class LegacyTypeIds extends DeserializationProblemHandler {
 
@@ -173,8 +174,9 @@ final class ExactValues extends SimpleModule {
     }
 
     /**
-     * Resolves a legacy {@code kind}, which was always the simple name, even if several records of
-     * the sealed hierarchy shared that name.
+     * Resolves the JSON field {@code kind}, which names a record of a sealed interface, in its
+     * legacy form. The legacy value was always the record's simple name, even if several records of
+     * the interface had that name.
      */
     @Override
     public @Nullable JavaType handleUnknownTypeId(
