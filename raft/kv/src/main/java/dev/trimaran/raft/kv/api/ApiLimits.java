@@ -8,13 +8,14 @@ import java.time.Duration;
  *
  * @param maxRequestBytes the maximum size of a replicated write; a larger write fails with {@code
  *     request is too large}
- * @param maxTxnOps the maximum number of compares, or of operations in one branch, in a
- *     transaction; a larger transaction fails with {@code too many operations in txn request}
+ * @param maxTxnOps the maximum number of comparisons in a transaction, and also the maximum number
+ *     of operations in each of its two branches; a larger transaction fails with {@code too many
+ *     operations in txn request}
  * @param quotaBytes the store size at which writes are rejected and the NOSPACE alarm is raised
  * @param electionTimeout the Raft election timeout; the minimum lease TTL is 1.5 times this value,
  *     rounded up to whole seconds
- * @param progressInterval the interval between progress notifications for an idle watch, measured
- *     per stream
+ * @param progressInterval the interval between progress notifications for an idle watch; all
+ *     watches on one gRPC stream share a timer
  */
 public record ApiLimits(
     int maxRequestBytes,
@@ -53,8 +54,9 @@ public record ApiLimits(
   }
 
   /**
-   * Returns the off-heap memory budget for large replies that clients have not read yet, which is a
-   * quarter of the process's off-heap limit. Further replies fail with {@code too many requests}.
+   * Returns the off-heap memory budget for large replies that clients have not read yet. The budget
+   * is a quarter of the process's off-heap limit. A reply that would exceed the budget is replaced
+   * by the error {@code too many requests}.
    */
   static long replyBytes() {
     return Runtime.getRuntime().maxMemory() / 4;

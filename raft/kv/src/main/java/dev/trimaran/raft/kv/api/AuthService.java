@@ -69,7 +69,10 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     observer.onError(Statuses.of(error));
   }
 
-  /** Rejects an empty name with etcd's error, and any other name as unsupported. */
+  /**
+   * Rejects a request to add a user or role. An empty name gets the same error as in etcd, and any
+   * other name gets an "unimplemented" error.
+   */
   private static void add(StreamObserver<?> observer, String name, KvError empty) {
     observer.onError(
         name.isEmpty() ? Statuses.of(empty) : Statuses.unimplemented(UnsupportedCalls.AUTH));
@@ -77,7 +80,10 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   // ---- authentication
 
-  /** Clients ignore this error, and continue without a token. */
+  /**
+   * Reports that authentication is not enabled. Clients ignore this error and continue without a
+   * token.
+   */
   @Override
   public void authenticate(
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {

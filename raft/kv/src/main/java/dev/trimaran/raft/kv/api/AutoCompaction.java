@@ -7,10 +7,11 @@ import java.util.Deque;
 /**
  * Decides when to compact history automatically, and up to which revision, following etcd's rules.
  *
- * <p>With revision-based retention, it checks every five minutes. With periodic retention, it first
- * compacts after one period, and then once per period or once per hour, whichever is more frequent.
- * Each periodic compaction removes the history before the revision that was current one period
- * earlier. Followers also sample revisions, so that a new leader can continue the schedule.
+ * <p>With revision-based retention, a compaction is due every five minutes. With periodic
+ * retention, the first compaction is due after one retention period. Later compactions are due once
+ * per period or once per hour, whichever is more frequent. Each periodic compaction removes the
+ * history before the revision that was current one period earlier. Followers also record the
+ * current revision at regular intervals, so that a new leader can continue the schedule.
  */
 final class AutoCompaction {
 
@@ -37,7 +38,10 @@ final class AutoCompaction {
   /** The revision that was current one period ago. */
   private long old = NOTHING;
 
-  /** The last revision that was due; it stays due until it is compacted. */
+  /**
+   * The target revision of the latest compaction that became due. {@link #due} keeps returning this
+   * revision until the store has been compacted up to it.
+   */
   private long requested = NOTHING;
 
   AutoCompaction(HistoryRetention retention, long now) {

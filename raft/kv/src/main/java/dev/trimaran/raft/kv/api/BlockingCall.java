@@ -16,12 +16,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A call of the Lock or Election service. It runs as blocking code on a virtual thread, because it
- * takes several requests to the store and may wait between them.
+ * A call to the Lock or Election service. The call runs as blocking code on a virtual thread,
+ * because it sends several requests to the store and may wait between them.
  *
- * <p>A call is <em>aborted</em> when its client cancels it, when it fails, or when it requires a
- * leader and this node has lost its leader. Aborting ends the waits of this class. It does not
- * interrupt a write, because the call must learn whether it has a key to remove.
+ * <p>A call is <em>aborted</em> when its client cancels it or when it fails. It is also aborted
+ * when the client requires a Raft leader and this node has lost contact with the leader. Aborting a
+ * call wakes up any method of this class that is waiting. A write in progress is not interrupted,
+ * because the call must find out whether that write created a key that has to be removed again.
  */
 final class BlockingCall<R> {
 
@@ -29,7 +30,7 @@ final class BlockingCall<R> {
   private final WatchHub hub;
   private final CompletableFuture<Status> aborted = new CompletableFuture<>();
 
-  /** Released after each change of something that {@link #await} may be waiting for. */
+  /** Released whenever the condition that {@link #await} is waiting for may have changed. */
   private final Semaphore wakeUps = new Semaphore(0);
 
   private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub) {
@@ -129,9 +130,10 @@ final class BlockingCall<R> {
   }
 
   /**
-   * Waits for the first event of any of these watches.
+   * Waits for the first event on any of the given watches.
    *
-   * @return its revision, or the current revision if a compaction may have removed the event
+   * @return the revision of the event, or the current revision if a compaction may have removed the
+   *     event
    */
   long awaitEvent(List<WatchSpec> watches) {
     var first = new CompletableFuture<Long>();

@@ -25,7 +25,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     this.members = members;
   }
 
-  /** As in etcd, the header has no revision. */
+  /** Lists the members. As in etcd, the response header has no revision. */
   @Override
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> observer) {
     CompletableFuture<?> caughtUp =

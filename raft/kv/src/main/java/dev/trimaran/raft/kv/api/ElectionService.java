@@ -19,8 +19,9 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
 /**
- * The {@code Election} service. The leader of an election is the client that owns the election's
- * {@link WaitQueue}. It is unrelated to the leader of the Raft group.
+ * The {@code Election} service, which lets clients elect a leader among themselves. The elected
+ * leader is the client at the head of the election's {@link WaitQueue}. This leader is unrelated to
+ * the leader of the Raft group.
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
@@ -77,7 +78,10 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         });
   }
 
-  /** As in etcd, a leadership that has already ended can be resigned without an error. */
+  /**
+   * Gives up the leadership. As in etcd, the call also succeeds if the client is no longer the
+   * leader.
+   */
   @Override
   public void resign(ResignRequest request, StreamObserver<ResignResponse> observer) {
     calls.start(
@@ -118,8 +122,9 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   }
 
   /**
-   * Sends the current leader, then each new leader and each proclaimed value. The stream is a
-   * cursor in the store's history, so nothing is buffered for a slow client.
+   * Sends the current leader, then each new leader and each proclaimed value. The stream reads
+   * these changes from the store's history at the client's pace, so nothing is buffered for a slow
+   * client.
    */
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {

@@ -37,7 +37,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     last = last.thenCompose(_ -> answer(request));
   }
 
-  /** As in etcd, the header has the revision from before the renewal. */
+  /**
+   * Renews a lease and sends the response. As in etcd, the response header contains the revision
+   * from before the renewal.
+   */
   private CompletableFuture<Void> answer(LeaseKeepAliveRequest request) {
     ResponseHeader header = services.headers().at(services.reader().revision());
     return leases
@@ -74,7 +77,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     fail(Statuses.of(KvError.NO_LEADER));
   }
 
-  /** The client has cancelled the stream. */
+  /** Marks the stream as closed after the client has canceled it. */
   synchronized void cancelled() {
     closed = true;
   }

@@ -117,7 +117,10 @@ public final class KvApi implements AutoCloseable {
     return watches.streams();
   }
 
-  /** Returns two counts: all watches, and the watches that lag behind the store. */
+  /**
+   * Returns two counts: the total number of watches, and the number of watches that lag behind the
+   * store.
+   */
   public int[] watchCounts() {
     return hub.counts();
   }

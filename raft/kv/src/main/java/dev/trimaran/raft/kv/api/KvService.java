@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class KvService extends KVGrpc.KVImplBase {
 
   /**
-   * A range of at most this many keys is read directly on the thread that completes the read index.
+   * The maximum number of keys in a short range. A short range is read directly on the thread that
+   * completes the read-index request. Longer ranges are read on a virtual thread.
    */
   private static final int SHORT_RANGE = 64;
 

@@ -24,14 +24,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the remaining TTL of leases, which only the leader knows. The leader uses its own clock,
- * and every other node queries the leader with {@code ask}.
+ * Tracks the remaining TTL of leases. Only the leader knows the remaining TTL, which it measures
+ * with its own clock. Every other node queries the leader through {@code RaftNode.ask()}.
  */
 final class LeaderLeases implements LeaseTable.Listener {
 
   /**
-   * The maximum number of leases revoked per tick, which spreads the load when many expire
-   * together.
+   * The maximum number of leases revoked per tick. The limit spreads the load when many leases
+   * expire at the same time.
    */
   private static final int REVOKED_PER_TICK = 500;
 
@@ -74,8 +74,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Revokes expired leases and writes checkpoints, unless the CORRUPT alarm is active. Called
-   * several times per second.
+   * Revokes expired leases and writes checkpoints (log entries that record the remaining TTL of
+   * leases). Does nothing while the CORRUPT alarm is active. Called several times per second.
    */
   void tick() {
     roleChanged(services.node().view());
@@ -124,8 +124,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Adds the lease's keys from the local store. The leader does not send them, because they may not
-   * fit into one message.
+   * Adds the keys that are attached to the lease, reading them from the local store. The leader
+   * does not send the keys, because they may not fit into one message.
    */
   private CompletableFuture<LeaseTimeToLiveResponse> withKeys(LeaseTimeToLiveResponse state) {
     return services
@@ -173,9 +173,10 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Confirms a "lease not found" result by repeating the lookup after a read index. The grant may
-   * have been committed, possibly by a previous leader, without being applied on this node yet.
-   * Returns null if this node cannot confirm the result.
+   * Confirms a "lease not found" result by waiting for a read index and repeating the lookup. The
+   * first result may be wrong, because the lease grant may have been committed but not yet applied
+   * on this node, for example after a leader change. Returns null if this node cannot confirm the
+   * result.
    */
   private CompletableFuture<@Nullable LeaseTimeToLiveResponse> confirmNotFound(
       byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse own) {
@@ -220,7 +221,8 @@ final class LeaderLeases implements LeaseTable.Listener {
       services.reader().counters().add(Counter.LEASES_RENEWED, 1);
     }
     if (kind == RENEW && lease.remainingSeconds() > 0) {
-      // Otherwise the next leader would start from a checkpoint that is older than the renewal.
+      // Clear the lease's checkpoint. Otherwise the next leader would restore the shorter TTL that
+      // was recorded before this renewal.
       checkpoint(List.of(LeaseCheckpoint.newBuilder().setID(id).build()));
     }
     return response.build();

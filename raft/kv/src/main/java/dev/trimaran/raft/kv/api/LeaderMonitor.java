@@ -38,7 +38,9 @@ final class LeaderMonitor {
     return lost;
   }
 
-  /** Registers {@code end} to run once this node has had no leader for too long. */
+  /**
+   * Registers a callback that runs once this node has had no leader for three election timeouts.
+   */
   void watch(Runnable end) {
     streams.add(end);
   }

@@ -12,10 +12,13 @@ import java.util.PriorityQueue;
 import java.util.function.Supplier;
 
 /**
- * Decides when leases expire. It is active only on the leader, keeps its state in memory, and uses
- * the leader's monotonic clock. A new leader restarts every lease from its last checkpoint and adds
- * one election timeout, so that a leader change never shortens a lease. All times are values of
- * {@code Clock.nanoTime()}. This class is thread-safe.
+ * Decides when leases expire. The lease clock is active only on the leader, keeps its state in
+ * memory, and uses the leader's monotonic clock.
+ *
+ * <p>A <em>checkpoint</em> is a log entry that records the remaining TTL of a lease. A new leader
+ * restarts the timer of every lease from the last checkpoint and adds one election timeout, so that
+ * a leader change never shortens a lease. All times are values of {@code Clock.nanoTime()}. This
+ * class is thread-safe.
  */
 final class LeaseClock {
 
@@ -25,10 +28,10 @@ final class LeaseClock {
   /** How often the remaining time of a long lease is written to the log. */
   static final long CHECKPOINT_NANOS = 300 * SECOND;
 
-  /** How long to wait for the outcome of a revocation. */
+  /** How long to wait for an expired lease to be revoked before reporting it as expired again. */
   private static final long RETRY_NANOS = 3 * SECOND;
 
-  /** A lease that has not expired. A renewal replaces it with a new object. */
+  /** The timers of one lease. A renewal updates them in place. */
   private static final class Running {
     private final long id;
     private final long ttlSeconds;
@@ -63,11 +66,11 @@ final class LeaseClock {
   }
 
   /**
-   * Starts the timers of all leases, each extended by {@code extraNanos}, when this node becomes
-   * the leader.
+   * Starts the timers of all leases when this node becomes the leader. Each lease is extended by
+   * {@code extraNanos}.
    *
-   * @param leases supplies the existing leases; it is called after this clock starts to record
-   *     grants, so that no lease is missed
+   * @param leases supplies the existing leases; the supplier is called only after this clock has
+   *     started to record new grants, so that no lease is missed
    */
   synchronized void promote(long now, Supplier<List<Lease>> leases, long extraNanos) {
     demote();
@@ -83,7 +86,7 @@ final class LeaseClock {
     checkpoints.clear();
   }
 
-  /** Starts a granted lease. */
+  /** Starts the timer of a newly granted lease. */
   synchronized void granted(Lease lease, long now) {
     if (primary && !running.containsKey(lease.id())) {
       start(lease, now, 0);
@@ -115,15 +118,15 @@ final class LeaseClock {
     }
   }
 
-  /**
-   * Converts seconds to nanoseconds. To avoid overflow, the result is capped at a duration longer
-   * than any process runs.
-   */
+  /** Converts seconds to nanoseconds. To avoid overflow, the result is capped at about 73 years. */
   private static long nanos(long seconds) {
     return Math.min(seconds, MAX_SECONDS) * SECOND;
   }
 
-  /** Renews a lease. Returns its TTL in seconds; empty when it is unknown or has expired. */
+  /**
+   * Renews a lease and returns its TTL in seconds. Returns empty if the lease is unknown or has
+   * expired.
+   */
   synchronized OptionalLong renew(long id, long now) {
     Running lease = running.get(id);
     if (lease == null || lease.expiry - now <= 0) {

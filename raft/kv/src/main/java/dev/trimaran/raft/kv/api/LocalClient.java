@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 
 /**
- * A blocking client for this node's own services. Its requests pass the same checks as those of
- * remote clients (size, quota, alarms). Errors are thrown as {@link
+ * A blocking client for this node's own services. Its requests go through the same size, quota and
+ * alarm checks as requests from remote clients. Errors are thrown as {@link
  * io.grpc.StatusRuntimeException}.
  */
 record LocalClient(KvService kv, LeaseService leases) {

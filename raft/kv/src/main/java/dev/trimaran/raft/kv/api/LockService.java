@@ -10,7 +10,8 @@ import dev.trimaran.raft.client.lock.UnlockResponse;
 import io.grpc.stub.StreamObserver;
 
 /**
- * The {@code Lock} service. A lock is held by the client that owns the lock's {@link WaitQueue}.
+ * The {@code Lock} service. A lock is held by the client at the head of the lock's {@link
+ * WaitQueue}.
  */
 final class LockService extends LockGrpc.LockImplBase {
 

@@ -64,7 +64,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     observer.onCompleted();
   }
 
-  /** Scans the whole store, and therefore runs on its own thread. */
+  /**
+   * Hashes the keys and values. This scans the whole store, and therefore runs on a separate
+   * thread.
+   */
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> observer) {
     hashed(
@@ -117,7 +120,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  /** Does nothing, since the store reuses memory as it runs. As in etcd the reply has no header. */
+  /**
+   * Does nothing, because the store reuses freed memory without defragmentation. As in etcd, the
+   * reply has no header.
+   */
   @Override
   public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> observer) {
     observer.onNext(DefragmentResponse.getDefaultInstance());

@@ -13,13 +13,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees memory after a compaction. The store frees memory incrementally, one slice per applied
- * batch. When there are no writes, for example because the store is full, the leader proposes no-op
- * commands to keep the compaction going.
+ * Frees memory after a compaction. The store frees a limited amount of memory each time it applies
+ * a batch of log entries, so it makes no progress without writes. When there are no writes, for
+ * example because the store is full, the leader proposes no-op commands to keep the compaction
+ * going.
  */
 final class PhysicalCompaction {
 
-  /** The maximum number of consecutive no-op commands, so that client requests are not delayed. */
+  /**
+   * The maximum number of consecutive no-op commands. The limit keeps them from delaying client
+   * requests.
+   */
   private static final int MAX_NO_OPS = 100;
 
   private static final long POLL_MS = 20;

@@ -10,7 +10,10 @@ import java.util.function.BiFunction;
 /** Proposes commands, and converts their results into replies. */
 final class Proposer {
 
-  /** The bytes that etcd's envelope adds to a request: id, tags and length. */
+  /**
+   * The number of bytes that etcd adds when it wraps a request in a log entry (request ID, protobuf
+   * tags and length).
+   */
   private static final int ENVELOPE_BYTES = 18;
 
   private final RaftNode node;
@@ -52,7 +55,8 @@ final class Proposer {
   }
 
   /**
-   * The cast is safe because the state machine returns the matching response type for each command.
+   * Returns the response in a result, or {@code empty} if the result has none. The cast is safe
+   * because the state machine returns the matching response type for each command.
    */
   @SuppressWarnings("unchecked")
   static <R extends MessageLite> R response(KvResult result, R empty) {

@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Rejects writes that would grow the store beyond its quota, and raises the NOSPACE alarm for all
- * members.
+ * Enforces the storage quota. A write that would grow the store beyond the quota is rejected and
+ * raises the NOSPACE alarm. The alarm is replicated, so it makes every member reject such writes.
  */
 final class Quota {
 
-  /** The bytes that etcd counts for a lease, and for a put in addition to its key and value. */
+  /** The number of bytes that etcd charges against the quota for one lease. */
   private static final int LEASE_BYTES = 64;
 
+  /** The number of bytes that etcd charges for one put, in addition to the key and the value. */
   private static final int PUT_BYTES = 256;
 
   private final ServiceContext services;
@@ -32,8 +33,8 @@ final class Quota {
   }
 
   /**
-   * Returns whether a transaction fits within the quota. A transaction that only deletes is always
-   * admitted, so that a full store can shrink.
+   * Returns whether a transaction fits within the quota. A transaction without any puts is always
+   * admitted, so that clients can delete keys from a full store.
    */
   boolean admits(TxnRequest request) {
     long bytes = bytes(request);
@@ -73,8 +74,8 @@ final class Quota {
   }
 
   /**
-   * Raises the alarm if writes accepted by other nodes have pushed this node over its quota. Each
-   * node enforces the limit for its own memory.
+   * Raises the alarm if this node's store exceeds this node's quota. The periodic check is needed
+   * because writes that were accepted by other nodes are replicated here without a quota check.
    */
   void tick() {
     if (services.reader().overQuota(0)) {
@@ -83,8 +84,8 @@ final class Quota {
   }
 
   /**
-   * Raises the alarm, unless a compaction is still freeing memory. In that case the alarm would
-   * stay active after the problem had gone away.
+   * Raises the NOSPACE alarm, unless a compaction is still freeing memory. An alarm raised during a
+   * compaction would stay active even after the compaction had freed enough space.
    */
   private void raise() {
     boolean due = services.reader().isCompacted() && !services.reader().noSpace();

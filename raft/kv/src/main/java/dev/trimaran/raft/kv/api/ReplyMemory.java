@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the off-heap memory held by large replies that clients have not read yet. A reply that
- * would exceed the limit is rejected, because a node that runs out of this memory cannot send to
- * its peers either. A single reply is always allowed, whatever its size.
+ * would exceed the limit is rejected, because a node that runs out of off-heap memory can no longer
+ * send messages to its peers. If no other large reply is pending, a reply of any size is allowed.
  */
 final class ReplyMemory implements ServerInterceptor {
 
@@ -67,8 +67,8 @@ final class ReplyMemory implements ServerInterceptor {
   private final class Counted<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     /**
-     * The size of this reply, or {@link #RELEASED} once it has been sent or the client has
-     * disconnected.
+     * The number of bytes reserved for this reply, or {@link #RELEASED} once the reply has been
+     * sent or the client has disconnected.
      */
     private final AtomicLong own = new AtomicLong();
 

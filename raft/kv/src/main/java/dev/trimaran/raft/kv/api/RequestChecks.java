@@ -10,7 +10,10 @@ import dev.trimaran.raft.kv.model.KvError;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks requests before anything is proposed or read, in etcd's order. */
+/**
+ * Validates requests before anything is proposed or read. The checks run in the same order as in
+ * etcd, so that an invalid request gets the same error.
+ */
 final class RequestChecks {
 
   private RequestChecks() {}
@@ -61,7 +64,10 @@ final class RequestChecks {
     return error == null ? operations(request.getFailureList(), maxOps - ops) : error;
   }
 
-  /** A nested transaction may have as many operations as its parent has left. */
+  /**
+   * Validates the operations of one branch. A nested transaction may use only the part of the
+   * operation limit that its parent has not used.
+   */
   private static @Nullable KvError operations(List<RequestOp> operations, int maxOps) {
     for (RequestOp operation : operations) {
       KvError error =
@@ -89,8 +95,8 @@ final class RequestChecks {
   }
 
   /**
-   * Whether every range of a read-only transaction is serializable, so that this node's state
-   * suffices.
+   * Returns whether every range in a read-only transaction requests a serializable read. Such a
+   * transaction can be served from this node's state without contacting the leader.
    */
   static boolean serializable(TxnRequest request) {
     return request.getSuccessList().stream().allMatch(o -> o.getRequestRange().getSerializable())
