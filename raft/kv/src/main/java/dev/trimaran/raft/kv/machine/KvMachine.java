@@ -227,7 +227,7 @@ public final class KvMachine implements StateMachine {
         case KvCommand.LEASE_REVOKE, KvCommand.LEASE_EXPIRE -> LeaseRevokeResponse.parseFrom(body);
         case KvCommand.LEASE_CHECKPOINT -> LeaseCheckpointResponse.parseFrom(body);
         case KvCommand.ALARM, KvCommand.PUBLISH_MEMBER -> AlarmResponse.parseFrom(body);
-        default -> throw new InvariantViolation("a result of unknown kind " + kind);
+        default -> throw new InvariantViolation("cannot decode a result of unknown kind " + kind);
       };
     } catch (IOException e) {
       throw new InvariantViolation("a stored result of kind " + kind + " is corrupt: " + e);

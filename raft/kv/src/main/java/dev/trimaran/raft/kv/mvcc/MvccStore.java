@@ -207,7 +207,7 @@ public final class MvccStore {
   public void compact(long revision) {
     Checks.that(
         revision > compacted && revision <= current,
-        "a compaction is after the previous one and not in the future");
+        "the compaction revision must be after the previous compaction and not in the future");
     compacted = revision;
   }
 
@@ -335,7 +335,7 @@ public final class MvccStore {
   }
 
   void ended(long revision) {
-    Checks.that(revision == current + 1, "revisions go up by one", current, revision);
+    Checks.that(revision == current + 1, "the revision must increase by one", current, revision);
     current = revision;
   }
 }

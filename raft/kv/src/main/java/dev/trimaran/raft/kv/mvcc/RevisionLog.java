@@ -54,7 +54,7 @@ final class RevisionLog {
   Version get(long position) {
     Chunks now = chunks;
     Version version = now.arrays[(int) (position / CHUNK - now.first)][(int) (position % CHUNK)];
-    return Objects.requireNonNull(version, "a position inside the log");
+    return Objects.requireNonNull(version, "the position must be inside the log");
   }
 
   /** Returns the first position whose revision is at least {@code revision}. */
@@ -74,7 +74,7 @@ final class RevisionLog {
 
   /** Discards the versions before {@code position}. */
   void dropBefore(long position) {
-    Checks.that(position >= start && position <= end, "the new start is within the log");
+    Checks.that(position >= start && position <= end, "the new start must be within the log");
     start = position;
     Chunks now = chunks;
     int whole = Math.toIntExact(Math.min(position / CHUNK, end / CHUNK) - now.first);

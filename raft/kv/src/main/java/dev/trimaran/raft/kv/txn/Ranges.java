@@ -121,7 +121,7 @@ public final class Ranges {
   }
 
   static byte[] valueOf(Version live) {
-    return Objects.requireNonNull(live.value(), "a live version has a value");
+    return Objects.requireNonNull(live.value(), "a live version must have a value");
   }
 
   /**
