@@ -11,8 +11,9 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * {@code trimaran server --health-check URL}: the health check of a container, since the image has
- * no curl. Docker reserves exit code 2, so every failure exits with code 1.
+ * Implements {@code trimaran server --health-check URL}. Container health checks use this command,
+ * because the image does not contain curl. Every failure exits with code 1, because Docker reserves
+ * exit code 2.
  */
 final class HealthCheck {
 

@@ -46,7 +46,8 @@ final class Lifecycle {
       LOG.debug("cause of the startup failure", e);
       return false;
     } catch (Error e) {
-      // The threads of roles that have started would keep the process alive, answering /livez.
+      // Report the failure so that the process exits. Otherwise the threads of the roles that have
+      // already started would keep the process alive, and /livez would keep succeeding.
       LOG.error("{} cannot start", name, e);
       return false;
     }
@@ -82,7 +83,7 @@ final class Lifecycle {
 
   /**
    * Disables Netty's leak detection, which records a stack trace for every 128th buffer and adds 2%
-   * to the cost of a small request. Server tests leave it enabled.
+   * to the cost of a small request. The server tests leave leak detection enabled.
    */
   private static void disableLeakDetection() {
     if (System.getProperty("io.netty.leakDetection.level") == null) {
@@ -182,8 +183,8 @@ final class Lifecycle {
   }
 
   /**
-   * Waits for all roles to stop. The timeout is extended while the cache is handing over its data
-   * or writing its final snapshot.
+   * Waits for all roles to stop. The timeout is extended while the cache is handing its data over
+   * to other nodes or writing its final snapshot.
    */
   private static void await(RunningRoles node)
       throws InterruptedException, ExecutionException, TimeoutException {

@@ -149,7 +149,8 @@ public final class Main {
       startLogging(config);
       return restore(config, backup, out, err);
     }
-    // Before everything else, even logging, so that /livez answers as early as possible.
+    // Open the probe endpoints first, even before logging starts, so that /livez responds as early
+    // as possible.
     try (var _ = StartupProbes.open(config)) {
       startLogging(config);
       return Lifecycle.start(config, dialect, resolution.warnings(), out) ? 0 : FAILED;

@@ -33,7 +33,8 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Starts all configured roles. If one fails, the others are stopped again.
+   * Starts all configured roles. If one role fails to start, the roles that have already started
+   * are stopped.
    *
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
    *     suggests a remedy
@@ -95,9 +96,9 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the stores serve requests and the cluster knows this
-   * member. It fails if a role has stopped by then, for example because the cluster rejected the
-   * node.
+   * Returns a future that completes when the stores are serving requests and this member has
+   * published its addresses to the cluster. The future fails if a role has already stopped, for
+   * example because the cluster rejected the node.
    */
   CompletableFuture<Void> ready() {
     CompletableFuture<Void> first =
@@ -155,9 +156,9 @@ final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Stops all roles. The cache hands over its virtual nodes while the stores stop. It is closed
-   * last, because writing its final snapshot may take longer than a Raft group can wait for its
-   * leader.
+   * Stops all roles. The cache hands its virtual nodes (shards) over to other nodes while the two
+   * stores stop. The cache is closed last, because writing its final snapshot can take a long time
+   * and must not delay the Raft groups' leadership transfer.
    */
   @Override
   public void close() {

@@ -5,8 +5,8 @@ import dev.trimaran.server.config.ServerConfig;
 import java.nio.file.FileSystemException;
 
 /**
- * Explains why a server cannot start. No advice here may lead an operator away from existing data:
- * a node that is pointed at another directory starts empty and accepts writes.
+ * Explains why a server cannot start. These messages must never suggest switching to another data
+ * directory, because the node would start without its data and would still accept writes.
  */
 final class StartupErrors {
 
@@ -22,7 +22,7 @@ final class StartupErrors {
               + " Restore the values that they had when "
               + config.member().dataDir()
               + " was created.";
-      // Without a reason, the message of such an exception is only a path.
+      // If the exception has no reason, its message consists only of a file path.
       case FileSystemException bare when bare.getReason() == null ->
           "cannot access a file (" + bare + "); check the path and its permissions";
       default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();

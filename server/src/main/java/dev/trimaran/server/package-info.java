@@ -1,6 +1,7 @@
 /**
  * The {@code trimaran server} program, which runs the key-value store, the cache and the event
- * store in one process.
+ * store in one process. Each of these three systems is a <em>role</em> that can be enabled
+ * separately.
  *
  * <pre>
  *   Main ──► config ──► Lifecycle ──► RunningRoles ─┬─► CacheServer
@@ -10,10 +11,10 @@
  * </pre>
  *
  * {@code Main} resolves the configuration from flags, environment variables and a file. {@code
- * RunningRoles} starts the configured roles, either all of them or none, and connects them to real
- * disks, sockets and clocks. {@code Lifecycle} prints the {@code ready:} lines and shuts the roles
- * down on a signal. If a role fails, the whole process exits. No other module depends on this one.
- * See {@code docs/reference/configuration.md} for the settings.
+ * RunningRoles} starts the configured roles and connects them to real disks, sockets and clocks.
+ * {@code Lifecycle} prints the {@code ready:} lines and shuts the roles down on a signal. If any
+ * role fails, during startup or later, the whole process exits. No other module depends on this
+ * module. See {@code docs/reference/configuration.md} for the settings.
  */
 @NullMarked
 package dev.trimaran.server;

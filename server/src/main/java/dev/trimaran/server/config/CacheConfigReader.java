@@ -68,7 +68,8 @@ final class CacheConfigReader {
     long limit = parser.bytes(Setting.CACHE_MAX_MEMORY);
     String policy = parser.oneOf(Setting.CACHE_MAX_MEMORY_POLICY, POLICIES);
     if (policy.equals(AUTO)) {
-      // A limit that is set later with CONFIG SET gets Redis's default policy, noeviction.
+      // Without a memory limit, use Redis's default policy, noeviction. This policy stays in effect
+      // if a limit is set later with CONFIG SET.
       policy = limit > 0 ? "allkeys-s3fifo" : "noeviction";
     }
     return new CacheConfig.Memory(
@@ -106,8 +107,8 @@ final class CacheConfigReader {
   }
 
   /**
-   * Reads the password. It is not accepted as a flag, because every user of the machine can read
-   * command lines.
+   * Reads the password. The password is not accepted as a flag, because every user of the machine
+   * can see the command line of a process.
    */
   private Optional<String> password() {
     String given = from.text(Setting.CACHE_PASSWORD);

@@ -18,7 +18,10 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.toml.TomlMapper;
 
-/** Reads a configuration file, as JSON if its name ends in {@code .json} and otherwise as TOML. */
+/**
+ * Reads a configuration file. The file is parsed as JSON if its name ends in {@code .json}, and as
+ * TOML otherwise.
+ */
 final class ConfigFile {
 
   private static final ObjectMapper TOML = new TomlMapper();

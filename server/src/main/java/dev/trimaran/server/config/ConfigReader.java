@@ -23,13 +23,14 @@ public final class ConfigReader {
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
 
   /**
-   * The largest allowed request size limit. A request must fit comfortably into one log segment.
+   * The largest value allowed for the maximum request size. A request must fit comfortably into one
+   * log segment.
    */
   private static final long MAX_REQUEST_BYTES = 32 << 20;
 
   private static final long MAX_ELECTION_MS = 50_000;
 
-  /** A century. */
+  /** The longest allowed retention period in hours, which is about a century. */
   private static final long MAX_HOURS = 876_600;
 
   private static final Duration DEFAULT_PROGRESS = Duration.ofMinutes(10);
@@ -92,8 +93,8 @@ public final class ConfigReader {
   }
 
   /**
-   * Returns the roles of a cache cluster node. A non-voter runs no Raft group, so its only possible
-   * role is the cache.
+   * Returns the roles of a cache cluster node. A node that is not a member of the initial cluster
+   * (a non-voter) runs no Raft group, so its only possible role is the cache.
    */
   private Set<Role> rolesInRing(boolean votes) {
     Set<Role> roles = votes || from.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);

@@ -6,11 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A set of names for the settings, as used in flags and environment variables.
+ * A naming scheme for flags and environment variables. {@code trimaran server} uses Trimaran's own
+ * names, and {@code trimaran etcd} uses etcd's names.
  *
  * @param command the command name to use in messages
- * @param variablePrefix the prefix of its environment variables
- * @param flags the meaning of each flag, keyed by its name without the leading dashes
+ * @param variablePrefix the prefix of this dialect's environment variables
+ * @param flags the meaning of each flag, keyed by the flag's name without the leading dashes
  * @param defaults the defaults that differ from {@link Setting#defaultValue}
  */
 public record Dialect(

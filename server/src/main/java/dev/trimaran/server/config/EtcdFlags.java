@@ -6,8 +6,8 @@ import java.util.Map;
 final class EtcdFlags {
 
   /**
-   * Flags that are ignored, because they tune features that Trimaran either does not have or always
-   * enables.
+   * Boolean flags that are ignored, because they control features that Trimaran either does not
+   * have or always enables.
    */
   private static final String SWITCHES_WITHOUT_EFFECT =
       """
@@ -45,8 +45,8 @@ final class EtcdFlags {
       """;
 
   /**
-   * Flags for unsupported features that a user would rely on. They are rejected unless their value
-   * disables the feature.
+   * Boolean flags for unsupported features. Ignoring them would be unsafe, so they are rejected
+   * unless their value disables the feature.
    */
   private static final String UNSUPPORTED_SWITCHES =
       """

@@ -13,7 +13,8 @@ sealed interface FlagKind {
   record Ignored(boolean isSwitch) implements FlagKind {}
 
   /**
-   * A flag for an unsupported feature. It is rejected unless its value matches Trimaran's behavior.
+   * A flag for an unsupported feature. The flag is rejected unless its value matches what Trimaran
+   * does anyway.
    *
    * @param harmless the only value that is accepted
    */

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The environment variables and flags intended for another product's container image, and the
- * settings derived from them. Names are compared ignoring case, dashes and underscores.
+ * Collects the environment variables and flags that were written for another product's container
+ * image (etcd, Redis or KurrentDB), and the Trimaran settings derived from them. Option names are
+ * compared without regard to case, dashes and underscores.
  */
 final class ImageOptions {
 
@@ -27,7 +28,10 @@ final class ImageOptions {
     return name.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
   }
 
-  /** Adds the variables that start with a prefix, under their names without that prefix. */
+  /**
+   * Adds the environment variables that start with a prefix. The prefix is removed from their
+   * names.
+   */
   void variables(Map<String, String> environment, String prefix) {
     environment.forEach((name, text) -> {
       if (name.startsWith(prefix)) {
@@ -37,9 +41,9 @@ final class ImageOptions {
   }
 
   /**
-   * Adds flags of the forms {@code --name=value}, {@code --name word...} and {@code --name}, which
-   * means true. As in Redis, a name and its value may share one argument, and repeated {@code
-   * --save} flags accumulate.
+   * Adds flags of the forms {@code --name=value}, {@code --name word...} and {@code --name}. A flag
+   * without a value means true. As in Redis, a name and its value may be passed in a single
+   * argument, and repeated {@code --save} flags accumulate.
    */
   void flags(List<String> words) {
     int at = 0;
@@ -69,7 +73,8 @@ final class ImageOptions {
   }
 
   /**
-   * Returns the value of the first of these names that is set, and marks all of the names as used.
+   * Returns the value of the first option in {@code names} that is set, and marks all the options
+   * in {@code names} as used.
    */
   Optional<Value> take(String... names) {
     Optional<Value> first = Optional.empty();
@@ -96,7 +101,7 @@ final class ImageOptions {
     return YES.contains(word);
   }
 
-  /** Sets a setting to the value of the first of these names that is set. */
+  /** Copies the value of the first option in {@code names} that is set into {@code setting}. */
   void copy(Setting setting, String... names) {
     take(names).ifPresent(value -> settings.put(setting, value));
   }

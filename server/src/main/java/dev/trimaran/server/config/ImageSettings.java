@@ -10,14 +10,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a container. The image is a drop-in replacement for the images of etcd, Redis and
- * KurrentDB, and detects from the command and the environment variables which of them it replaces.
+ * The settings of a server that runs in Trimaran's container image. The image is a drop-in
+ * replacement for the etcd, Redis and KurrentDB images. This class inspects the container's command
+ * and environment variables to detect which product is being replaced.
  */
 public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
 
   /**
-   * Matches the variables that Kubernetes sets for each service. They are ignored, so that a
-   * service named {@code redis} does not turn every pod into a cache.
+   * Matches the variables that Kubernetes sets for each service. These variables are ignored.
+   * Otherwise a service named {@code redis} would define {@code REDIS_PORT} in every pod, and every
+   * Trimaran container would start as a cache.
    */
   private static final Pattern SERVICE_VARIABLE =
       Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP).*)=.*|.*_PORT=(tcp|udp)://.*");
@@ -108,7 +110,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     if (words.isEmpty()) {
       return found.isEmpty() ? Product.TRIMARAN : found.getFirst();
     }
-    // Variables for Redis are often present only because several services share one file.
+    // KurrentDB's flags take precedence over Redis variables, which are often present only because
+    // several services share one environment file.
     Product byFlags = byFlags(words);
     if (found.isEmpty() || found.contains(Product.REDIS) && byFlags == Product.KURRENTDB) {
       return byFlags == null ? Product.KURRENTDB : byFlags;
@@ -128,8 +131,9 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
   }
 
   /**
-   * Reads the settings for etcd. Only Bitnami's image listens on every interface by default, and
-   * only if authentication is explicitly disabled.
+   * Reads the settings of a container that replaces etcd. By default, the server listens only on
+   * loopback. As in Bitnami's etcd image, it listens on every interface if {@code
+   * ALLOW_NONE_AUTHENTICATION} is enabled.
    */
   private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
     var options = new ImageOptions();

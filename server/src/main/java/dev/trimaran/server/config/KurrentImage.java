@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Translates KurrentDB's variables and flags, including their older EventStoreDB names, into
- * settings.
+ * Translates KurrentDB's environment variables and flags into Trimaran settings. The older names
+ * used by EventStoreDB are also accepted.
  */
 final class KurrentImage {
 
@@ -93,8 +93,8 @@ final class KurrentImage {
   }
 
   /**
-   * Returns the hosts of all members. Raft needs the full membership at the first start, so the
-   * seeds must list every other node.
+   * Returns the hosts of all members. Raft needs the full membership at the first start, so {@code
+   * KURRENTDB_GOSSIP_SEED} must list every other node.
    */
   private SortedSet<String> hosts(String self, String size) {
     SortedSet<String> hosts = new TreeSet<>(List.of(self));

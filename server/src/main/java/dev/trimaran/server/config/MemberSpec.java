@@ -6,8 +6,8 @@ import java.util.List;
  * One member of the initial cluster.
  *
  * @param name the member's name, which is unique in the cluster
- * @param peers its peer addresses; other members connect to the first, but all of them determine
- *     the member ID
+ * @param peers the member's peer addresses; other members connect only to the first address, but
+ *     the member ID is computed from all addresses
  */
 public record MemberSpec(String name, List<HostPort> peers) {
 

@@ -5,15 +5,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Translates the variables of Bitnami's Redis image and of Redis Stack, and the flags of {@code
- * redis-server}, into settings.
+ * Translates the configuration of a Redis container into Trimaran settings. This covers the flags
+ * of {@code redis-server} and the environment variables of Bitnami's Redis image and of Redis
+ * Stack.
  */
 final class RedisImage {
 
   static final String PREFIX = "REDIS_";
   static final String NO_PASSWORD = "ALLOW_EMPTY_PASSWORD";
 
-  /** A pattern for the beginning of common flags of Redis, whether they are supported or not. */
+  /**
+   * Matches the beginning of common Redis flags, including flags that Trimaran does not support.
+   */
   static final String TYPICAL_FLAGS =
       "--(append|save|max(memory|clients)|requirepass|protected-mode|port|bind|dir|databases"
           + "|loglevel|timeout|notify-keyspace|replicaof|slaveof|masterauth|cluster-enabled)";
@@ -99,7 +102,8 @@ final class RedisImage {
     boolean remote = options.isOn(true, "ALLOW_REMOTE_CONNECTIONS");
     String host = options.text(remote ? "0.0.0.0" : "127.0.0.1", "bind");
     options.set(Setting.CACHE_LISTEN, ImageOptions.address(host, port));
-    // A password given as a flag inside a variable is not visible on any command line.
+    // A password is accepted here because it comes from an environment variable such as REDIS_ARGS,
+    // which does not appear on any command line.
     options
         .take("requirepass", "PASSWORD")
         .ifPresent(password -> options.set(Setting.CACHE_PASSWORD, password.text()));
@@ -132,7 +136,7 @@ final class RedisImage {
     options.copy(Setting.CACHE_SAVE, "save");
     options.copy(Setting.CACHE_APPEND_FSYNC, "appendfsync");
     options.copy(Setting.CACHE_MAX_MEMORY, "maxmemory");
-    // Redis's default, even with a limit
+    // Use Redis's default policy, even if a memory limit is set.
     options.set(Setting.CACHE_MAX_MEMORY_POLICY, "noeviction");
     options.copy(Setting.CACHE_MAX_MEMORY_POLICY, "maxmemory-policy");
     options.copy(Setting.CACHE_MAX_CLIENTS, "maxclients");

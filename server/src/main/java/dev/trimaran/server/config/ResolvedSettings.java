@@ -18,7 +18,10 @@ import java.util.TreeMap;
  */
 public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings) {
 
-  /** Variables with the same prefix that belong to the launcher or to other subcommands. */
+  /**
+   * Variables that start with {@code TRIMARAN_} but are not server settings. They are read
+   * elsewhere, for example by the launcher or by other subcommands.
+   */
   private static final Set<String> OTHERS =
       Set.of(
           "TRIMARAN_CONFIG",
@@ -68,8 +71,8 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
   }
 
   /**
-   * Reads settings from the environment. An unknown variable is only a warning, because
-   * orchestrators create variables that start with the name of a service.
+   * Reads settings from the environment. An unknown variable causes only a warning, because
+   * orchestrators such as Kubernetes create variables whose names start with the name of a service.
    */
   private static Map<Setting, Value> variables(
       Dialect dialect,
@@ -87,7 +90,9 @@ public record ResolvedSettings(Map<Setting, Value> values, List<String> warnings
         return;
       }
       if (dialect.equals(Dialect.ETCD) && text.isEmpty()) {
-        return; // as in etcd: charts and compose files leave variables empty
+        // As in etcd, an empty variable counts as unset. Helm charts and Compose files often define
+        // empty variables.
+        return;
       }
       FlagKind meaning = known.get(variable);
       if (meaning == null) {

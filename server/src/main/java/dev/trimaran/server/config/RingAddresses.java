@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The listen addresses and advertised addresses of a cache cluster node's three TCP ports. */
+/**
+ * The listen addresses and advertised addresses of a cache cluster node. The node has three TCP
+ * ports: the <em>plain</em> port for ordinary Redis clients, the <em>cluster</em> port for Redis
+ * Cluster clients, and the <em>bus</em> port for traffic between nodes.
+ */
 final class RingAddresses {
 
   /** The offset from the cluster port to the default bus port, as in Redis Cluster. */
@@ -77,8 +81,8 @@ final class RingAddresses {
   }
 
   /**
-   * Requires distinct port numbers, because the node classifies a connection by its local port
-   * number alone.
+   * Rejects an address that has the same port number as the cluster port. The node identifies
+   * connections from Redis Cluster clients by the local port number alone.
    */
   private void requireDistinctPort(Setting setting, HostPort address) {
     if (address.port() == clusterListen.port()) {
@@ -107,8 +111,9 @@ final class RingAddresses {
   }
 
   /**
-   * Returns the address to advertise. A TCP port that listens on the wildcard address borrows the
-   * host of another advertised address.
+   * Returns the address to advertise for one TCP port. If no address is configured and the port
+   * listens on the wildcard address, the host is taken from another advertised address of this
+   * node.
    */
   private HostPort announced(Setting setting, HostPort listen) {
     Optional<HostPort> given = given(setting);

@@ -13,16 +13,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the settings of a cache cluster node. */
+/**
+ * Reads the settings of a cache cluster node. A <em>voter</em> is a member of {@code
+ * --initial-cluster} and runs the Raft group that manages the cache cluster. Any other node is a
+ * non-voter, which joins by contacting the seed nodes in {@code --cache-seeds}.
+ */
 final class RingConfigReader {
 
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
   private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
   private static final long MIN_BYTES = 64 << 10;
 
-  /** The backlog may use 1/16 of the heap by default, and at most 1/4 if it is set explicitly. */
+  /** By default, the replication backlog may use at most 1/16 of the heap. */
   private static final int DEFAULT_HEAP_SHARE = 16;
 
+  /** An explicitly configured replication backlog may use at most 1/4 of the heap. */
   private static final int MAX_HEAP_SHARE = 4;
 
   private final ResolvedSettings from;
@@ -151,8 +156,9 @@ final class RingConfigReader {
   }
 
   /**
-   * Reads the cluster secret. Even {@code --insecure-bind} does not waive it, because access to the
-   * bus allows reading and writing every key without a password.
+   * Reads the cluster secret. The secret is required even with {@code --insecure-bind}, because
+   * anyone who can connect to the bus (the port for traffic between nodes) could otherwise read and
+   * write every key without a password.
    */
   private ServerConfig.Secret secret(HostPort bus) {
     Setting file = Setting.CACHE_CLUSTER_SECRET_FILE;

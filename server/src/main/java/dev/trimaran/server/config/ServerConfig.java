@@ -67,13 +67,13 @@ public record ServerConfig(
    * @param listen the address to listen on for clients
    * @param advertise the address to which other nodes redirect clients
    * @param tls the certificate and key; if empty, connections are unencrypted
-   * @param authentication whether users need a password; if not, every client is an administrator
+   * @param authentication whether users need a password; if false, every client is an administrator
    * @param limits the size limits for events and appends
-   * @param masterKeys the keys that wrap the encryption keys of data subjects; if empty, events
-   *     cannot have a data subject
+   * @param masterKeys the keys that encrypt the per-person encryption keys; if empty, events cannot
+   *     name a data subject (a person whose data can be erased)
    * @param adminPassword the password that replaces the admin user's default password
-   * @param ownPassword whether remote clients are rejected while the admin user has the default
-   *     password
+   * @param ownPassword whether remote clients are rejected until the admin user's default password
+   *     has been changed
    */
   public record Events(
       HostPort listen,
@@ -114,7 +114,7 @@ public record ServerConfig(
    * The settings of a cache cluster node.
    *
    * @param clusterListen the address to listen on for Redis Cluster clients
-   * @param busListen the address to listen on for other nodes
+   * @param busListen the address of the bus, which carries the traffic between nodes
    * @param secret the secret that all nodes share; it may be empty if the bus listens on loopback
    */
   public record Ring(
@@ -208,8 +208,9 @@ public record ServerConfig(
   /**
    * The settings for the dashboard, tracing and fault injection.
    *
-   * @param traceBytes the size of the flight recorder, or 0 to disable it
-   * @param chaos whether the node accepts faults from {@code trimaran fault}
+   * @param traceBytes the size of the flight recorder (the in-memory trace buffer), or 0 to disable
+   *     tracing
+   * @param chaos whether the node accepts fault injection commands from {@code trimaran fault}
    * @param chaosCluster the directory of the local cluster that the node belongs to
    */
   public record Inspection(

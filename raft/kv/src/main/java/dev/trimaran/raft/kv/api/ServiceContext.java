@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 record ServiceContext(
     RaftNode node, KvReader reader, Headers headers, Proposer proposals, ApiLimits limits) {
 
-  /** Returns the error for otherwise valid requests while the CORRUPT alarm is active, or null. */
+  /**
+   * Returns the error that otherwise valid requests get while the CORRUPT alarm is active. Returns
+   * null if the alarm is not active.
+   */
   @Nullable KvError alarmError() {
     return reader.corrupt() ? KvError.CORRUPT : null;
   }

@@ -27,8 +27,8 @@ final class Statuses {
   }
 
   /**
-   * Returns the shared exception for an error. It has no stack trace, because these errors are
-   * ordinary responses and not bugs.
+   * Returns the shared exception for an error. The exception has no stack trace, because these
+   * errors are ordinary responses and not bugs.
    */
   static StatusRuntimeException of(KvError error) {
     StatusRuntimeException exception = EXCEPTIONS.get(error);
@@ -55,9 +55,9 @@ final class Statuses {
   }
 
   /**
-   * Maps a Raft failure to an etcd error. A request that gave up waiting for a leader gets a
-   * timeout. Only lease requests, and clients that send {@code hasleader}, get the "no leader"
-   * error.
+   * Maps a Raft failure to an etcd error. A request that gave up waiting for a leader gets etcd's
+   * timeout error. The "no leader" error is never returned here, because it is reserved for lease
+   * requests and for clients that send the {@code hasleader} metadata.
    */
   static KvError toKvError(RaftException failure) {
     return switch (failure.reason()) {

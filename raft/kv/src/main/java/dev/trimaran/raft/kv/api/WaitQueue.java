@@ -26,20 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The contenders for one lock or election. Each has the key {@code name/LEASE}, with the lease id
- * in hexadecimal, and the key with the lowest create revision is the owner. etcd's client libraries
- * and {@code etcdctl lock} use the same keys, so they and these services exclude each other.
+ * The queue of clients that are competing for one lock or election. Each client has the key {@code
+ * name/LEASE}, where LEASE is the client's lease ID in hexadecimal. The client whose key has the
+ * lowest create revision is the <em>owner</em>: it holds the lock or has won the election. etcd's
+ * client libraries and {@code etcdctl lock} use the same key layout, so their locks and the locks
+ * of the Lock service are mutually exclusive.
  *
- * <p>The queue is entirely in the store, so it survives a leader change and the loss of any node. A
- * waiter watches only its predecessor and its own key, so a release wakes up one waiter.
+ * <p>The queue is kept entirely in the store, so it survives a leader change and the loss of any
+ * node. A waiting client watches only its predecessor's key and its own key, so releasing a lock
+ * wakes up only one client.
  */
 final class WaitQueue {
 
   private static final Logger LOG = LoggerFactory.getLogger(WaitQueue.class);
 
   /**
-   * The TTL of the lease that is granted for a request without one, as in etcd. That lease is never
-   * renewed.
+   * The TTL of the lease that is granted automatically if a request specifies no lease, as in etcd.
+   * Such a lease is never renewed.
    */
   private static final long DEFAULT_TTL_SECONDS = 60;
 
@@ -66,9 +69,9 @@ final class WaitQueue {
    * Joins the queue and waits until this caller is the owner. A lease that is already in the queue
    * keeps its position, so a client can retry a failed call on any node.
    *
-   * <p>The key is written even if it exists. Its new mod revision makes the {@link #remove} of an
-   * earlier, canceled call a no-op. Otherwise that cleanup could delete the key after this call has
-   * returned it.
+   * <p>The key is written even if it already exists. An earlier, canceled call may still be running
+   * {@link #remove}, which could otherwise delete the key after this call has returned it to the
+   * client. Writing the key changes its mod revision, which turns that removal into a no-op.
    */
   Ownership acquire(BlockingCall<?> call, long requestedLease, ByteString value) {
     long lease = requestedLease == 0 ? store.grantLease(DEFAULT_TTL_SECONDS) : requestedLease;
@@ -90,7 +93,10 @@ final class WaitQueue {
     return new Ownership(own, owns ? joined.getHeader() : awaitTurn(call, own));
   }
 
-  /** The reads are linearizable: a lagging node must not grant a lock to an expired lease. */
+  /**
+   * Waits until the given key is at the head of the queue. The reads are linearizable, because a
+   * lagging node could otherwise grant the lock to a client whose lease has expired.
+   */
   private ResponseHeader awaitTurn(BlockingCall<?> call, KeyValue own) {
     var predecessor = first(SortOrder.DESCEND).setMaxCreateRevision(own.getCreateRevision() - 1);
     TxnRequest check =
@@ -112,7 +118,7 @@ final class WaitQueue {
     }
   }
 
-  /** Deletes the key of an aborted call, unless a later call has written it since. */
+  /** Deletes the key of an aborted call, unless a later call has written the key again. */
   private void remove(KeyValue own) {
     var unchanged =
         Compare.newBuilder()
@@ -150,14 +156,18 @@ final class WaitQueue {
     }
   }
 
-  /** Reads the owner linearizably; the response has no key if the queue is empty. */
+  /**
+   * Reads the owner's key with a linearizable read. The response contains no key if the queue is
+   * empty.
+   */
   RangeResponse owner() {
     return store.range(first(SortOrder.ASCEND).build());
   }
 
   /**
-   * Waits for the first revision after {@code seen} that may have changed the owner or its value,
-   * and reads the owner at that revision. Revisions that were compacted meanwhile are skipped.
+   * Waits for the first revision after {@code seen} that may have changed the owner or the owner's
+   * value, and reads the owner at that revision. If that revision has already been compacted, reads
+   * the current owner instead.
    *
    * @param seen a result of this method or of {@link #owner}
    */
@@ -207,7 +217,10 @@ final class WaitQueue {
         .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
   }
 
-  /** Returns a compare that succeeds while the key created at this revision still exists. */
+  /**
+   * Returns a comparison that succeeds if the key still exists and was created at the given
+   * revision.
+   */
   static Compare.Builder createdAt(ByteString key, long revision) {
     return Compare.newBuilder()
         .setKey(key)

@@ -42,8 +42,9 @@ final class WatchResponder implements WatchSink {
   }
 
   /**
-   * Returns whether a progress notification is due. Called once per interval. A watch that is not
-   * registered yet gets no notification, because it may lag.
+   * Returns whether a progress notification is due. Called once per progress interval. A watch that
+   * is not yet registered with the hub gets no notification, because it may still have past events
+   * to receive.
    */
   boolean wantsProgress() {
     boolean due = progress && quiet && handle != null;
@@ -83,8 +84,8 @@ final class WatchResponder implements WatchSink {
   }
 
   /**
-   * Splits a response into fragments that are below the size limit or contain a single event. Every
-   * fragment except the last has the {@code fragment} flag set.
+   * Splits a response into fragments. Each fragment is below the size limit, unless it consists of
+   * a single oversized event. Every fragment except the last has the {@code fragment} flag set.
    */
   private void fragments(WatchResponse whole, int limit) {
     WatchResponse base = whole.toBuilder().clearEvents().setFragment(true).build();

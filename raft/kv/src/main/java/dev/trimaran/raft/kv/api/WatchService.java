@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The {@code Watch} service. */
 final class WatchService extends WatchGrpc.WatchImplBase {
 
-  /** The number of bytes that may be buffered in a stream before its watches become unsynced. */
+  /**
+   * The number of bytes that may be buffered in a stream. Above this limit, the stream's watches
+   * stop receiving new events and must catch up later.
+   */
   private static final int READY_BYTES = 256 << 10;
 
   private final ServiceContext services;

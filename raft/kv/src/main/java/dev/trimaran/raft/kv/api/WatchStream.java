@@ -24,16 +24,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One gRPC stream that carries any number of watches. gRPC delivers requests one at a time. Events
- * arrive on the applier thread or the catch-up thread, under the hub's lock.
+ * arrive from the {@link WatchHub} while its lock is held, either on the thread that applies log
+ * entries or on the catch-up thread.
  *
- * <p>This object's lock orders the responses. To avoid deadlock, it is always acquired after the
- * hub's lock, never before.
+ * <p>This object's lock orders the responses. To avoid deadlock, a thread that needs both locks
+ * must acquire the hub's lock first.
  */
 final class WatchStream implements StreamObserver<WatchRequest> {
 
   private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
 
-  /** The id of replies that belong to no watch. */
+  /** The watch ID in replies that do not belong to any watch. */
   private static final long NO_WATCH = -1;
 
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -88,7 +89,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   /**
    * Creates a watch. The confirmation is sent before the watch is registered with the hub, so that
-   * no event can precede it. By default, the watch starts after the revision in the confirmation.
+   * the client receives the confirmation before any event. By default, the watch starts after the
+   * revision in the confirmation.
    */
   private void create(WatchCreateRequest request) {
     long revision = services.reader().revision();
@@ -125,8 +127,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   /**
-   * Returns the watched range. An empty key stands for the smallest key, and the range end "\0" for
-   * no upper bound.
+   * Returns the watched range. An empty key means the smallest possible key, and the range end "\0"
+   * means that there is no upper bound.
    */
   private static KeySpan span(WatchCreateRequest request) {
     ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
@@ -184,7 +186,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   // ---- progress
 
-  /** Sends the revision up to which all watches have received events, once none of them lags. */
+  /**
+   * Responds to a pending progress request with the revision up to which all watches have received
+   * their events. The request stays pending while any watch lags behind the store.
+   */
   void answerProgress() {
     List<Watcher> all;
     synchronized (this) {
@@ -221,8 +226,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   /**
-   * Sends a progress notification for each watch that requested them and has been idle for a full
-   * interval.
+   * Sends a progress notification to each watch that has enabled these notifications and has been
+   * idle for a full interval.
    */
   private void notifyProgress() {
     List<WatchResponder> idle = new ArrayList<>();
@@ -267,7 +272,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       observer.onNext(response);
     } catch (OutOfMemoryError e) {
       closed = true;
-      Thread.startVirtualThread(this::release); // it must acquire the hub's lock first
+      // Release the watches on another thread, because the hub's lock must not be acquired while
+      // this object's lock is held.
+      Thread.startVirtualThread(this::release);
       LOG.warn(
           "closing a watch stream: not enough memory to send a response of {} bytes",
           response.getSerializedSize(),
@@ -276,8 +283,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   }
 
   /**
-   * Records that compaction canceled a watch. As in etcd, its ID stays reserved until the client
-   * cancels it.
+   * Records that a watch was canceled because of a compaction. As in etcd, the watch's ID stays
+   * reserved until the client also cancels the watch.
    */
   synchronized void compacted(long id) {
     watches.remove(id);
@@ -302,7 +309,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     release();
   }
 
-  /** The client has cancelled the stream. */
+  /** Closes the stream after the client has canceled it. */
   void cancelled() {
     synchronized (this) {
       closed = true;
@@ -324,7 +331,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     cancelled();
   }
 
-  /** The client sends no more requests, but may still receive events. */
+  /** Does nothing. The client has finished sending requests, but may still receive events. */
   @Override
   public void onCompleted() {}
 }

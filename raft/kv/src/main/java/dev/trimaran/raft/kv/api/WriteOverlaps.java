@@ -13,8 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a key that one transaction would write twice: two puts, or a put within a delete. The two
- * branches of a nested transaction exclude each other and may share keys.
+ * Finds a key that one transaction would write twice, either with two puts or with a put and a
+ * delete whose range contains the key. The two branches of a nested transaction may write the same
+ * key, because only one branch runs.
  */
 final class WriteOverlaps {
 
@@ -88,8 +89,9 @@ final class WriteOverlaps {
   }
 
   /**
-   * Returns whether a delete covers a key. As in etcd, this check takes the range end literally, so
-   * the end "\0" (normally "no upper bound") covers nothing.
+   * Returns whether a delete covers a key. As in etcd, this check takes the range end literally. A
+   * delete with the range end "\0", which normally means "no upper bound", therefore covers no key
+   * here.
    */
   private static boolean covers(DeleteRangeRequest delete, ByteString key) {
     if (delete.getRangeEnd().isEmpty()) {

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated leases and their attached keys. Only the applier thread modifies the table, but
- * any thread may read it.
+ * The replicated leases and their attached keys. Only the applier thread (the thread that applies
+ * committed log entries) modifies the table, but any thread may read it.
  */
 public final class LeaseTable {
 
@@ -19,7 +19,8 @@ public final class LeaseTable {
    * A lease.
    *
    * @param ttlSeconds the TTL that was granted
-   * @param remainingSeconds the remaining TTL at the last checkpoint, or 0 for the full TTL
+   * @param remainingSeconds the remaining TTL that the leader last recorded in the log, or 0 if the
+   *     full TTL applies
    */
   public record Lease(long id, long ttlSeconds, long remainingSeconds) {}
 
@@ -33,8 +34,8 @@ public final class LeaseTable {
   }
 
   /**
-   * A listener for granted and revoked leases. It is called on the applier thread, without the
-   * table's lock.
+   * A listener for granted and revoked leases. Its methods are called on the applier thread while
+   * the table's lock is not held.
    */
   public interface Listener {
 

@@ -1,6 +1,6 @@
 /**
- * The replicated table of leases. It has no clock: only the leader decides when a lease has
- * expired.
+ * The replicated table of leases. The table does not track time, because only the leader decides
+ * when a lease has expired.
  */
 @NullMarked
 package dev.trimaran.raft.kv.lease;

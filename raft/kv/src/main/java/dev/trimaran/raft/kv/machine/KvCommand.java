@@ -60,8 +60,9 @@ public final class KvCommand {
   }
 
   /**
-   * Encodes the revocation of a lease that the leader of {@code term} found expired. The command
-   * has no effect in any other term, because a new leader restarts the timer of every lease.
+   * Encodes the revocation of an expired lease by the leader of {@code term}. The command has no
+   * effect if it is appended to the log in any other term, because a new leader restarts the timer
+   * of every lease.
    */
   public static byte[] leaseExpire(long term, long id) {
     return ByteBuffer.allocate(17).put(LEASE_EXPIRE).putLong(term).putLong(id).array();

@@ -5,10 +5,11 @@ import dev.trimaran.base.Checks;
 /**
  * The limits of the state machine.
  *
- * @param quotaBytes the maximum size of the stored keys and values; beyond it, writes fail with
- *     "database space exceeded"
- * @param maxLeases the maximum number of leases; beyond it, grants fail with "too many requests"
- * @param compactedPerBatch the number of changes that compaction frees after each applied batch
+ * @param quotaBytes the maximum size of the stored keys and values; above this size, writes fail
+ *     with "database space exceeded"
+ * @param maxLeases the maximum number of leases; further grants fail with "too many requests"
+ * @param compactedPerBatch the maximum number of compacted versions to free after each batch of
+ *     applied commands
  */
 public record KvLimits(long quotaBytes, int maxLeases, int compactedPerBatch) {
 

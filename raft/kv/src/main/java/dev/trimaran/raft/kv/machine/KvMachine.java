@@ -115,7 +115,10 @@ public final class KvMachine implements StateMachine {
         : capped(KvCommand.TXN, writes.txn(request));
   }
 
-  /** As in etcd, the write that exceeds the quota takes effect, and its reply is the error. */
+  /**
+   * Returns the result of a write, or NO_SPACE if the store now exceeds its quota. As in etcd, such
+   * a write still takes effect, even though the client receives an error.
+   */
   private KvResult capped(byte kind, Outcome outcome) {
     boolean over = outcome.error() == null && store.sizeBytes() > limits.quotaBytes();
     return over
@@ -234,7 +237,10 @@ public final class KvMachine implements StateMachine {
     }
   }
 
-  /** A response is nested one level deeper than its request, which may be at protobuf's limit. */
+  /**
+   * Parses a transaction response with a raised recursion limit. A response is nested one level
+   * deeper than its request, and the request may already be at protobuf's default limit.
+   */
   private static TxnResponse txnResponse(byte[] body) throws IOException {
     CodedInputStream in = CodedInputStream.newInstance(body);
     in.setRecursionLimit(MAX_RESPONSE_DEPTH);

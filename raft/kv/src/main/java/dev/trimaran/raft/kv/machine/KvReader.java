@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the applied state from any thread. Errors are returned as results, never thrown. */
 public final class KvReader {
 
-  /** The reported size of an empty store: one page. It does not count against the quota. */
+  /**
+   * The size that is reported for an empty store, which equals one page of etcd's database file.
+   * These bytes do not count against the quota.
+   */
   private static final long EMPTY_STORE_BYTES = 4096;
 
   private final MvccStore store;
@@ -48,8 +51,8 @@ public final class KvReader {
   }
 
   /**
-   * Returns the size reported by the Status call and the metrics. It is never 0, because etcd's
-   * database file is never empty and monitoring tools divide by its size.
+   * Returns the size reported by the Status call and the metrics. The size is never 0, because
+   * monitoring tools divide by it and assume that etcd's database file is never empty.
    */
   public long reportedSizeBytes() {
     return EMPTY_STORE_BYTES + store.sizeBytes();
@@ -87,7 +90,10 @@ public final class KvReader {
     });
   }
 
-  /** Returns the error that a compaction at {@code revision} would fail with, or null. */
+  /**
+   * Returns the error that a compaction at {@code revision} would fail with. Returns null if the
+   * compaction would succeed.
+   */
   public @Nullable KvError compactError(long revision) {
     return compactError(revision, store.revision());
   }
@@ -107,9 +113,9 @@ public final class KvReader {
   public record Hash(int hash, long revision, long compactRevision, @Nullable KvError error) {}
 
   /**
-   * Hashes the versions up to {@code revision}, or up to the current revision if it is 0. All nodes
-   * with the same compacted revision compute the same hash, regardless of how much memory each has
-   * already freed.
+   * Hashes the versions up to {@code revision}. The value 0 selects the current revision. All nodes
+   * with the same compacted revision compute the same hash, even if they have not yet freed the
+   * same versions.
    */
   public Hash hashKv(long revision) {
     return store.read(now -> {
@@ -209,7 +215,8 @@ public final class KvReader {
   }
 
   private boolean isRaised(AlarmType type) {
-    for (AlarmMember alarm : membersAndAlarms.alarms()) { // every read calls this
+    // A plain loop, because every read calls this method.
+    for (AlarmMember alarm : membersAndAlarms.alarms()) {
       if (alarm.getAlarm() == type) {
         return true;
       }

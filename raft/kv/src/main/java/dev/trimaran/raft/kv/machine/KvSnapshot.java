@@ -22,8 +22,9 @@ import java.util.List;
 /**
  * A snapshot of the state at one revision, produced as a stream of chunks. The stream consists of a
  * header (format, revisions, leases, members, alarms), each key with its versions from oldest to
- * newest, and an end marker. Later changes are left out, and a pin prevents compaction from freeing
- * the versions that the snapshot needs.
+ * newest, and an end marker. Changes after the snapshot's revision are left out. While the snapshot
+ * is open, it holds a {@link Pins.Pin}, which prevents compaction from freeing the versions that
+ * the snapshot needs.
  */
 final class KvSnapshot implements StateMachine.Snapshot {
 

@@ -33,7 +33,7 @@ final class MembersAndAlarms {
     members = List.copyOf(next);
   }
 
-  /** Raises, clears or lists alarms, and returns the alarms concerned. */
+  /** Raises, clears or lists alarms, and returns the alarms that were raised, cleared or listed. */
   List<AlarmMember> alarm(AlarmRequest request) {
     return switch (request.getAction()) {
       case GET -> alarms.stream().filter(alarm -> matches(alarm, request.getAlarm())).toList();

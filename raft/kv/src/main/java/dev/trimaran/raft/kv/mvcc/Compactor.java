@@ -6,13 +6,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees the versions that a compaction made unreachable. For each key, it keeps all versions after
- * the compacted revision, plus the newest version at or before that revision unless it is a
- * tombstone.
+ * Frees the versions that a compaction made unreachable. For each key, the compactor keeps all
+ * versions after the compacted revision. It also keeps the newest version at or before that
+ * revision, unless that version is a tombstone (a deletion marker).
  *
- * <p>It walks the revision log from the start, so the cost depends only on the number of freed
- * changes. The changes of the compacted revision itself stay in the log, because a watch may start
- * at that revision and must receive them, including deletes.
+ * <p>The compactor walks the revision log from the start, so its cost depends only on the number of
+ * freed changes. The changes of the compacted revision itself stay in the log, because a watch may
+ * start at that revision and must receive all of its changes, including deletes.
  */
 final class Compactor {
 
@@ -22,8 +22,8 @@ final class Compactor {
   private volatile long done = -1;
 
   /**
-   * The log position at which to resume. The log may start earlier, because it retains the changes
-   * of the compacted revision.
+   * The position in the revision log at which compaction continues. The log may start before this
+   * position, because the log retains the changes of the compacted revision.
    */
   private long next;
 

@@ -15,9 +15,12 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores all versions of all keys. A single thread writes, and {@link #publish} makes its changes
- * visible to readers one batch at a time. Readers share a lock. Only compaction and restores
- * acquire it exclusively, and compaction holds it only for short slices.
+ * Stores all versions of all keys. A single thread writes, and calls {@link #publish} after each
+ * batch of commands to make the changes visible to readers.
+ *
+ * <p>Readers hold a shared lock. Only compaction and snapshot restores acquire this lock
+ * exclusively, and compaction holds it only briefly. A long-running read <em>pins</em> its
+ * revision, which prevents compaction from freeing the versions that the read needs.
  */
 public final class MvccStore {
 
@@ -80,8 +83,8 @@ public final class MvccStore {
   }
 
   /**
-   * Runs {@code reading} while protecting the versions that it can see from compaction. If the
-   * whole state is replaced during a long scan, {@code reading} runs again.
+   * Runs {@code reading}, and prevents compaction from freeing the versions that are visible to it.
+   * If a snapshot replaces the whole state during a long scan, {@code reading} runs again.
    *
    * @param reading receives the published revision
    */
@@ -142,7 +145,10 @@ public final class MvccStore {
     }
   }
 
-  /** Briefly releases the read lock if compaction is waiting for it. The caller must hold a pin. */
+  /**
+   * Briefly releases the read lock if compaction is waiting for the lock. The caller must hold a
+   * pin.
+   */
   private void yieldToCompaction() {
     if (compacting.hasQueuedThreads() && compacting.getReadHoldCount() == 1) {
       compacting.readLock().unlock();
@@ -150,7 +156,10 @@ public final class MvccStore {
     }
   }
 
-  /** Visits the newest version of each key, tombstones included, whatever its revision. */
+  /**
+   * Visits the newest version of each key, including tombstones and versions that have not been
+   * published yet.
+   */
   public void scanNewest(Visitor visitor) {
     for (Version newest : index.values()) {
       if (!visitor.visit(newest)) {
@@ -201,8 +210,8 @@ public final class MvccStore {
   }
 
   /**
-   * Rejects further reads before {@code revision}. {@link #compactSome} then frees the versions
-   * that only those reads could see.
+   * Rejects further reads before {@code revision}. Later calls to {@link #compactSome} free the
+   * versions that are no longer readable.
    */
   public void compact(long revision) {
     Checks.that(
@@ -212,8 +221,8 @@ public final class MvccStore {
   }
 
   /**
-   * Frees up to {@code limit} changes that compaction made unreachable. Frees nothing while a
-   * reader or a pin needs them.
+   * Frees up to {@code limit} changes that compaction made unreachable. Changes that a reader or a
+   * pin still needs are not freed.
    *
    * @return whether more changes remain to be freed
    */
@@ -225,7 +234,7 @@ public final class MvccStore {
       return true;
     }
     try {
-      // Computed again: a scan may have added a pin and released the lock meanwhile.
+      // Recompute the bound, because a scan may have added a pin before it released the lock.
       compactor.compact(unneeded(), limit);
     } finally {
       compacting.writeLock().unlock();
@@ -254,7 +263,10 @@ public final class MvccStore {
     return !compactor.pending(unneeded());
   }
 
-  /** Keeps everything visible at {@code revision} until the pin is closed. */
+  /**
+   * Prevents compaction from freeing the versions visible at {@code revision} until the returned
+   * pin is closed.
+   */
   public Pins.Pin pin(long revision) {
     return pins.add(revision);
   }

@@ -2,12 +2,17 @@ package dev.trimaran.raft.kv.mvcc;
 
 import java.util.TreeMap;
 
-/** The revisions that long reads, such as snapshots, still need. */
+/**
+ * Tracks the revisions that long-running reads, such as snapshots, still need. Compaction does not
+ * free the versions that are visible at such a <em>pinned</em> revision.
+ */
 public final class Pins {
 
   private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
-  /** Holds a revision until closed; closing twice is harmless. */
+  /**
+   * Protects one revision from compaction until the pin is closed. Closing a pin twice is harmless.
+   */
   public final class Pin implements AutoCloseable {
 
     private final long revision;

@@ -5,16 +5,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All versions that have not been compacted, in revision order. Each takes 4 to 8 bytes here. Only
- * the applier thread writes to the log, but any thread may read it up to {@link #end}.
+ * All versions that have not been compacted, in revision order. The log stores one reference (4 to
+ * 8 bytes) per version. Only the thread that applies commands writes to the log, but any thread may
+ * read the log up to {@link #end}.
  */
 final class RevisionLog {
 
   private static final int CHUNK = 4096;
 
   /**
-   * The chunks, starting with the chunk that contains {@link #start}. When the log grows, this
-   * record is replaced instead of modified.
+   * The fixed-size arrays (chunks) that store the log, starting with the chunk that contains {@link
+   * #start}. When the log grows, this record is replaced instead of modified.
    */
   private record Chunks(long first, @Nullable Version[][] arrays) {}
 

@@ -3,8 +3,8 @@ package dev.trimaran.raft.kv.mvcc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of one key; a tombstone has no value. Immutable, except that compaction drops the
- * older versions.
+ * One version of one key. A version without a value is a tombstone, which records that the key was
+ * deleted. A version is immutable, except that compaction clears its link to older versions.
  */
 public final class Version {
 
@@ -96,7 +96,10 @@ public final class Version {
   /** A revision. {@code main} identifies the transaction, and {@code sub} the change within it. */
   record Revision(long main, int sub) {}
 
-  /** The values that a version inherits from the ones before it. */
+  /**
+   * The create revision, version count and lease of a key, which a new version derives from the
+   * previous version and the write.
+   */
   record Lineage(long create, long count, long lease) {
 
     static final Lineage TOMBSTONE = new Lineage(0, 0, 0);

@@ -20,8 +20,9 @@ public final class WriteTransaction implements AutoCloseable {
   }
 
   /**
-   * Returns the revision that reads inside the transaction see, which is also the revision of its
-   * response. After the first change, this is the transaction's own revision.
+   * Returns the revision that reads inside the transaction see, which is also the revision in the
+   * transaction's response. This is the previous revision until the transaction makes its first
+   * change, and {@link #writeRevision} afterwards.
    */
   public long revision() {
     return changes == 0 ? main - 1 : main;

@@ -7,17 +7,19 @@
  *   revision log:   all versions in revision order, for watches that catch up
  * </pre>
  *
- * All changes of one put, delete or transaction share a revision. A single thread writes, and
- * {@code publish} makes its changes visible one batch at a time. A reader takes the published
- * revision and skips newer versions. It therefore always sees whole transactions, and readers and
- * the writer never wait for each other.
+ * All changes made by one put, delete or transaction share a revision. A single thread writes, and
+ * calls {@code publish()} after each batch of commands to make the changes visible. A reader notes
+ * the published revision when it starts, and skips newer versions. A reader therefore always sees
+ * whole transactions, and readers and the writer never wait for each other.
  *
- * <p>A compaction at revision {@code r} rejects reads before {@code r}, and frees the versions that
- * only those reads could see. The versions are freed later, in small slices, when no reader holds
- * the lock and no {@link dev.trimaran.raft.kv.mvcc.Pins pin} needs them.
+ * <p>After a compaction at revision {@code r}, reads before {@code r} are rejected. The versions
+ * that only those reads could see are freed later, a few at a time, while no reader holds the
+ * store's lock. A long-running read can protect the versions that it needs with a {@link
+ * dev.trimaran.raft.kv.mvcc.Pins pin}.
  *
- * <p>The invariant is {@code compacted <= published <= current}. The writer's revision, {@code
- * current}, is ahead of the published revision only inside a batch.
+ * <p>The three revisions of the store satisfy {@code compacted <= published <= current}. The
+ * writer's revision, {@code current}, is ahead of the published revision only while a batch is
+ * being applied.
  *
  * <p>See {@code docs/internals/mvcc.md}.
  */

@@ -23,8 +23,8 @@ final class Compares {
   }
 
   /**
-   * Returns whether all keys in the compare's range satisfy it. A missing key compares as zero, and
-   * never satisfies a comparison of values.
+   * Returns whether all keys in the comparison's range satisfy the comparison. For a missing key,
+   * the version, revisions and lease count as zero, and a comparison of values always fails.
    */
   private static boolean holds(MvccStore store, long revision, Compare compare) {
     var all =

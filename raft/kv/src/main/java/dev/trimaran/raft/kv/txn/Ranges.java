@@ -30,8 +30,8 @@ public final class Ranges {
   }
 
   /**
-   * Returns the error for a read whose revision is unavailable when the store is at {@code now}, or
-   * null.
+   * Checks that the revision of a read is available. Returns an error if the revision is compacted
+   * or later than the current revision {@code now}, and null otherwise.
    */
   public static @Nullable KvError revisionError(MvccStore store, RangeRequest request, long now) {
     if (request.getRevision() > now) {

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies puts, deletes and transactions atomically, by checking everything before the first
- * change.
+ * Applies puts, deletes and transactions. Each request is atomic, because it is fully validated
+ * before the first change is made.
  */
 public final class Writes {
 
@@ -38,7 +38,8 @@ public final class Writes {
 
   public Outcome put(PutRequest request) {
     try (WriteTransaction transaction = store.begin()) {
-      // As in etcd, a standalone put checks its lease first. In a transaction, the key comes first.
+      // As in etcd, a standalone put checks its lease before its key. A put inside a transaction
+      // checks its key first.
       KvError rejection =
           hasUnknownLease(request) ? KvError.LEASE_NOT_FOUND : rejection(transaction, request);
       if (rejection != null) {

@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the watches whose range contains a key. It is an interval tree, implemented as a treap
- * ordered by range start. Each node stores the largest range end in its subtree, so a search can
- * skip subtrees that end before the key.
+ * Finds the watches whose range contains a key. The index is an interval tree, implemented as a
+ * treap ordered by range start. Each node stores the largest range end in its subtree, so a search
+ * can skip subtrees that end before the key.
  */
 final class SpanIndex {
 

@@ -8,13 +8,19 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 
 /**
- * Dispatches changes to all watches of a node. Its lock is held for one applied batch or one
- * catch-up slice at a time.
+ * Dispatches changes to all watches of a node. Each watch delivers its events to a {@link
+ * WatchSink}.
+ *
+ * <p>A <em>synced</em> watch is up to date and receives events as commands are applied. An
+ * <em>unsynced</em> watch lags behind, and catches up by reading the store's revision log in
+ * portions of limited size, called <em>slices</em>. The hub holds its lock for one batch of applied
+ * commands or for one slice at a time.
  */
 public final class WatchHub {
 
   /**
-   * The maximum number of watches that catch up together. Each change is read once for all of them.
+   * The maximum number of watches that catch up in the same slice. Each change is read only once
+   * for all these watches.
    */
   private static final int SLICE_WATCHES = 256;
 
@@ -49,8 +55,8 @@ public final class WatchHub {
   private long sentRevision = MvccStore.FIRST_REVISION;
 
   /**
-   * The store's era as last seen by this hub. It lags behind the store between a restore and the
-   * call to {@link #restored}.
+   * The number of snapshot restores ({@link MvccStore#era}) that this hub has processed. The value
+   * lags behind the store's count between a restore and the call to {@link #restored}.
    */
   private long era;
 
@@ -62,8 +68,8 @@ public final class WatchHub {
   }
 
   /**
-   * Sets the callback that requests a run of {@link #catchUp}. It may be called on any thread and
-   * must not block.
+   * Sets the callback that requests a run of {@link #catchUp}. The callback may be called on any
+   * thread and must not block.
    */
   public void onCatchUpWanted(Runnable wake) {
     catchUpWanted = wake;
@@ -102,10 +108,11 @@ public final class WatchHub {
 
   /**
    * Reports the revision up to which all the given watches have received every event. Reports
-   * nothing if a watch lags or starts at a later revision, because a client that resumed from the
-   * reported revision would receive events that it did not request.
+   * nothing if a watch lags behind. Also reports nothing if a watch starts at a future revision,
+   * because a client that resumed from the reported revision would receive events that it did not
+   * request.
    *
-   * @param report called under the lock, so that the report is ordered with the events
+   * @param report called under the hub's lock, so that the report cannot overtake any event
    */
   public void progress(Collection<Watcher> watches, LongConsumer report) {
     lock.lock();
@@ -124,7 +131,10 @@ public final class WatchHub {
     catchUpWanted.run();
   }
 
-  /** Returns two counts for metrics: all watches, and the watches that lag. */
+  /**
+   * Returns two counts for metrics: the total number of watches, and the number of unsynced
+   * watches.
+   */
   public int[] counts() {
     lock.lock();
     try {
@@ -164,8 +174,8 @@ public final class WatchHub {
   }
 
   /**
-   * Sends the collected events. If the sink is full, the watch becomes unsynced and reads them
-   * again later.
+   * Sends the collected events. If the sink is full, the events are discarded, and the watch
+   * becomes unsynced so that it reads them from the revision log later.
    */
   private void sendOrLag(Watcher watch) {
     if (watch.sink.ready()) {
@@ -180,8 +190,8 @@ public final class WatchHub {
   }
 
   /**
-   * Marks every watch as unsynced after the whole state was replaced, so that it finds its position
-   * again.
+   * Marks every watch as unsynced after a snapshot has replaced the whole state. Each watch then
+   * looks up its position in the new revision log.
    */
   public void restored() {
     lock.lock();
@@ -204,9 +214,9 @@ public final class WatchHub {
 
   /**
    * Processes one slice of up to {@code limit} changes. The slice serves the first unsynced watch
-   * whose sink is ready, and other watches that need the same changes.
+   * whose sink is ready, together with other watches that need the same changes.
    *
-   * @return whether an immediate further call could make progress
+   * @return whether calling this method again immediately could make progress
    */
   public boolean catchUp(int limit) {
     lock.lock();
@@ -264,8 +274,8 @@ public final class WatchHub {
   }
 
   /**
-   * Returns the ready watches whose next revision is between the next revision of {@code first} and
-   * {@code last}.
+   * Selects the watches for a slice. A watch is selected if its sink is ready and its next revision
+   * is in the range from {@code first.next} to {@code last}.
    */
   private List<Watcher> together(Watcher first, long last) {
     List<Watcher> slice = new ArrayList<>();

@@ -4,14 +4,15 @@ import dev.trimaran.raft.client.mvcc.Event;
 import java.util.List;
 
 /**
- * Receives the events of a watch. Called under the hub's lock, so it must neither block nor call
- * the hub.
+ * Receives the events of a watch. The methods are called while the {@link WatchHub}'s lock is held,
+ * so they must neither block nor call the hub.
  */
 public interface WatchSink {
 
   /**
-   * Returns whether this sink can accept more events. If it cannot, the watch becomes unsynced, and
-   * the sink's owner must call {@link WatchHub#wake} once the sink is ready again.
+   * Returns whether this sink can accept more events. If this method returns false, the watch stops
+   * receiving events, and the sink's owner must call {@link WatchHub#wake} once the sink is ready
+   * again.
    */
   boolean ready();
 

@@ -4,7 +4,10 @@ import dev.trimaran.raft.client.mvcc.Event;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One watch of a {@link WatchHub}; its state belongs to the hub. */
+/**
+ * One watch that is registered with a {@link WatchHub}. Only the hub accesses the mutable state,
+ * while holding its lock.
+ */
 public final class Watcher {
 
   final WatchSpec spec;
@@ -13,12 +16,14 @@ public final class Watcher {
   /** The first revision that was not sent yet; earlier changes are skipped. */
   long next;
 
-  /** The events collected in the current pass. */
+  /** The events that have been collected for this watch but not sent yet. */
   List<Event> gathered = new ArrayList<>();
 
   long gatheredBytes;
 
-  /** Whether this watch takes part in the current catch-up slice. */
+  /**
+   * Whether this watch is in the group of lagging watches that the hub is currently catching up.
+   */
   boolean inSlice;
 
   Watcher(WatchSpec spec, WatchSink sink) {
