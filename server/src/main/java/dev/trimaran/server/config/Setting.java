@@ -22,12 +22,14 @@ public enum Setting {
       "client.listen",
       "listen-client",
       "127.0.0.1:2379",
-      "Comma-separated addresses to listen on for etcd clients (gRPC and HTTP)."),
+      "Comma-separated addresses to listen on for clients of the key-value store (etcd API, over"
+          + " gRPC and HTTP)."),
   CLIENT_ADVERTISE(
       "client.advertise",
       "advertise-client",
       "",
-      "Client addresses to publish in the member list. Default: the client listen addresses."),
+      "Comma-separated addresses at which clients can reach this node's key-value store. They are"
+          + " published in the cluster's member list. Default: the client listen addresses."),
   CLIENT_MAX_REQUEST_BYTES(
       "client.max-request-bytes",
       "max-request-bytes",
@@ -47,7 +49,8 @@ public enum Setting {
       "client.watch-progress-interval",
       "watch-progress-interval",
       "10m",
-      "Interval between progress notifications for an idle watch that requests them."),
+      "Interval between progress notifications, which report the current revision to a watch that"
+          + " has had no events. A client must enable them when it creates the watch."),
   PEER_LISTEN(
       "peer.listen",
       "listen-peer",
@@ -58,18 +61,20 @@ public enum Setting {
       "advertise-peer",
       "",
       "Address at which other members reach this node. Default: this node's address in"
-          + " --initial-cluster, or else the peer listen address."),
+          + " --initial-cluster, or the peer listen address if --initial-cluster is not set."),
   CLUSTER_INITIAL(
       "cluster.initial",
       "initial-cluster",
       "",
-      "All members of the cluster, as name=host:port,... with their peer addresses. It must be the"
-          + " same on every member. Default: a single-node cluster."),
+      "Names and peer addresses of all cluster members, as a comma-separated list of"
+          + " name=host:port. The list must be the same on every member. Default: a single-node"
+          + " cluster."),
   CLUSTER_TOKEN(
       "cluster.token",
       "initial-cluster-token",
       "trimaran",
-      "Token that distinguishes this cluster from other clusters with the same addresses."),
+      "Arbitrary text that is included in the cluster ID, so that two clusters with the same"
+          + " addresses get different IDs. Use the same token on every member."),
   CLUSTER_STATE(
       "cluster.state",
       "initial-cluster-state",
@@ -96,8 +101,8 @@ public enum Setting {
       "raft.consensus",
       "consensus",
       "",
-      "Class name of a ConsensusFactory that runs the key-value store on your own Raft"
-          + " implementation from the course. Default: the built-in Raft."),
+      "Class name of a ConsensusFactory. Use it to run the key-value store on a Raft implementation"
+          + " that you wrote in the course (see 'trimaran learn'). Default: the built-in Raft."),
   RAFT_CONSENSUS_PATH(
       "raft.consensus-path",
       "consensus-path",
@@ -107,19 +112,21 @@ public enum Setting {
       "store.quota-bytes",
       "quota-bytes",
       "2147483648",
-      "Size of the key-value store, in bytes, at which it starts to reject writes."),
+      "Maximum size of the key-value store, in bytes. Above this size, the store rejects new"
+          + " data."),
   STORE_AUTO_COMPACTION_MODE(
       "store.auto-compaction-mode",
       "auto-compaction-mode",
       "periodic",
-      "How --auto-compaction-retention is measured: 'periodic' (time) or 'revision' (number of"
-          + " revisions)."),
+      "Unit of --auto-compaction-retention: 'periodic' keeps history for a period of time, and"
+          + " 'revision' keeps a number of revisions."),
   STORE_AUTO_COMPACTION_RETENTION(
       "store.auto-compaction-retention",
       "auto-compaction-retention",
       "0",
-      "How much history automatic compaction keeps: a number of hours, a duration such as 30m, or a"
-          + " number of revisions in revision mode. 0 disables automatic compaction."),
+      "How much of the key-value store's history automatic compaction keeps. In periodic mode, give"
+          + " a number of hours or a duration such as 30m. In revision mode, give a number of"
+          + " revisions. The value 0 disables automatic compaction."),
   CACHE_LISTEN(
       "cache.listen",
       "cache-listen",
@@ -129,26 +136,31 @@ public enum Setting {
       "cache.max-memory",
       "cache-max-memory",
       "0",
-      "Memory limit for cached data, such as 512mb. With 0, only the heap size limits the cache."),
+      "Memory limit for cached data, such as 512mb. If it is 0, the cache is limited only by the"
+          + " size of the Java heap."),
   CACHE_MAX_MEMORY_POLICY(
       "cache.max-memory-policy",
       "cache-max-memory-policy",
       "auto",
-      "Eviction policy at the memory limit: allkeys-s3fifo, or a Redis policy such as noeviction or"
-          + " allkeys-lru. 'auto' selects allkeys-s3fifo if --cache-max-memory is set, and"
-          + " noeviction otherwise."),
+      "How the cache chooses keys to evict when it reaches its memory limit: allkeys-s3fifo (the"
+          + " S3-FIFO algorithm), or a Redis policy such as noeviction or allkeys-lru. 'auto'"
+          + " selects allkeys-s3fifo if --cache-max-memory is set, and noeviction otherwise."),
   CACHE_DATABASES(
       "cache.databases",
       "cache-databases",
       "16",
       "Number of databases that clients can choose with SELECT."),
   CACHE_MAX_CLIENTS(
-      "cache.max-clients", "cache-max-clients", "10000", "Maximum number of connected clients."),
+      "cache.max-clients",
+      "cache-max-clients",
+      "10000",
+      "Maximum number of Redis clients that can be connected at the same time."),
   CACHE_TIMEOUT_SECONDS(
       "cache.timeout-seconds",
       "cache-timeout-seconds",
       "0",
-      "Time after which an idle client is disconnected, in seconds. 0 disables the timeout."),
+      "Time after which an idle client is disconnected, in seconds. The value 0 disables the"
+          + " timeout."),
   CACHE_DIR(
       "cache.dir",
       "cache-dir",
@@ -170,8 +182,9 @@ public enum Setting {
       "cache.save",
       "cache-save",
       "3600 1 300 100 60 10000",
-      "When to write snapshots, as pairs of numbers: '300 100' writes a snapshot after 300 seconds"
-          + " if there were at least 100 changes. An empty value disables automatic snapshots."),
+      "Rules for saving the cache to disk, as pairs of numbers: SECONDS CHANGES. For example, '300"
+          + " 100' writes a snapshot after 300 seconds if there were at least 100 changes. An empty"
+          + " value disables automatic snapshots."),
   CACHE_PASSWORD("cache.password", "cache-password", "", "Password that Redis clients must send."),
   CACHE_PASSWORD_FILE(
       "cache.password-file",
@@ -189,13 +202,14 @@ public enum Setting {
       "cache.tls-ca",
       "cache-tls-ca",
       "",
-      "PEM file with a certificate authority (CA). If it is set, clients must present a certificate"
-          + " signed by this CA."),
+      "PEM file with the certificate of a certificate authority (CA). If this option is set, each"
+          + " client must present a certificate signed by that CA."),
   CACHE_KEYSPACE_EVENTS(
       "cache.keyspace-events",
       "cache-keyspace-events",
       "",
-      "Keyspace notifications to publish, in the format of Redis's notify-keyspace-events."),
+      "Keyspace notifications to publish, as letters in the format of Redis's"
+          + " notify-keyspace-events setting. For example, Ex announces expired keys."),
   CACHE_DEBUG_COMMAND(
       "cache.debug-command",
       "cache-debug-command",
@@ -211,21 +225,22 @@ public enum Setting {
       "cache.vnodes",
       "cache-vnodes",
       "",
-      "Enables cluster mode and sets the number of virtual nodes (shards): 1 for an unsharded"
-          + " cluster, or 256 for a sharded cluster. It must be the same on every node and cannot"
-          + " be changed later. Default: a standalone cache."),
+      "Makes the cache part of a cluster, and sets the number of virtual nodes (shards) into which"
+          + " the keys are divided: 1 for an unsharded cluster, or 256 for a sharded cluster. The"
+          + " value must be the same on every node and cannot be changed later. Default: a"
+          + " standalone cache."),
   // The settings from here through CACHE_DISCARD_DATA are rejected unless CACHE_VNODES is set.
   CACHE_COPIES(
       "cache.copies",
       "cache-copies",
       "2",
-      "Replication factor: the number of nodes that store each key, including its primary."),
+      "Replication factor: the number of nodes that store each key, including the primary node."),
   CACHE_MIN_COPIES(
       "cache.min-copies",
       "cache-min-copies",
       "1",
-      "Minimum number of in-sync replicas, including the primary, required to accept a write with"
-          + " consistency 'quorum' or 'all'."),
+      "Minimum number of in-sync (up-to-date) replicas, including the primary. If fewer replicas"
+          + " are in sync, writes with consistency 'quorum' or 'all' are rejected."),
   CACHE_CLUSTER_LISTEN(
       "cache.cluster-listen",
       "cache-cluster-listen",
@@ -258,51 +273,57 @@ public enum Setting {
       "cache.seeds",
       "cache-seeds",
       "",
-      "Comma-separated bus addresses of existing nodes. A node that is not in --initial-cluster"
-          + " uses them to join the cluster."),
+      "Comma-separated cluster bus addresses (see --cache-bus-listen) of existing nodes. A node"
+          + " that is not listed in --initial-cluster contacts these addresses to join the"
+          + " cluster."),
   CACHE_ZONE(
       "cache.zone",
       "cache-zone",
       "",
-      "Zone of this node, such as a rack. The replicas of a key are placed in different zones."),
+      "Name of the failure zone that this node is in, such as a rack. The replicas of a key are"
+          + " placed in different zones."),
   CACHE_WEIGHT(
       "cache.weight",
       "cache-weight",
       "1",
-      "Relative share of the keys that this node stores, from 1 to 100."),
+      "Weight of this node, from 1 to 100. A node's share of the keys is proportional to its"
+          + " weight."),
   CACHE_FAILURE_TIMEOUT(
       "cache.failure-timeout",
       "cache-failure-timeout",
       "1s",
-      "Time after which an unresponsive node is considered failed and is replaced, from 200ms to"
-          + " 1m."),
+      "Time after which an unresponsive node is considered failed and other nodes take over its"
+          + " keys. The allowed range is 200ms to 1m."),
   CACHE_MOVE_RATE(
       "cache.move-rate",
       "cache-move-rate",
       "64mb",
-      "Maximum rate at which this node sends data to create replicas, in bytes per second."),
+      "Maximum rate at which this node copies data to new replicas, in bytes per second."),
   CACHE_BACKLOG(
       "cache.backlog",
       "cache-backlog",
       "auto",
-      "Memory for recent changes, from which lagging replicas catch up, in bytes. 'auto' is 64mb or"
-          + " 1/16 of the heap, whichever is less."),
+      "Size of the replication backlog, in bytes. The backlog keeps recent changes in memory so"
+          + " that lagging replicas can catch up. 'auto' selects 64mb or 1/16 of the Java heap,"
+          + " whichever is less."),
   CACHE_WRITE_CONSISTENCY(
       "cache.write-consistency",
       "cache-write-consistency",
       "quorum",
-      "Default number of replicas that must have a write before it is acknowledged: one, quorum or"
-          + " all."),
+      "Consistency level for writes, unless a client selects another level. It determines how many"
+          + " replicas must receive a write before the client gets a reply: one, quorum or all."),
   CACHE_READ_CONSISTENCY(
       "cache.read-consistency",
       "cache-read-consistency",
       "one",
-      "Default number of replicas that must confirm a read: one or quorum."),
+      "Consistency level for reads, unless a client selects another level. It determines how many"
+          + " replicas must confirm a read: one or quorum."),
   CACHE_DISCARD_DATA(
       "cache.discard-data",
       "cache-discard-data",
       "false",
-      "Deletes local cache data that does not belong to this cluster, so that the node can join."),
+      "Deletes this node's cached data if the data does not belong to the cluster that the node is"
+          + " joining. Without this flag, the cluster rejects such a node."),
   CACHE_CLUSTER_SECRET(
       "cache.cluster-secret",
       "cache-cluster-secret",
@@ -312,7 +333,8 @@ public enum Setting {
       "cache.cluster-secret-file",
       "cache-cluster-secret-file",
       "",
-      "File whose first line is the cluster secret. It must be the same on every node."),
+      "File whose first line is the secret with which cache nodes authenticate each other. The"
+          + " secret must be the same on every node."),
   EVENTS_LISTEN(
       "events.listen",
       "events-listen",
@@ -322,8 +344,8 @@ public enum Setting {
       "events.advertise",
       "events-advertise",
       "",
-      "Address of this node's event store that the cluster advertises to clients. Default: the"
-          + " --events-listen address."),
+      "Address at which clients reach this node's event store. Other nodes redirect clients to this"
+          + " address. Default: the --events-listen address."),
   EVENTS_TLS_CERT(
       "events.tls-cert",
       "events-tls-cert",
@@ -344,13 +366,14 @@ public enum Setting {
       "events.admin-password",
       "events-admin-password",
       "",
-      "Password that replaces the default password of the admin user. It is ignored once that"
-          + " password has been changed."),
+      "Initial password for the event store's admin user. This setting takes effect only while the"
+          + " admin user still has the built-in default password."),
   EVENTS_ADMIN_PASSWORD_FILE(
       "events.admin-password-file",
       "events-admin-password-file",
       "",
-      "File whose first line replaces the default password of the admin user."),
+      "File whose first line is the initial password for the event store's admin user (see"
+          + " --events-admin-password)."),
   EVENTS_MAX_EVENT_BYTES(
       "events.max-event-bytes",
       "events-max-event-bytes",
@@ -360,18 +383,20 @@ public enum Setting {
       "events.max-append-bytes",
       "events-max-append-bytes",
       "32mb",
-      "Maximum total size of the events in one append, in bytes. The upper limit is 32mb."),
+      "Maximum total size of the events in one append request, in bytes. The value cannot exceed"
+          + " 32mb."),
   EVENTS_MASTER_KEY(
       "events.master-key",
       "events-master-key",
       "",
-      "Comma-separated master keys, which protect the keys that encrypt personal data."),
+      "Comma-separated master keys for encrypting personal data (see --events-master-key-file)."),
   EVENTS_MASTER_KEY_FILE(
       "events.master-key-file",
       "events-master-key-file",
       "",
-      "File with the master keys that protect the keys that encrypt personal data. Each line is one"
-          + " key of 64 hexadecimal digits, and the current key comes first."),
+      "File with the master keys for encrypting personal data. Each person's data is encrypted with"
+          + " a separate key, and those keys are encrypted with a master key. Write one master key"
+          + " of 64 hexadecimal digits per line, with the current master key first."),
   METRICS_LISTEN(
       "metrics.listen",
       "listen-metrics",
@@ -386,7 +411,8 @@ public enum Setting {
       "dashboard.nodes",
       "dashboard-nodes",
       "",
-      "Dashboard addresses of all nodes, as name=host:port,... Default: only this node."),
+      "Dashboard addresses of all nodes that the dashboard should show, as a comma-separated list"
+          + " of name=host:port. Default: only this node."),
   DASHBOARD_PASSWORD(
       "dashboard.password",
       "dashboard-password",
@@ -401,16 +427,20 @@ public enum Setting {
       "trace.bytes",
       "trace-bytes",
       "16mb",
-      "Memory for the flight recorder, which keeps a trace of recent Raft activity, from 128kb to"
-          + " 1gb. 0 disables the recorder."),
+      "Size of the flight recorder, an in-memory trace of recent Raft activity. The allowed range"
+          + " is 128kb to 1gb, and the value 0 disables the recorder."),
   TRACE_FILE(
-      "trace.file", "trace-file", "", "File to which the trace of Raft activity is also written."),
+      "trace.file",
+      "trace-file",
+      "",
+      "File to which the flight recorder's trace of Raft activity is copied. View it with 'trimaran"
+          + " trace open'."),
   CHAOS(
       "chaos.allowed",
       "chaos",
       "false",
-      "Allows 'trimaran fault' to drop and delay this node's network traffic. Never enable it for"
-          + " data that you need to keep."),
+      "Enables fault injection, which allows 'trimaran fault' to drop and delay this node's network"
+          + " traffic. Never enable it on a node with data that you need to keep."),
   CHAOS_CLUSTER(
       "chaos.cluster",
       "chaos-cluster",
@@ -421,8 +451,8 @@ public enum Setting {
       "security.insecure-bind",
       "insecure-bind",
       "false",
-      "Allows listening on addresses other than loopback without TLS or authentication. Use it only"
-          + " on a trusted network."),
+      "Allows the node to accept connections from other machines even without TLS or"
+          + " authentication. Use this flag only on a trusted network."),
   LOG_LEVEL(
       "log.level",
       "log-level",

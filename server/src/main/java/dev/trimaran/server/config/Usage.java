@@ -59,7 +59,8 @@ public final class Usage {
                 general.append(
                     entry(
                         flag,
-                        "Configuration file in TOML format, or in JSON if its name ends in .json."));
+                        "Configuration file to read. The format is TOML, or JSON if the file name"
+                            + " ends in .json."));
             case FlagKind.Ignored _, FlagKind.Unsupported _ -> {}
           }
         });
@@ -69,12 +70,13 @@ public final class Usage {
       general.append(
           entry(
               "restore-events",
-              "Creates the data directory from the event store backup in the given directory, and exits."));
+              "Restores the event store from the backup in the given directory, and exits. The data"
+                  + " directory must be empty."));
       general.append(
           entry(
               "health-check",
-              "Requests the given URL instead of starting a node. Exits with 0 if the request"
-                  + " succeeds, and with 1 otherwise."));
+              "Sends an HTTP request to the given URL instead of starting a node. Exits with code 0"
+                  + " if the request succeeds, and with code 1 otherwise."));
     }
     StringBuilder text = new StringBuilder();
     text.append("Usage: ").append(dialect.command()).append(" [--flag value]...\n\n");

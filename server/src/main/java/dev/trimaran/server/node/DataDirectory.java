@@ -57,7 +57,7 @@ final class DataDirectory {
           "the data directory "
               + directory
               + " is not empty, and a backup can be restored only into a new cluster; choose"
-              + " another --data-dir, or move this directory away");
+              + " another --data-dir, or rename this directory");
     }
   }
 
