@@ -492,7 +492,8 @@ public enum Setting {
   }
 
   /**
-   * Returns the help text. It describes the default only if that is derived from other settings.
+   * Returns the help text. The text mentions the default only if the default is derived from other
+   * settings.
    */
   public String description() {
     return description;

@@ -42,8 +42,8 @@ final class SettingParser {
   }
 
   /**
-   * Parses a number in a range. A setting whose flag ends in a time unit also accepts a duration,
-   * such as {@code 2s}.
+   * Parses a number and checks that it is between {@code min} and {@code max}. If the setting's
+   * flag ends in {@code -ms} or {@code -seconds}, a duration such as {@code 2s} is also accepted.
    */
   long number(Setting setting, long min, long max) {
     String text = from.text(setting);
@@ -83,8 +83,8 @@ final class SettingParser {
   }
 
   /**
-   * Returns the lines of a secret, or an empty list if it is not set. A secret is not accepted as a
-   * flag, because every user of the machine can read command lines.
+   * Returns the lines of a secret, or an empty list if the secret is not set. A secret is not
+   * accepted as a flag, because every user of the machine can see the command line of a process.
    *
    * @param separator the line separator for a value that does not come from a file
    */

@@ -16,8 +16,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * The dashboard's cache routes. They connect to this node's cache as an ordinary client, so they
- * find a key on whichever node stores it.
+ * The dashboard's cache routes. The routes connect to this node's cache as an ordinary Redis
+ * client. The cache forwards commands within its cluster, so the routes can also access keys that
+ * are stored on other nodes.
  */
 final class CacheRoutes {
 

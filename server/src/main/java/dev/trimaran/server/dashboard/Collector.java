@@ -32,8 +32,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Polls all nodes for their metrics and new trace lines while a browser is connected, and streams
- * the results to every connected browser. It retains the trace lines, so they remain available
- * after a node crashes.
+ * the results to every connected browser. The collector retains the trace lines, so they remain
+ * available after a node crashes.
  */
 final class Collector {
 
@@ -63,8 +63,9 @@ final class Collector {
 
   /**
    * Writes server-sent events until the browser disconnects: first {@code hello} and all retained
-   * lines, then new lines as they arrive. Each batch ends with a checkpoint, which lets the browser
-   * determine the age of its data even if it reads the feed slowly.
+   * lines, then new lines as they arrive. Each batch ends with a <em>checkpoint</em>, a line that
+   * contains the current time and the time of the last contact with each node. The checkpoint lets
+   * the browser determine the age of its data even if it reads the feed slowly.
    */
   void feed(OutputStream out, Map<String, Object> hello) throws IOException, InterruptedException {
     pages.incrementAndGet();
@@ -100,8 +101,8 @@ final class Collector {
   }
 
   /**
-   * Returns a checkpoint line. It has no {@code kind} field, so dashboards of older releases ignore
-   * it.
+   * Returns a checkpoint line. The line has no {@code kind} field, so dashboards of older releases
+   * ignore it.
    */
   private String checkpoint() {
     Map<String, Contact> contacts = new HashMap<>();
@@ -112,9 +113,10 @@ final class Collector {
   /**
    * The outcome of the latest request to a node.
    *
-   * @param asked when that request was sent, as returned by {@link #millis}, or null before the
-   *     first request
-   * @param answered when the latest successful request was sent, or null
+   * @param asked the time at which that request was sent, as returned by {@link #millis}, or null
+   *     before the first request
+   * @param answered the time at which the latest successful request was sent, or null if no request
+   *     has succeeded
    */
   record Contact(String health, @Nullable Long asked, @Nullable Long answered) {}
 
@@ -168,8 +170,8 @@ final class Collector {
     }
 
     /**
-     * Starts a polling thread. If a thread is already polling, the new thread waits for it to exit,
-     * and takes over if a browser is still connected.
+     * Starts a polling thread. If a thread is already polling, the new thread waits for that thread
+     * to exit, and then continues polling if a browser is still connected.
      */
     void start(HttpClient http) {
       if (!polling.hasQueuedThreads()) {
@@ -250,7 +252,7 @@ final class Collector {
 
     /**
      * Records a change of health in the trace. A failure is timestamped just after the node's last
-     * response, so that it precedes the other nodes' reactions to it.
+     * response, so that the trace shows the failure before the other nodes' reactions.
      */
     private void recordHealth(String health, String links) {
       if (!condition.equals(health + links)) {

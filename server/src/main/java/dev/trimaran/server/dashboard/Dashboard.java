@@ -19,7 +19,10 @@ import java.util.SequencedMap;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** The inspection tools of a node: its flight recorder, fault injection and web dashboard. */
+/**
+ * The inspection tools of a node: the flight recorder (an in-memory trace of Raft activity), fault
+ * injection and the web dashboard.
+ */
 public final class Dashboard implements AutoCloseable {
 
   /**
@@ -142,8 +145,8 @@ public final class Dashboard implements AutoCloseable {
   }
 
   /**
-   * Adds routes, or rejects requests to them if the dashboard would bypass a system's
-   * authentication.
+   * Adds the routes of one system. If {@code isOpen} is false, the routes reject all requests,
+   * because an unprotected dashboard would otherwise bypass that system's authentication.
    */
   private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
     Route closed =

@@ -35,8 +35,8 @@ final class InjectedFaults implements LinkFaults {
   }
 
   /**
-   * Sets the fault on the links to the given peers, each identified by its name or its bus address.
-   * A duration of 0 seconds heals the links.
+   * Injects a fault into the links to the requested peers. Each peer is identified by its name, or
+   * by the address of its cache cluster bus. A duration of 0 seconds removes the fault.
    */
   Object inject(Request request) throws RejectedRequestException {
     long seconds = request.number("seconds", 0);

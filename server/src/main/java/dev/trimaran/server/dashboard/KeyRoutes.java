@@ -20,7 +20,7 @@ record KeyRoutes(HttpPostHandler gateway) {
   Object list(Request request) throws RejectedRequestException, InterruptedException {
     byte[] prefix = request.text("prefix").getBytes(UTF_8);
     byte[] first = prefix.length == 0 ? new byte[1] : prefix;
-    byte[] end = first.clone(); // A single zero byte as the end stands for all keys.
+    byte[] end = first.clone(); // A range end of a single zero byte selects all keys.
     if (prefix.length > 0) {
       end[end.length - 1]++; // UTF-8 has no byte 0xff, so this cannot overflow.
     }

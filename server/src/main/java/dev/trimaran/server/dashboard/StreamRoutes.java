@@ -36,14 +36,18 @@ record StreamRoutes(EventServer.Parts store) {
   private static final int PAGE_BYTES = 4 << 20;
 
   /**
-   * The maximum number of events to search for a cause. A cause is referenced by event ID, and IDs
-   * are not indexed.
+   * The maximum number of events to scan when looking for the event that caused another event. A
+   * scan is needed because {@code $causationId} contains an event ID, and event IDs are not
+   * indexed.
    */
   private static final int SEARCHED_EVENTS = 20_000;
 
   private static final int MAX_CAUSES = 10;
 
-  /** Returns the newest events of a stream or of {@code $all}, up to a revision or position. */
+  /**
+   * Returns a page of events from one stream or from {@code $all}, reading backward from the
+   * revision or position in the field {@code from}.
+   */
   Object read(Request request) throws IOException, RejectedRequestException {
     String stream = request.text("stream");
     long from = request.number("from", Long.MAX_VALUE);
@@ -56,7 +60,10 @@ record StreamRoutes(EventServer.Parts store) {
     return events.stream().map(StreamRoutes::describe).toList();
   }
 
-  /** Returns the most recently created streams, up to a revision of {@code $streams}. */
+  /**
+   * Returns a page of stream names, newest first, by reading {@code $streams} backward from the
+   * revision in the field {@code from}.
+   */
   Object streams(Request request) throws IOException, RejectedRequestException {
     long from = request.number("from", Long.MAX_VALUE);
     requireReady();
@@ -167,7 +174,7 @@ record StreamRoutes(EventServer.Parts store) {
     }
   }
 
-  /** Redelivers the parked messages of a consumer group. */
+  /** Redelivers the parked (dead-lettered) messages of a consumer group. */
   Object replay(Request request) throws RejectedRequestException {
     try {
       var key = new GroupKey(request.text("stream"), request.text("group"));
@@ -180,7 +187,7 @@ record StreamRoutes(EventServer.Parts store) {
 
   /**
    * Returns the persistent subscriptions. The result is empty on followers, because only the leader
-   * tracks them.
+   * tracks persistent subscriptions.
    */
   Optional<List<Object>> groups() throws InterruptedException {
     List<Object> all = new ArrayList<>();

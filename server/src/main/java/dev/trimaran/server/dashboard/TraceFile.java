@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the flight recorder's lines to a file several times per second, so that they survive a
- * crash of the process. A full file is renamed with the suffix {@code .old}, replacing the previous
- * {@code .old} file.
+ * crash of the process. When the file reaches its size limit, it is renamed with the suffix {@code
+ * .old}, which replaces the previous {@code .old} file.
  */
 final class TraceFile implements AutoCloseable {
 

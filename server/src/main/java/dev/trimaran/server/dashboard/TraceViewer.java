@@ -104,7 +104,8 @@ public final class TraceViewer {
         throw new IOException(
             path + " was written by a newer release of Trimaran; open it with that release");
       } else if (!own.get(i).isBlank() && !own.get(i).startsWith("{\"v\":")) {
-        // A line with the expected prefix was truncated by a crash, and is skipped.
+        // An unparsable line that starts like a trace line was truncated by a crash, and is
+        // skipped. Any other line is an error.
         throw new IOException(path + ", line " + (i + 1) + ": not a trace line");
       }
     }

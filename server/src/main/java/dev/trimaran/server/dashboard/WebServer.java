@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * The dashboard's HTTP server. Static files are public, and the API routes require the password if
  * one is set.
  *
- * <p>Any website can make a browser send requests to this server. Cross-origin requests are
- * therefore accepted only from the cluster's own dashboards. Without a password, the {@code Host}
- * header must also be a loopback address, which defeats DNS rebinding.
+ * <p>Any website that a user visits can make the browser send requests to this server. Cross-origin
+ * requests are therefore accepted only from the cluster's own dashboards. If no password is set,
+ * the {@code Host} header must also be a loopback address, which prevents DNS rebinding attacks.
  */
 final class WebServer implements AutoCloseable {
 
@@ -61,8 +61,8 @@ final class WebServer implements AutoCloseable {
     config.nodes().values().stream()
         .filter(HostPort::isLoopback)
         .forEach(node -> origins.add("http://localhost:" + node.port()));
-    // The JDK's server reads its limits from system properties. Idle clients must not exhaust the
-    // file descriptors.
+    // Limit the connections, so that idle clients cannot exhaust the file descriptors. The JDK's
+    // server reads its limits from system properties.
     System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "256");
     System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
     System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");

@@ -9,8 +9,8 @@
  *
  * While a browser is connected, the {@code Collector} polls every node and merges the results into
  * one stream of server-sent events. The dashboard has its own TCP port, served by the JDK's HTTP
- * server with one virtual thread per request. Its code may therefore block without delaying the
- * event loops of the stores. See {@code docs/dashboard.md}.
+ * server with one virtual thread per request. The dashboard's code may therefore block without
+ * delaying the event loops of the stores. See {@code docs/dashboard.md}.
  */
 @NullMarked
 package dev.trimaran.server.dashboard;

@@ -10,12 +10,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rejects client connections when the process is short of file descriptors or heap. Idle
- * connections could otherwise use up all descriptors, and the node would crash on the next snapshot
- * or peer connection.
+ * connections could otherwise use up all descriptors, and the node would crash the next time it
+ * wrote a snapshot or connected to a peer.
  *
- * <p>The number of open files comes from the operating system, because all roles of a process share
- * the limit. That query is slow, so it is repeated only after an eighth of the remaining
- * descriptors have been used.
+ * <p>The number of open files is queried from the operating system, because all roles of a process
+ * share the descriptor limit. That query is slow, so it is repeated only after an eighth of the
+ * remaining descriptors have been used.
  */
 final class ConnectionLimit {
 

@@ -15,8 +15,8 @@ import io.netty.handler.codec.http2.HttpConversionUtil;
 
 /**
  * Serves plain HTTP requests that arrive on a gRPC server's HTTP/2 connection. A gRPC call is
- * always a POST (gRPC over HTTP/2, "Requests"), so one comparison of the method distinguishes the
- * two.
+ * always a POST (gRPC over HTTP/2, "Requests"), so a request with any other method is a plain HTTP
+ * request.
  */
 final class Http2Requests extends Http2FrameListenerDecorator {
 
@@ -89,6 +89,8 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     Http2ConnectionEncoder encoder = connection.encoder();
     encoder.writeHeaders(ctx, id, headers, 0, false, ctx.newPromise());
     encoder.writeData(ctx, id, response.content(), 0, true, ctx.newPromise());
-    connection.flush(ctx); // Flushing only the context would leave the data in flow control.
+    // Flush the connection handler, because flushing only the context would leave the data queued
+    // in the HTTP/2 flow controller.
+    connection.flush(ctx);
   }
 }

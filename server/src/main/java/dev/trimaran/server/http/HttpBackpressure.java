@@ -5,13 +5,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Stops reading from a connection while its requests are unanswered, so that a client that sends
- * faster than it is served must buffer its own requests. This handler precedes the codec, which
- * requests more bytes on its own when it has a partial request. It runs on the connection's event
- * loop.
+ * Stops reading from a connection while it has unanswered requests. A client that sends requests
+ * faster than they are served must then buffer them itself. This handler is placed before the HTTP
+ * codec, so that it can also block the reads that the codec triggers when it has received a partial
+ * request. The handler runs on the connection's event loop.
  *
- * <p>Except with epoll, a disconnect is detected only by reading. Reading therefore continues
- * during a request that may last indefinitely (a watch or a lock), until another request arrives.
+ * <p>With every transport except epoll, a disconnect can be detected only by reading. During a
+ * request that may last indefinitely (a watch or a lock), reading therefore continues until another
+ * request arrives.
  */
 final class HttpBackpressure extends ChannelDuplexHandler {
 
@@ -38,8 +39,8 @@ final class HttpBackpressure extends ChannelDuplexHandler {
   }
 
   /**
-   * Discards further input, because the current response is the connection's last. Reading
-   * continues only to detect a disconnect.
+   * Discards all further input, because the connection will be closed after the current response.
+   * Reading continues only to detect a disconnect.
    */
   void discardInput(ChannelHandlerContext ctx) {
     discarding = true;

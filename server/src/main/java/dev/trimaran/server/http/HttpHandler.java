@@ -114,9 +114,9 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   /**
    * Returns a handler for the end of the pipeline that delays {@code Channel.close()} until all
-   * requests received so far are answered. The gRPC server closes its connections that way during
-   * shutdown. {@link SharedPort#close} and this class bypass the handler when they close a
-   * connection.
+   * requests received so far are answered. The gRPC server calls {@code Channel.close()} on its
+   * connections during shutdown. The delay does not apply when {@link SharedPort#close} or this
+   * class closes a connection.
    */
   ChannelHandler gracefulClose() {
     return new ChannelOutboundHandlerAdapter() {
@@ -127,7 +127,10 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     };
   }
 
-  /** A client that waits for a lock or for the events of a watch is not idle. */
+  /**
+   * Closes an idle connection, unless its client is still waiting for a lock or for the events of a
+   * watch.
+   */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
     HttpResponseStream current = answer;
@@ -188,7 +191,10 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     return ctx.writeAndFlush(response).addListener(_ -> ctx.close());
   }
 
-  /** A connection reset by the client is not a server problem, so it is logged at debug level. */
+  /**
+   * Closes the connection after an error. The error is logged only at debug level, because it is
+   * usually a connection reset by the client.
+   */
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     LOG.debug("an HTTP connection failed: {}", cause.toString());

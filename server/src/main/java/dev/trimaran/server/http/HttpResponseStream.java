@@ -23,7 +23,10 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   private final boolean keepAlive;
   private final HttpBackpressure reads;
 
-  /** HTTP/1.0 has no chunked encoding, and marks the end of the body by closing the connection. */
+  /**
+   * Whether to use chunked encoding. HTTP/1.0 does not support it, so for HTTP/1.0 the end of the
+   * body is marked by closing the connection.
+   */
   private final boolean chunked;
 
   private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -38,7 +41,10 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
     this.reads = reads;
   }
 
-  /** Whether the handler has produced the whole response, which the client may not have read. */
+  /**
+   * Returns whether the handler has produced the whole response. The client may not have read the
+   * response yet.
+   */
   boolean isComplete() {
     return complete;
   }
@@ -116,7 +122,9 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
     end.addListener(ended);
     var unused =
         done.thenRun(() -> {
-          end.removeListener(ended); // The connection may serve many more requests.
+          // Remove the listener, because listeners would otherwise accumulate on a long-lived
+          // connection.
+          end.removeListener(ended);
           over.run();
         });
   }

@@ -13,7 +13,10 @@ import java.util.concurrent.CompletionStage;
  */
 public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPostHandler posts) {
 
-  /** The body of a reply with this status is the new location. */
+  /**
+   * The status code for a redirect. The body of an {@link HttpReply} with this status is used as
+   * the {@code Location} header.
+   */
   static final int MOVED_PERMANENTLY = 301;
 
   /** Creates routes that accept no POST requests. */
@@ -45,7 +48,8 @@ public record HttpRoutes(Map<String, HttpRoute> routes, HttpGuard guard, HttpPos
     }
     if (route == null) {
       String canonical = target.canonicalPath();
-      if (routes.containsKey(canonical) || posts.serves(canonical)) { // As Go's servers do.
+      // Redirect to the canonical path, as Go's HTTP servers do.
+      if (routes.containsKey(canonical) || posts.serves(canonical)) {
         return CompletableFuture.completedFuture(
             HttpReply.text(
                 MOVED_PERMANENTLY, query.isEmpty() ? canonical : canonical + "?" + query));

@@ -11,11 +11,12 @@ import java.security.SecureRandom;
 /**
  * Lets a service send many gRPC messages in a single write.
  *
- * <p>The service concatenates the messages, each with its own length prefix, and puts a marker in
- * front. gRPC treats this pack as one message and adds another prefix. This handler removes that
- * prefix and the marker before the data is split into HTTP/2 frames, so the client sees the
- * individual messages. The marker cannot occur in an ordinary message: its first byte is invalid in
- * protobuf, and the rest is random and never leaves this process.
+ * <p>The service builds a <em>pack</em>: a marker, followed by the messages, each with its own
+ * length prefix. gRPC treats the pack as one message and puts another length prefix in front of it.
+ * This handler removes that outer prefix and the marker before the data is split into HTTP/2
+ * frames, so the client sees the individual messages. An ordinary message cannot start with the
+ * marker, because the marker's first byte is invalid in protobuf and its other bytes are random and
+ * never leave this process.
  */
 @ChannelHandler.Sharable
 public final class MessageSplitter extends ChannelOutboundHandlerAdapter {

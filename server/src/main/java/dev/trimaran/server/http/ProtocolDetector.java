@@ -66,8 +66,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   }
 
   /**
-   * Saves the gRPC server's one-time negotiation event, to replay it once the gRPC handlers are
-   * installed.
+   * Saves the protocol negotiation event, which the gRPC server fires only once. The event is fired
+   * again after the gRPC handlers have been installed.
    */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  */
 record RequestTarget(String path, String query) {
 
-  /** Clients that are configured for a proxy send the whole URL. */
+  /**
+   * Matches the start of an absolute URL. Clients that are configured to use a proxy send an
+   * absolute URL instead of a path.
+   */
   private static final Pattern SCHEME_AND_HOST = Pattern.compile("^(?i)https?://[^/?]*");
 
   static RequestTarget parse(String uri) {

@@ -44,8 +44,9 @@ public final class SharedPort implements AutoCloseable {
   }
 
   /**
-   * Closes the remaining connections without sending a status on their streams. The gRPC server
-   * would report those streams as canceled.
+   * Closes the remaining connections directly, without sending a gRPC status on their streams. If
+   * the gRPC server closed the connections instead, it would report those streams to the clients as
+   * canceled.
    */
   @Override
   public void close() {

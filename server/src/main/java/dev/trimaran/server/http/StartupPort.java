@@ -20,8 +20,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers HTTP/1.1 requests on an address until the server that owns the address has started. It
- * uses the JDK's sockets and no logger, because loading Netty and Logback takes about a second.
+ * A temporary server that answers HTTP/1.1 requests, such as health probes, until the real server
+ * is ready to bind the address. This class uses the JDK's sockets and no logger, because loading
+ * Netty and Logback takes about a second.
  *
  * <p>An HTTP/2 connection is closed before its handshake completes. A gRPC client therefore never
  * considers this node connected, and sends its calls to the other nodes.
@@ -79,7 +80,8 @@ public final class StartupPort implements AutoCloseable {
   private static ServerSocket encrypted(PemFile.Identity identity) throws IOException {
     try {
       char[] noPassword = {};
-      KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would be slower: it derives a key.
+      // Use JKS, because PKCS12 performs a slow key derivation.
+      KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
       store.setKeyEntry(
           "node", identity.key(), noPassword, identity.chain().toArray(Certificate[]::new));
@@ -108,7 +110,10 @@ public final class StartupPort implements AutoCloseable {
     }
   }
 
-  /** Answers one request and closes the connection, so that no client keeps it in a pool. */
+  /**
+   * Answers one request and closes the connection, so that the client cannot keep the connection in
+   * a pool.
+   */
   private void serve(Socket socket) {
     try (socket) {
       socket.setSoTimeout((int) limits.firstBytes().toMillis());
@@ -173,9 +178,10 @@ public final class StartupPort implements AutoCloseable {
   public void close() {
     try {
       listener.close();
-      acceptor.join(); // The system keeps the address bound until the thread has left accept.
+      // The operating system keeps the address bound until the thread has returned from accept().
+      acceptor.join();
     } catch (IOException _) {
-      // Binding the address will report it if it is still in use.
+      // Ignored. If the address is still in use, the next attempt to bind it will report the error.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

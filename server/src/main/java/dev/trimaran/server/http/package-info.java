@@ -1,6 +1,7 @@
 /**
- * Serves gRPC and plain HTTP on the same TCP port. The protocol is detected from the first bytes
- * that a client sends, and within HTTP/2 from the request method.
+ * Serves gRPC and plain HTTP on the same TCP port. The HTTP version is detected from the first
+ * bytes that a client sends. On an HTTP/2 connection, the request method distinguishes gRPC calls
+ * from plain requests.
  *
  * <pre>
  *   ProtocolDetector ─────────┬─ "PRI " ── the gRPC server's own HTTP/2 pipeline
@@ -9,8 +10,8 @@
  *                             └─ anything else, or a timeout ── closed
  * </pre>
  *
- * The detection handlers remove themselves before gRPC takes over the connection. Compared with a
- * dedicated port, a gRPC call costs only one extra check of its method.
+ * The detection handlers remove themselves before gRPC takes over the connection. Sharing the port
+ * therefore adds only one check of the request method to each gRPC call.
  */
 @NullMarked
 package dev.trimaran.server.http;

@@ -23,13 +23,16 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final String FORMAT = "trimaran.log.format";
 
   /**
-   * gRPC's JDK logger, which reports routine client errors. This reference keeps the logger, and
-   * with it its level, from being garbage collected.
+   * gRPC's JDK logger, which reports routine client errors. This reference prevents the logger from
+   * being garbage collected, which would reset its level.
    */
   private static final java.util.logging.Logger GRPC =
       java.util.logging.Logger.getLogger("io.grpc");
 
-  /** The logger that would report every client that disconnects from a subscription. */
+  /**
+   * The gRPC logger that reports every client that disconnects from a subscription. Its level is
+   * raised to suppress these messages.
+   */
   private static final java.util.logging.Logger STREAMS =
       java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
 

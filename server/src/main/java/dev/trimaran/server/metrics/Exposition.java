@@ -10,8 +10,8 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * Renders metrics, including the JVM's, in the Prometheus text format. They are registered at the
- * first scrape.
+ * Renders metrics, including the JVM's metrics, in the Prometheus text format. The metrics are
+ * registered lazily, at the first scrape.
  */
 public final class Exposition {
 

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
   /**
-   * The tracer for unknown methods. They are not counted, because clients could invent any number
-   * of names.
+   * The tracer for unknown methods. Calls to these methods are not counted, because clients could
+   * otherwise create an unlimited number of metric labels.
    */
   private static final ServerStreamTracer UNKNOWN = new ServerStreamTracer() {};
 
@@ -58,7 +58,8 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
   }
 
   /**
-   * The counters of one method. It has no per-call state, because all calls of the method share it.
+   * The counters of one method. This object has no per-call state, because all calls to the method
+   * share it.
    */
   private final class Method extends ServerStreamTracer {
 

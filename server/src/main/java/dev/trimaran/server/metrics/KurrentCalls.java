@@ -34,7 +34,8 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   }
 
   void addTo(Samples samples) {
-    long over = ended.sum(); // read first, so that the difference is never negative
+    // Read this counter first, so that the number of calls in progress is never negative.
+    long over = ended.sum();
     long all = started.sum();
     samples.gauge("current_incoming_grpc_calls", "Calls in progress.", all - over);
     String help = "Incoming gRPC calls: total, failed and unimplemented.";

@@ -99,7 +99,8 @@ public final class KurrentMetrics implements MultiCollector {
         of);
     samples.gauge(name + "parked_messages", "Parked messages.", group.parked(), of);
     samples.counter(name + "items_processed", "Messages delivered.", group.delivered(), of);
-    // Positions that clients see are one higher than internal positions. Revisions are the same.
+    // A group on $all reports positions, which clients see as one higher than the internal values.
+    // Other groups report stream revisions, which need no adjustment.
     int shift = group.key().all() ? 1 : 0;
     String place = group.key().all() ? "_event_commit_position" : "_event_number";
     samples.gauge(

@@ -67,7 +67,8 @@ final class KurrentProcess {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     percent(samples, "proc_cpu", "CPU usage of the process", system.getProcessCpuLoad());
     percent(samples, "sys_cpu", "CPU usage of the machine", system.getCpuLoad());
-    // Use MemAvailable, because Linux's "free" excludes the page cache, which can be reclaimed.
+    // Use MemAvailable, because Linux's MemFree does not count the page cache, although that memory
+    // can be reclaimed.
     Map<String, Long> memory = ProcessFiles.fields("meminfo");
     long total = memory.getOrDefault("MemTotal", system.getTotalMemorySize());
     long free = memory.getOrDefault("MemAvailable", system.getFreeMemorySize());

@@ -73,7 +73,8 @@ public final class KvMetrics {
   }
 
   private void operations() {
-    // etcd 3.4 exports these three under two names; later versions keep only the shorter one.
+    // etcd 3.4 exports these three counters under both prefixes. Later versions use only the
+    // shorter prefix.
     for (String prefix : List.of("etcd_mvcc_", "etcd_debugging_mvcc_")) {
       counter(prefix + "put", "Puts applied.", Counter.PUTS);
       counter(prefix + "delete", "Deletes applied.", Counter.DELETES);
@@ -110,7 +111,7 @@ public final class KvMetrics {
         "etcd_server_leader_changes_seen",
         "Leader changes observed.",
         s -> s.node().metrics().leaderChanges());
-    // etcd exports these two as gauges, although their names end in _total.
+    // etcd exports the next two metrics as gauges, although their names end in _total.
     gauge(
         "etcd_server_proposals_committed_total",
         "Index of the last committed entry.",

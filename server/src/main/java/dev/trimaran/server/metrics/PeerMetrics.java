@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A {@link Network} decorator that exports peer traffic under etcd's metric names. All Raft groups
- * of a node share the network, so the counts cover all of them.
+ * of a node share the network, so the counts include the traffic of every group.
  */
 public final class PeerMetrics implements Network, MultiCollector {
 

@@ -13,7 +13,8 @@ import java.util.Map;
 final class RedisMetrics implements MultiCollector {
 
   /**
-   * The exporter's names for {@code INFO} fields. A gauge that is not listed keeps its field name.
+   * The names that redis_exporter uses for {@code INFO} fields. A gauge that is not listed here is
+   * exported under its field name.
    */
   private static final Map<String, String> GAUGES =
       Map.of(
@@ -24,7 +25,10 @@ final class RedisMetrics implements MultiCollector {
           "maxmemory_effective", "memory_max_bytes",
           "rdb_last_save_time", "rdb_last_save_timestamp_seconds");
 
-  /** The fields that the exporter also reads with {@code CONFIG GET}. */
+  /**
+   * The {@code INFO} fields that redis_exporter also exports under a second name, because it reads
+   * the same value with {@code CONFIG GET}.
+   */
   private static final Map<String, String> SETTINGS = Map.of("maxclients", "config_maxclients");
 
   private static final Map<String, String> COUNTERS =
@@ -117,7 +121,7 @@ final class RedisMetrics implements MultiCollector {
     Long unavailable = ring.get("ring_vnodes_unavailable");
     Long nodes = ring.get("ring_nodes");
     if (vnodes == null || unavailable == null || nodes == null) {
-      return; // the node has not read the cluster table yet
+      return; // This node has not received the cluster's state yet.
     }
     long failed = unavailable * Slots.COUNT / vnodes;
     samples.gauge(

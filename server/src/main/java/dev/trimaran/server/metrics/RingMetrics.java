@@ -8,7 +8,10 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Exports the fields of {@code INFO ring} as metrics. A standalone cache has none. */
+/**
+ * Exports the fields of {@code INFO ring}, which describe the cache cluster, as metrics. A
+ * standalone cache has no such fields.
+ */
 final class RingMetrics implements MultiCollector {
 
   private static final String PREFIX = "trimaran_cache_";

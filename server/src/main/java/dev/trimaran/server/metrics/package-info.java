@@ -1,6 +1,6 @@
 /**
- * Prometheus metrics. They are also exported under the names that etcd, redis_exporter and
- * KurrentDB use, for existing dashboards and alerts.
+ * Prometheus metrics. The metrics are also exported under the names that etcd, redis_exporter and
+ * KurrentDB use, so that existing dashboards and alerts keep working.
  */
 @NullMarked
 package dev.trimaran.server.metrics;

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the default password of the {@code admin} user with the configured password, or warns
- * that the default password is still in use. If several nodes configure a password, the first write
- * wins.
+ * that the default password is still in use. If several nodes are configured with different
+ * passwords, the password that is written first takes effect.
  */
 final class AdminPassword {
 
@@ -41,7 +41,7 @@ final class AdminPassword {
     this.stopped = stopped;
   }
 
-  /** Schedules the check for when the store is ready. */
+  /** Schedules the password check to run once the store is ready. */
   void start() {
     if (config.adminPassword().isPresent() || config.ownPassword()) {
       var unused = ready.get().thenRunAsync(this::check, task -> Thread.ofVirtual().start(task));

@@ -8,13 +8,17 @@ import java.util.Map;
 
 /**
  * Tunes the JVM so that the heap size follows the amount of cached data. By default, the JVM keeps
- * up to 70% of its heap free and returns no memory while it is idle, which wastes more memory than
- * the records use. The cache creates almost no garbage and stores its records in a few large
- * arrays, so a small reserve is enough and an idle-time collection is cheap.
+ * up to 70% of its heap free, and does not return memory to the operating system while idle. The
+ * unused memory can then exceed the size of the cached data. The cache creates almost no garbage
+ * and stores its data in a few large arrays, so it needs little free heap, and a periodic garbage
+ * collection is cheap.
  */
 final class CacheHeap {
 
-  /** The minimum ratio is set first, because it must never exceed the maximum. */
+  /**
+   * The JVM options, in the order in which they are set. The minimum ratio comes first, because it
+   * must never exceed the maximum.
+   */
   private static final List<Map.Entry<String, String>> SETTINGS =
       List.of(
           Map.entry("MinHeapFreeRatio", "5"),

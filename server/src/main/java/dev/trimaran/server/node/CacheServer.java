@@ -33,21 +33,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cache role of a server: the cache node, its files, and the Raft group of the cluster table.
- * If the cache is the only role, it also serves its own health probes.
+ * The cache role of a server: the cache node, its files and, on some cluster nodes, the Raft group
+ * of the cluster table. The <em>cluster table</em> records which nodes store which virtual nodes
+ * (shards), and a node that replicates this table is a <em>voter</em>. If the cache is the server's
+ * only role, this class also serves the health probes.
  */
 public final class CacheServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheServer.class);
 
-  /** If the process has other roles, the cache may use two of this many parts of the heap. */
+  /** If the process has other roles, the cache may use {@code 2 / PARTS} of the heap. */
   private static final int PARTS = 3;
 
   /** The polling interval while the node joins or leaves its cluster. */
   private static final long POLL_MS = 20;
 
   /**
-   * The number of polls (ten seconds' worth) between log messages about why the node is not ready.
+   * The number of polls between two log messages that explain why the node is not ready. This
+   * corresponds to ten seconds.
    */
   private static final int POLLS_TO_REPORT = 500;
 
@@ -87,16 +90,19 @@ public final class CacheServer implements AutoCloseable {
               + " running; check the cache's disk and restart the process: {}",
           fault.toString());
       if (table != null) {
-        table.shutdown(); // If this node led the group, no failed node would be replaced.
+        // Leave the table's Raft group. If this node remained the leader without a running cache,
+        // failed nodes would never be replaced.
+        table.shutdown();
       }
     }
   }
 
   /**
-   * Starts the cache. A standalone cache serves clients when this method returns, and a cluster
-   * node once it is {@link #ready}.
+   * Starts the cache. A standalone cache is serving clients when this method returns. A cluster
+   * node serves clients once {@link #ready} completes.
    *
-   * @param host the Raft host, which a voter requires, or null if the process runs no Raft group
+   * @param host the Raft host, or null if the process runs no Raft group; it must not be null on a
+   *     voter
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
    *     suggests a remedy
    */
@@ -168,8 +174,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Returns the checks that the cache adds to the other roles' {@code /readyz}. A standalone cache
-   * adds none.
+   * Returns the checks that the cache adds to the {@code /readyz} endpoints of the other roles. A
+   * standalone cache adds no checks.
    */
   public Map<String, Supplier<String>> checks() {
     return node.ring().isPresent() ? Map.of("cache", this::notReadyReason) : Map.of();
@@ -209,8 +215,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Returns whether the cache is running. It can stop while the other roles of the process
-   * continue.
+   * Returns whether the cache is running. The cache can stop while the other roles of the process
+   * keep running.
    */
   public boolean isRunning() {
     return !node.stopped().isDone();
@@ -227,17 +233,18 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the cache has stopped. It fails if a fatal error stops the
-   * cache and the process has no other role. Other roles keep running without the cache, unless the
-   * cluster rejected this node or the cluster table's Raft group failed.
+   * Returns a future that completes when the cache has stopped. The future fails, which ends the
+   * process, in three cases: the cache is the only role and has a fatal error, the cluster rejects
+   * this node, or the cluster table's Raft group fails. After any other fatal error in the cache,
+   * the other roles keep running.
    */
   public CompletableFuture<Void> stopped() {
     return stopped;
   }
 
   /**
-   * Returns whether {@link #close} is writing the final snapshot, whose duration depends on the
-   * amount of data.
+   * Returns whether {@link #close} is writing the final snapshot. The time that this takes depends
+   * on the amount of data.
    */
   public boolean isSaving() {
     return node.isSaving();
@@ -251,8 +258,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Starts handing over the virtual nodes and then closing the node, without waiting. Does nothing
-   * for a standalone cache.
+   * Starts a background thread that hands the virtual nodes over to other nodes and then closes
+   * this node. Does nothing for a standalone cache.
    */
   public synchronized void leave() {
     if (closing == null && node.ring().isPresent()) {
@@ -262,8 +269,9 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Waits for the handover, which needs the cluster table, and then closes the table's Raft group.
-   * This node must not lead that group while it writes a long final snapshot.
+   * Waits until the handover has finished, and then closes the cluster table's Raft group. The
+   * group must stay open during the handover, which updates the table. The group is closed before
+   * the final snapshot is complete, so that this node is not the leader during a long snapshot.
    */
   public synchronized void awaitLeft() {
     leave();

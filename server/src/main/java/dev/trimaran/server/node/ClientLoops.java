@@ -65,8 +65,8 @@ record ClientLoops(EventLoopGroup group, EventLoopThreads own, Class<? extends S
   }
 
   /**
-   * Returns the caller's event loop. A task submitted to it runs after the ready sockets have been
-   * read.
+   * Returns the event loop of the calling thread, or null if the thread is not an event loop. A
+   * task submitted to the loop runs after the loop has read all sockets that have data.
    */
   @Override
   public @Nullable Executor current() {

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks whether a server's data directory is empty, in use, or partly restored. The directory may
- * be a mount point or a link, so a restore cannot build it elsewhere and rename it. Instead, the
- * restore writes in place, and a marker file prevents servers from starting until it is complete.
+ * Checks whether a server's data directory is empty, in use, or partly restored. A restore cannot
+ * prepare the data elsewhere and then rename it into place, because the data directory may be a
+ * mount point or a link. Instead, the restore writes directly into the directory, and a marker file
+ * prevents servers from starting until the restore is complete.
  */
 final class DataDirectory {
 
@@ -30,8 +31,8 @@ final class DataDirectory {
   }
 
   /**
-   * Returns whether the directory is empty apart from the cache's files, which may have been
-   * created earlier.
+   * Returns whether the directory is empty apart from the cache's files. Those files may be left
+   * from an earlier start with only the cache role.
    */
   static boolean isEmptyBut(Path cache, Path directory) throws IOException {
     Path apart = cache.toAbsolutePath().normalize();

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The event store's health probes. As in KurrentDB, success is status 204 or the status requested
- * with {@code ?liveCode=}, and failure is status 503.
+ * The event store's health probes. As in KurrentDB, a successful probe returns status 204, unless
+ * the request selects another status with {@code ?liveCode=}. A failed probe returns status 503.
  */
 final class EventProbes {
 

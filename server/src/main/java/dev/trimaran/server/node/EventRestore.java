@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Creates a node's data directory from an event store backup or from the directory of an embedded
- * event store. The directory is written in place, and no server can start on it until the restore
- * is complete and durable.
+ * event store. The files are written directly into the data directory, and no server can use that
+ * directory until the restore is complete and durable.
  */
 public final class EventRestore {
 

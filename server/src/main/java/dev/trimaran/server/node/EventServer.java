@@ -67,12 +67,15 @@ public final class EventServer implements AutoCloseable {
   private static final int MAX_CALLS = 10_000;
 
   /**
-   * The idle time before a keepalive ping, as in KurrentDB. It is short because a vanished
-   * subscriber occupies memory and a place in its consumer group.
+   * The idle time before a keepalive ping, as in KurrentDB. The time is short because an
+   * unreachable subscriber keeps its memory and its place in a consumer group until it is detected.
    */
   private static final Duration KEEPALIVE_TIME = Duration.ofSeconds(10);
 
-  /** The allowance for the protocol overhead around the events of the largest append. */
+  /**
+   * The number of bytes by which a gRPC message may exceed the maximum append size, to allow for
+   * protocol overhead.
+   */
   private static final int MESSAGE_MARGIN = 1 << 20;
 
   private static final long RETRY_MS = 100;
@@ -278,8 +281,8 @@ public final class EventServer implements AutoCloseable {
   }
 
   /**
-   * Starts the event store. It accepts requests when this method returns, but may not have a leader
-   * yet.
+   * Starts the event store. The store accepts requests when this method returns, but may not have a
+   * leader yet.
    *
    * @param others callbacks that register the metrics of the other roles in this process
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
@@ -326,8 +329,8 @@ public final class EventServer implements AutoCloseable {
   }
 
   /**
-   * Requires authentication for statistics and metrics. Probes and the pages that clients read
-   * before they authenticate are public.
+   * Requires authentication for statistics and metrics. The health probes are public, and so are
+   * {@code /gossip} and {@code /info}, which clients read before they authenticate.
    */
   private static HttpGuard guard(Access access) {
     return (path, authorization) ->

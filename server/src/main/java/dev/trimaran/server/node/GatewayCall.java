@@ -40,7 +40,10 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   private boolean streams;
   private boolean closed;
 
-  /** Whether the call was ended by something other than its service. */
+  /**
+   * Whether the call was ended by a disconnect, a timeout or an invalid request, rather than by the
+   * gRPC service.
+   */
   private volatile boolean cancelled;
 
   /**
@@ -58,8 +61,8 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   /**
-   * Notifies the service that the response is written or the client has disconnected, so that it
-   * can release the call's resources.
+   * Notifies the service that the response has been written or the client has disconnected, so that
+   * the service can release the call's resources.
    */
   void over(Listener<Q> listener) {
     synchronized (this) {
@@ -77,7 +80,9 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     }
   }
 
-  /** Ends the call with an error. To the service it looks as if the client had cancelled it. */
+  /**
+   * Ends the call with an error. The service is notified as if the client had canceled the call.
+   */
   synchronized void abort(Status status) {
     if (!closed) {
       cancelled = true;
@@ -150,8 +155,8 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   /**
-   * Returns the final line of a failed stream. It has both etcd 3.4's stream error fields and the
-   * ordinary error fields.
+   * Returns the final line of a failed stream. The line contains the error fields that etcd 3.4
+   * uses for streams, as well as the error fields of unary calls.
    */
   private static String streamError(Status status) {
     int http = http(status.getCode());

@@ -8,7 +8,7 @@ final class GatewayPaths {
 
   private static final String[] PREFIXES = {"/v3/", "/v3beta/"};
 
-  /** Path and method, as in the annotations of etcd's services. */
+  /** One URL path and its gRPC method per line, as declared in etcd's protobuf files. */
   private static final String PATHS =
       """
       kv/range etcdserverpb.KV/Range

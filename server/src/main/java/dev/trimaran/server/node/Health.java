@@ -15,9 +15,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The key-value store's health probes, compatible with etcd 3.6. Liveness does not depend on the
- * cluster, because a network partition would otherwise get its nodes restarted. Readiness and
- * health mean that this node can currently serve linearizable reads.
+ * The key-value store's health probes, compatible with etcd 3.6. The liveness probe does not depend
+ * on the cluster, because an orchestrator would otherwise restart healthy nodes during a network
+ * partition. The readiness and health probes succeed if this node can currently serve linearizable
+ * reads.
  */
 final class Health {
 

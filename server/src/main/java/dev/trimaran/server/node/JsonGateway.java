@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class JsonGateway implements HttpPostHandler {
 
   /**
-   * All requests in a body are processed together, so this limit bounds the number of buffered
-   * responses.
+   * The maximum number of requests in one body. All requests in a body are processed together, so
+   * this limit also bounds the number of buffered responses.
    */
   static final int MAX_REQUESTS_PER_BODY = 10_000;
 
@@ -137,14 +137,15 @@ final class JsonGateway implements HttpPostHandler {
   /**
    * The requests in a body.
    *
-   * @param rest OK, or the error in the rest of the body after the valid requests. The stream is
-   *     closed with this error, whereas etcd would leave the client waiting.
+   * @param rest the error in the remainder of the body after the valid requests, or OK if the whole
+   *     body is valid. The stream is closed with this error, whereas etcd would leave the client
+   *     waiting.
    */
   private record Requests(List<Message> valid, Status rest) {}
 
   /**
-   * Parses a body. As in etcd, a method that takes a single request reads one JSON value, and an
-   * empty body is an empty request.
+   * Parses a body. As in etcd, only the first JSON value is read if the method takes a single
+   * request, and an empty body counts as an empty request.
    */
   private Requests read(MethodDescriptor<?, ?> method, byte[] body) throws StatusException {
     var marshaller = (PrototypeMarshaller<?>) method.getRequestMarshaller();

@@ -21,18 +21,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the requests in an HTTP body by the rules of etcd 3.4's gateway: unknown fields and nulls
- * are ignored, and a known field with a value of the wrong form is an error. A few unambiguous
- * forms that etcd 3.4 rejects are accepted, because release 0.2.0 accepted them: base64 that is
- * URL-safe or unpadded, integers such as {@code 60.0}, and booleans in quotes.
+ * Reads the requests in an HTTP body by the rules of etcd 3.4's gateway. Unknown fields and null
+ * values are ignored, and a known field with an invalid value is an error. For compatibility with
+ * Trimaran 0.2.0, this class also accepts a few unambiguous forms that etcd 3.4 rejects: URL-safe
+ * or unpadded base64, integers written as {@code 60.0}, and booleans in quotes.
  *
- * <p>Protobuf's {@code JsonFormat} cannot do that. When it ignores unknown fields it also drops
- * unknown enum names, which turns one comparison into another. It also accepts malformed JSON, and
- * rejects the line breaks that many base64 encoders write.
+ * <p>Protobuf's {@code JsonFormat} cannot implement these rules. If it is configured to ignore
+ * unknown fields, it also ignores unknown enum names, so a misspelled comparison would silently
+ * become the default comparison. {@code JsonFormat} also accepts malformed JSON, and rejects the
+ * line breaks that many base64 encoders write.
  */
 final class JsonRequests implements AutoCloseable {
 
-  /** Protobuf's parser has this limit, so a deeper request could not be read back from the log. */
+  /**
+   * The maximum nesting depth of a request. Protobuf's parser has the same limit, so a deeper
+   * request could not be read back from the Raft log.
+   */
   static final int MAX_DEPTH = 100;
 
   private static final JsonMapper JSON =
@@ -92,7 +96,8 @@ final class JsonRequests implements AutoCloseable {
   private static void set(Message.Builder message, FieldDescriptor field, JsonNode json, int depth)
       throws StatusException {
     OneofDescriptor oneof = field.getContainingOneof();
-    if (oneof != null && message.hasOneof(oneof)) { // etcd picks one of them at random.
+    // Reject a second field of the same oneof. etcd would pick one of the fields at random.
+    if (oneof != null && message.hasOneof(oneof)) {
       String other = message.getOneofFieldDescriptor(oneof).getName();
       throw expected(field, "omitted when \"" + other + "\" is given");
     }
