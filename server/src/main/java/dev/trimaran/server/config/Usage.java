@@ -21,10 +21,10 @@ public final class Usage {
         trimaran server --name n1 --listen-peer 127.0.0.1:2380 --initial-cluster \\
           n1=127.0.0.1:2380,n2=127.0.0.1:2390,n3=127.0.0.1:2400
 
-      Write addresses as host:port, durations as 500ms, 10s or 1h30m, and sizes as a
-      number of bytes. The sizes of the cache, the event store and the trace may have a
-      unit, as in 512mb. Flags take precedence over environment variables, which take
-      precedence over the configuration file.
+      Write addresses as host:port, and durations as 500ms, 10s or 1h30m. Sizes are in
+      bytes. The size settings of the cache, the event store and the trace also accept
+      a unit, as in 512mb. Flags take precedence over environment variables, which
+      take precedence over the configuration file.
       """;
 
   private static final String ETCD_INTRODUCTION =
