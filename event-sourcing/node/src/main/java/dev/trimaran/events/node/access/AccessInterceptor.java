@@ -20,10 +20,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates every call and checks the permissions that each message requires before the service
- * receives it, so that no service can omit a check. A call that lacks a permission is closed. No
- * call is admitted until the node has caught up after startup. The interceptor blocks, so each call
- * needs its own thread.
+ * Authenticates every call, and checks the permissions that each message requires before the
+ * service receives the message. Because the checks are made here, no service can omit one. A call
+ * that lacks a permission is closed. After startup, no call is admitted until the node has applied
+ * all committed log entries. The interceptor blocks, so each call needs its own thread.
  */
 final class AccessInterceptor implements ServerInterceptor {
 
@@ -57,8 +57,8 @@ final class AccessInterceptor implements ServerInterceptor {
   }
 
   /**
-   * Returns whether a header contains valid credentials. Returns false until the node has caught
-   * up.
+   * Returns whether an {@code authorization} header contains valid credentials. After startup,
+   * returns false until the node has applied all committed log entries.
    */
   boolean isAuthenticated(String authorization) {
     if (authorization.isEmpty()) {
@@ -105,7 +105,10 @@ final class AccessInterceptor implements ServerInterceptor {
     return new CheckingListener<>(abortable, listener, service, identity);
   }
 
-  /** Returns the reason why the caller may not write to a stream, or an empty string if it may. */
+  /**
+   * Returns the reason why the caller may not write to a stream, or an empty string if the write is
+   * allowed.
+   */
   private String writeDenial(Identity identity, String stream) throws IOException {
     return rules.mayWrite(identity, stream) ? "" : identity.name() + " may not write to " + stream;
   }

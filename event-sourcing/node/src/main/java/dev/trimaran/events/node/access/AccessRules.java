@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Evaluates stream permissions. Administrators have all permissions. For other users, the first of
- * the following sources that has an entry for the permission applies:
+ * Evaluates stream permissions. Administrators have all permissions. For other users, the following
+ * sources are checked in order, and the first source that has an entry for the permission decides:
  *
  * <ol>
  *   <li>the {@code $acl} in the stream's metadata,
@@ -21,8 +21,9 @@ import java.util.Map;
  * </ol>
  *
  * Only administrators can access streams that contain user passwords, or streams whose ACL cannot
- * be parsed. The ACL of a deleted stream remains in effect, because its events can still be found
- * until they are scavenged. ACLs are cached, and are read from disk again when they change.
+ * be read. The ACL of a deleted stream remains in effect, because the stream's events can still be
+ * found until a scavenge removes them from disk. ACLs are cached, and are read from disk again when
+ * they change.
  */
 public final class AccessRules {
 
@@ -41,7 +42,8 @@ public final class AccessRules {
       };
 
   /**
-   * The ACLs in the last event of a stream, cached together with the stream's state.
+   * The ACLs found in the last event of a metadata stream or of {@code $settings}. They are cached
+   * together with that stream's state, which shows whether they are still current.
    *
    * @param own the {@code $acl} from a stream's metadata
    * @param ofUsers the default ACL for user streams, from the settings
@@ -53,7 +55,10 @@ public final class AccessRules {
     static final CachedAcls NOTHING =
         new CachedAcls(StreamState.ABSENT, StreamAcl.NONE, StreamAcl.NONE, StreamAcl.NONE);
 
-    /** Admin-only ACLs, used when the real ACL is unreadable and might have denied access. */
+    /**
+     * ACLs that allow only administrators. They are used when the real ACL cannot be read, because
+     * the real ACL might deny access.
+     */
     static final CachedAcls HIDDEN =
         new CachedAcls(
             StreamState.ABSENT,

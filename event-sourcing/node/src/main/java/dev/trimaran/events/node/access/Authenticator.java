@@ -131,7 +131,7 @@ final class Authenticator {
     }
   }
 
-  /** Returns an HMAC of the credentials. The key never leaves this object. */
+  /** Returns an HMAC of the credentials, computed with a random key that only this object knows. */
   private String fingerprint(String login, String password) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");

@@ -9,17 +9,21 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects a new store, because the default password of {@code admin} is public knowledge. While
- * {@code admin} has that password, all remote calls are rejected. After it is changed, remote calls
- * that present the default password are still rejected. Local calls are always admitted, so that an
- * operator can change the password. Methods block.
+ * Protects a new store against remote access with the default password of {@code admin}, which is
+ * publicly known. While {@code admin} has that password, all remote calls are rejected. After the
+ * password of {@code admin} is changed, a remote call is still rejected if it presents the default
+ * password for any user. Local calls are always admitted, so that an operator can change the
+ * password. The methods of this class block.
  */
 final class DefaultPassword {
 
   private final Users users;
   private final Authenticator authenticator;
 
-  /** The cached result for the last known hash of {@code admin}, because hashing is slow. */
+  /**
+   * Whether a password hash of {@code admin} matches the default password. The result is cached
+   * because hashing is slow.
+   */
   private record CheckedPassword(PasswordHash hash, boolean isDefault) {}
 
   private volatile @Nullable CheckedPassword cached;
@@ -34,7 +38,7 @@ final class DefaultPassword {
     Users.Found found = users.find(Users.ADMIN);
     User admin = found.user();
     if (admin == null || found.state().kind() == StreamState.Kind.ABSENT) {
-      return admin != null; // as in every new store
+      return admin != null; // An admin without stored events has the default password.
     }
     CheckedPassword before = cached;
     if (before == null || !before.hash().equals(admin.password())) {
@@ -88,8 +92,9 @@ final class DefaultPassword {
   }
 
   /**
-   * Returns whether a call is local. A connection to one of the machine's own addresses has that
-   * same address as its source.
+   * Returns whether a call comes from this machine. That is the case if the source is a loopback
+   * address or equals the destination address. When a machine connects to one of its own addresses,
+   * it uses that address as the source.
    */
   private static boolean isThisMachine(@Nullable SocketAddress from, @Nullable SocketAddress to) {
     return from instanceof InetSocketAddress caller

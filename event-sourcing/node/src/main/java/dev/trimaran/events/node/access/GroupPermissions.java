@@ -8,8 +8,8 @@ import dev.trimaran.events.core.model.StreamNames;
 import java.util.List;
 
 /**
- * The permissions required by persistent subscription requests. Consuming a stream requires
- * permission to read it.
+ * The permissions required by persistent subscription requests. A consumer needs permission to read
+ * the subscription's source stream.
  */
 final class GroupPermissions {
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The caller of a request.
  *
  * @param login the user's name; null for a caller without credentials
- * @param roles the user's groups, and the login itself
+ * @param roles the roles that ACLs can refer to, which include the user's groups and the login name
  */
 public record Identity(@Nullable String login, Set<String> roles) {
 

@@ -14,8 +14,8 @@ final class LogPermissions {
   private LogPermissions() {}
 
   /**
-   * Returns the permissions for an append. A guard reveals a stream's state, so it requires read
-   * permission.
+   * Returns the permissions that an append requires. A write without events only checks a stream's
+   * revision. Such a write reveals the stream's state, so it requires read permission.
    */
   static List<RequiredPermission> of(AppendEventsRequest append) {
     Set<RequiredPermission> permissions =
@@ -30,16 +30,17 @@ final class LogPermissions {
   }
 
   /**
-   * Returns the permission for a projection report. Reports are not written to a stream, but using
-   * a stream name lets administrators grant the permission with an ordinary ACL.
+   * Returns the permission required to report a projection's progress: write permission on the
+   * stream {@code projection-<name>}. The report is not written to that stream. The stream name
+   * only lets administrators grant the permission with an ordinary ACL.
    */
   static RequiredPermission of(ReportProjectionRequest report) {
     return new RequiredPermission.Write("projection-" + report.getName());
   }
 
   /**
-   * Returns the permission for a read. A query requires only authentication, because its result
-   * omits events that the caller may not read.
+   * Returns the permission that a read requires. A read by query requires only authentication,
+   * because the result omits events that the caller may not read.
    */
   static RequiredPermission of(ReadEventsRequest read) {
     return read.hasStream()

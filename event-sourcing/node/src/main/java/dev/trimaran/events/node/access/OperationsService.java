@@ -129,8 +129,8 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   }
 
   /**
-   * Sets the priority that is used to choose a successor when a leader resigns. Elections ignore
-   * it, because a leader must have a complete log.
+   * Sets the priority that is used to choose a successor when a leader resigns. Ordinary elections
+   * ignore the priority, because they must elect a node that has all committed entries.
    */
   @Override
   public void setNodePriority(SetNodePriorityReq request, StreamObserver<Empty> observer) {

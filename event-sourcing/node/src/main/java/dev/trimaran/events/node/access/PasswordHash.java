@@ -41,7 +41,7 @@ record PasswordHash(int iterations, String salt, String hash) {
         base64.encodeToString(derive(password, salt, ITERATIONS)));
   }
 
-  /** Compares in constant time. */
+  /** Returns whether a password matches this hash. The comparison takes constant time. */
   boolean matches(String password) {
     Base64.Decoder base64 = Base64.getDecoder();
     return MessageDigest.isEqual(

@@ -23,7 +23,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A permission that a message requires. It is checked before the service receives the message. */
+/**
+ * A permission that a request message requires. The permission is checked before the service
+ * receives the message.
+ */
 sealed interface RequiredPermission {
 
   /** Requires any authenticated user. */
@@ -50,7 +53,8 @@ sealed interface RequiredPermission {
       case ReadReq read -> List.of(new Read(stream(read)));
       case AppendReq append ->
           append.hasOptions() ? write(append.getOptions().getStreamIdentifier()) : List.of();
-      // Each append in this call has its own response, so the service checks WritePermission per append.
+      // Each append in a BatchAppend call has its own response, so the service itself checks
+      // WritePermission for each append.
       case BatchAppendReq _ -> List.of();
       case DeleteReq delete -> List.of(new Delete(name(delete.getOptions().getStreamIdentifier())));
       case TombstoneReq tombstone ->
@@ -87,7 +91,8 @@ sealed interface RequiredPermission {
   }
 
   private static List<RequiredPermission> records(AppendRecordsRequest request) {
-    // Use a set: a message from an unauthorized sender may name a million streams.
+    // Use a set for fast lookups, because even an unauthorized sender can name a million streams in
+    // one message.
     Set<RequiredPermission> permissions = new LinkedHashSet<>();
     request.getRecordsList().forEach(appended -> permissions.add(new Write(appended.getStream())));
     for (ConsistencyCheck check : request.getChecksList()) {

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 final class StartupBarrier {
 
   /**
-   * How long a call waits. This allows for an election, or for applying the last entries after a
-   * restart.
+   * How long a call waits for the node to catch up. The timeout leaves time for an election, or for
+   * applying the last entries after a restart.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -31,7 +31,10 @@ final class UserDocument {
     return JSON.writeValueAsString(object).getBytes(UTF_8);
   }
 
-  /** Parses a user. Returns null if an administrator wrote some other document to the stream. */
+  /**
+   * Parses a user account. Returns null if the document is not an account, which can happen if an
+   * administrator writes to the user's stream directly.
+   */
   static @Nullable User read(byte[] document, long updated) {
     try {
       JsonNode object = JSON.readTree(document);

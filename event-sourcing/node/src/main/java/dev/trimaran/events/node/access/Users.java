@@ -28,9 +28,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user accounts. Each account is stored as the last event of its own stream, and {@code $users}
- * lists all accounts. A new store has the default users {@code admin} and {@code ops}, which have
- * no events until they are modified. Methods block.
+ * The user accounts. Each account is stored as the last event of its {@code $user-<login>} stream,
+ * and the stream {@code $users} lists all accounts. A new store has the default users {@code admin}
+ * and {@code ops}, which have no events until they are modified. The methods of this class block.
  */
 final class Users {
 
@@ -52,7 +52,7 @@ final class Users {
   private final Map<String, CachedUser> cache = new ConcurrentHashMap<>();
   private @Nullable PasswordHash first;
 
-  /** A user as of a revision of its stream. */
+  /** A cached account, and the state of its stream when the account was read. */
   private record CachedUser(StreamState state, @Nullable User user) {}
 
   /**
@@ -178,7 +178,7 @@ final class Users {
     }
     List<StreamAppend> writes = new ArrayList<>();
     if (found.state().kind() == StreamState.Kind.ABSENT) {
-      // A default user has no events, so create its stream in order to delete it.
+      // A default user has no stream yet. Create the stream, so that it can be marked as deleted.
       writes.add(append(found.user(), "$UserCreated", ExpectedRevision.NO_STREAM));
     } else {
       writes.add(new StreamAppend(STREAM + login, expected(found.state()), List.of()));
@@ -192,7 +192,10 @@ final class Users {
     write(login, writes);
   }
 
-  /** Returns an expected revision that fails if the user has changed since the lookup. */
+  /**
+   * Returns an expected revision that makes a write fail if the account has changed since it was
+   * looked up.
+   */
   private static ExpectedRevision expected(StreamState state) {
     return switch (state.kind()) {
       case ABSENT, SOFT_DELETED -> ExpectedRevision.NO_STREAM;

@@ -11,9 +11,10 @@ import java.time.Duration;
  * @param writeTimeout the maximum duration of a write, even if the client would wait longer
  * @param pageEvents the maximum number of events read per page
  * @param pageBytes the maximum number of bytes read per page
- * @param heldBytes the memory budget for slow clients; reads and appends each have a budget of this
- *     size
- * @param packMark the marker by which the transport recognizes packed messages
+ * @param heldBytes the maximum memory, in bytes, used to buffer data for slow clients; reads and
+ *     appends each have a budget of this size
+ * @param packMark the marker that tells the transport that a buffer contains several gRPC messages
+ *     packed together
  */
 public record ApiConfig(
     String version,

@@ -30,8 +30,8 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   private final List<StreamAppend> writes = new ArrayList<>();
 
   /**
-   * The names of the streams in lower case, since names that differ only in case are probably a
-   * mistake.
+   * The lowercase names of the streams seen so far, used to reject duplicates. Names that differ
+   * only in case count as duplicates, because they are probably a mistake.
    */
   private final Set<String> streams = new HashSet<>();
 

@@ -27,8 +27,8 @@ final class AppendsInFlight {
   /**
    * Creates an empty set.
    *
-   * @param onDeadline called with the timer's deadline when the timer fires, without the call's
-   *     lock; it should then call {@link #late}
+   * @param onDeadline called when the timer fires, with the timer's deadline as the argument. The
+   *     call's lock is not held. The callback should take the lock and call {@link #late}
    */
   AppendsInFlight(Clock clock, LongConsumer onDeadline) {
     this.clock = clock;
@@ -72,7 +72,7 @@ final class AppendsInFlight {
     timer.thenRunAsync(() -> onDeadline.accept(deadline));
   }
 
-  /** Cancels the timer, which would keep the call in memory until its deadline. */
+  /** Cancels the timer. A pending timer would keep the call in memory until the deadline. */
   void unwatch() {
     watched = false;
     timer.cancel(false);
@@ -81,8 +81,8 @@ final class AppendsInFlight {
   /**
    * Returns the appends whose deadline has passed, and sets the timer for the remaining appends.
    *
-   * @param nanos the deadline of the timer that fired; the result is empty if that timer has been
-   *     replaced by an earlier one
+   * @param nanos the deadline of the timer that fired. If that timer has been replaced by a timer
+   *     with an earlier deadline, the result is empty
    */
   List<OpenAppend> late(long nanos) {
     if (!watched || nanos != watchedNanos) {

@@ -11,12 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The point from which a backup resumes. It also identifies the log, by the Raft session and
- * sequence number of the last command that was backed up. Sessions are random, and scavenging does
- * not alter them.
+ * The point in the log from which a backup resumes. The resume point also identifies the log, by
+ * including the Raft session id and sequence number of the last command that was backed up. These
+ * values are suitable because session ids are random, and because a scavenge does not alter them
+ * when it rewrites an entry.
  *
  * @param next the index of the next entry to send
- * @param index the index of the last command, or 0 if there is none
+ * @param index the index of the last command that was backed up, or 0 if there is none
  */
 record BackupResumePoint(long clusterId, long next, long index, long term, byte[] session) {
 

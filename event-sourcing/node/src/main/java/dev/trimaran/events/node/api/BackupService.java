@@ -28,10 +28,11 @@ import java.util.concurrent.TimeoutException;
  * even while appends continue. Any node can serve a backup, and a client that loses its connection
  * can resume on another node.
  *
- * <p>A scavenge that starts during a backup removes data from entries that have not been sent yet,
- * based on deletions and metadata that appear later in the log. The backup is therefore extended
- * until it includes those later entries. Otherwise, a restore would produce streams that appear
- * undeleted but have lost their events and ACLs.
+ * <p>A scavenge (the cleanup of deleted events) can start during a backup. It then removes data
+ * from entries that have not been sent yet, because of deletions or metadata changes that may lie
+ * beyond the backup's planned end. The backup is therefore extended until it includes those later
+ * entries. Otherwise, a restore would produce streams that appear undeleted but have lost their
+ * events and ACLs.
  */
 public final class BackupService extends BackupGrpc.BackupImplBase {
 
@@ -113,14 +114,16 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     BackupResumePoint resumePoint = from;
     long scavenges;
     do {
-      scavenges = scavenges(); // read first, so that the entries sent next cover these scavenges
+      // Read this before sending, so that the entries sent next include every scavenge counted
+      // here.
+      scavenges = scavenges();
       resumePoint = sendAvailableEntries(resumePoint, out);
     } while (scavenges != scavenges());
   }
 
   /**
-   * Returns the revision of the latest scavenge point. It changes before that scavenge removes
-   * anything.
+   * Returns the revision of the event that started the latest scavenge. The value changes before
+   * that scavenge removes anything.
    */
   private long scavenges() {
     return heads.head(ScavengePoint.STREAM).state().revision();
@@ -131,7 +134,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
       throws IOException, InterruptedException {
     IndexView view = index.view();
     long next = view.next();
-    // Entries after the one that holds the last event did not change the state, so skip them.
+    // Stop at the entry that holds the last event. Later entries did not change the state.
     long last = next == 0 ? 0 : view.of(next - 1).locations(next - 1, 1).entry(next - 1);
     out.send(
         ReadLogResp.newBuilder()

@@ -39,7 +39,8 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private final boolean leaderOnly;
 
   /**
-   * Appends that are waiting for more parts. Accessed only by the thread that delivers requests.
+   * Appends that are waiting for more parts. Only the thread that delivers requests accesses this
+   * map.
    */
   private final Map<EventId, OpenAppend> open = new HashMap<>();
 
@@ -69,7 +70,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     responses.setOnCancelHandler(this::cancelled);
   }
 
-  /** Requests more messages when there is room. */
+  /** Requests more messages from the client, unless backpressure applies. */
   void requestMore() {
     int more;
     synchronized (lock) {
@@ -82,7 +83,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     }
     if (more > 0) {
       responses.request(
-          more); // on the socket's thread, request() delivers waiting messages within the call
+          more); // On the socket's thread, this call delivers waiting messages synchronously.
     }
   }
 
@@ -231,8 +232,8 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
 
   /**
    * Returns the error with which to close the whole call, or null if the failure affects only one
-   * append. If there is no leader, the disk is full or the node is stopping, no append can succeed
-   * and the client must switch to another node.
+   * append. The call is closed if there is no leader, the disk is full, or the node is stopping. No
+   * append can succeed under those conditions, so the client must switch to another node.
    */
   private static @Nullable StatusRuntimeException fatalError(Throwable failure) {
     Throwable cause =

@@ -17,10 +17,11 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Deletes streams. A soft delete writes metadata whose {@code $tb} is above every revision and
- * preserves the rest of the metadata. The write succeeds only if neither the stream nor its
- * metadata changed in the meantime. As in KurrentDB, deleting a stream that has neither events nor
- * metadata fails, regardless of the expected revision.
+ * Deletes streams. A soft delete sets {@code $tb} (truncate before) in the stream's metadata to a
+ * value above every revision, and preserves the rest of the metadata. That write succeeds only if
+ * neither the stream nor its metadata has changed since the metadata was read. As in KurrentDB,
+ * deleting a stream that has neither events nor metadata fails, regardless of the expected
+ * revision.
  */
 final class Deletes {
 
@@ -98,7 +99,10 @@ final class Deletes {
             services::write, guard, StreamMetadata.DELETED, services.clock().currentTimeMillis()));
   }
 
-  /** Returns whether the stream was unknown to the whole cluster when the call arrived. */
+  /**
+   * Returns whether a stream has neither events nor metadata. This node may lag behind, so it
+   * catches up with the leader before it returns true.
+   */
   private boolean neverExisted(String stream) {
     if (isKnown(stream)) {
       return false;

@@ -117,7 +117,7 @@ final class EventEncoder {
     out.raw(event.event().data());
   }
 
-  // ---- ids: UUID { structured 1 { most 1, least 2 } or string 2 }
+  // ---- ids: UUID { structured 1 { high bits 1, low bits 2 } or string 2 }
 
   private int idBytes(EventId id) {
     return counted(structured ? structuredBytes(id) : ID_TEXT);

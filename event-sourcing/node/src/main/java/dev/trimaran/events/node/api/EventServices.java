@@ -29,9 +29,10 @@ import java.util.function.Supplier;
 /**
  * Holds the dependencies that the gRPC services share, and creates the services.
  *
+ * @param barrier waits until this node has applied all committed log entries
  * @param clock the source of event timestamps
  * @param randomness the source of ids for events that the node itself writes
- * @param callers the threads that deliver calls
+ * @param callers the threads on which the gRPC server invokes the services
  */
 public record EventServices(
     EventReader reader,
@@ -46,16 +47,17 @@ public record EventServices(
     ApiConfig config) {
 
   /**
-   * Writes a command with KurrentDB's semantics, under which a stream exists even if it has only
-   * metadata.
+   * Writes a command. As in KurrentDB, a stream that has metadata but no events satisfies the
+   * expectation that the stream exists.
    */
   CompletableFuture<CommandResult> write(EventCommand command) {
     return new MetadataOnlyWriter(writer, reader).write(command);
   }
 
   /**
-   * Blocks until this node has applied all committed entries. Fails if no leader confirms the
-   * commit index.
+   * Blocks until this node has applied all committed log entries. The node must first obtain the
+   * current commit index from the leader, so this method throws if no leader responds within the
+   * write timeout.
    */
   void awaitLatest() {
     try {
@@ -76,20 +78,22 @@ public record EventServices(
   }
 
   /**
-   * Returns the services of this package together with additional services. Each call's headers are
-   * made available in its context.
+   * Returns the gRPC service definitions for this package's services and for {@code others}. Each
+   * service is wrapped in an interceptor that copies the request headers into the call's gRPC
+   * context.
    *
-   * @param others additional services, whose methods {@code ServerFeatures} also lists
+   * @param others additional services to include. The {@code ServerFeatures} service advertises
+   *     their methods to clients, along with the methods of this package's services
    */
   public List<ServerServiceDefinition> definitions(List<BindableService> others) {
     return definitions(others, Map::of);
   }
 
   /**
-   * Same as {@link #definitions(List)}, with additional statistics.
+   * Same as {@link #definitions(List)}, but adds statistics to the monitoring service.
    *
-   * @param statistics supplies named statistics that {@code Monitoring.Stats} returns in addition
-   *     to the store's own
+   * @param statistics supplies name-value pairs, which the {@code Monitoring.Stats} call returns in
+   *     addition to the event store's own statistics
    */
   public List<ServerServiceDefinition> definitions(
       List<BindableService> others, Supplier<Map<String, String>> statistics) {
@@ -105,7 +109,9 @@ public record EventServices(
     definitions.add(new FeaturesService(config.version(), definitions).bindService());
     definitions.add(
         new ProjectionsService()
-            .bindService()); // not advertised, because user-defined projections are unsupported
+            // Added after FeaturesService so that it is not advertised: user-defined projections
+            // are unsupported.
+            .bindService());
     return definitions.stream()
         .map(definition -> ServerInterceptors.intercept(definition, new CallHeaders()))
         .toList();

@@ -12,13 +12,17 @@ final class Expressions {
   private Expressions() {}
 
   /**
-   * Returns a filter that matches when the expression is found anywhere in the stream name or type.
+   * Returns a filter that matches an event if the expression is found anywhere in the event's
+   * stream name or type, as selected by {@code subject}.
    */
   static EventFilter filter(EventFilter.Subject subject, String expression) {
     return new EventFilter.Matching(subject, check(expression));
   }
 
-  /** Parses an expression, rejecting it if it is malformed or could stall a node. */
+  /**
+   * Parses an expression. Rejects the expression if it is malformed or if matching it could stall
+   * the node.
+   */
   static NameExpression check(String expression) {
     if (expression.length() > MAX_LENGTH) {
       throw Failures.invalid(

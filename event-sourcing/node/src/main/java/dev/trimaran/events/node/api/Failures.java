@@ -42,7 +42,10 @@ public final class Failures {
     return status.withDescription(text).asRuntimeException(metadata);
   }
 
-  /** Replaces characters other than printable ASCII with question marks, as trailers require. */
+  /**
+   * Replaces characters other than printable ASCII with question marks, because gRPC trailers allow
+   * only printable ASCII.
+   */
   private static String ascii(String text) {
     var out = new StringBuilder(text.length());
     text.chars().forEach(c -> out.append(c >= ' ' && c < 0x7f ? (char) c : '?'));
@@ -73,10 +76,11 @@ public final class Failures {
   }
 
   /**
-   * Returns the error for a node that cannot report on consumer groups at present. Unlike other
-   * calls to a follower, this one must not return NOT_FOUND, because the Python client interprets
-   * that status as an empty list. The Java client follows the leader address in the trailers, and
-   * the other clients rediscover the leader.
+   * Returns the error for a request for consumer group information that this node cannot serve at
+   * present. Other calls to a follower fail with NOT_FOUND. This error uses UNAVAILABLE instead,
+   * because the Python client interprets NOT_FOUND as an empty list of groups. On receiving the
+   * error, the Java client follows the leader address in the trailers, and the other clients
+   * rediscover the leader.
    */
   static StatusRuntimeException groupsUnknown(String why, ClusterView.@Nullable Member leader) {
     var trailers = new Metadata();
@@ -130,8 +134,8 @@ public final class Failures {
   }
 
   /**
-   * Returns the error for a delete with a wrong expected revision. Clients see special expectations
-   * as numbers: -2 for any, -1 for no stream, and -4 for stream exists.
+   * Returns the error for a delete with a wrong expected revision. The error reports the special
+   * expected revisions as numbers: -2 for "any", -1 for "no stream", and -4 for "stream exists".
    */
   static StatusRuntimeException wrongRevision(
       String stream, ExpectedRevision expected, StreamState actual) {
@@ -139,8 +143,8 @@ public final class Failures {
   }
 
   /**
-   * Returns the error for deleting a nonexistent stream. It adds an explanation, because the
-   * revisions alone would be confusing.
+   * Returns the error for deleting a nonexistent stream. The error includes an explanation, because
+   * the expected and actual revisions alone would not show why the delete failed.
    */
   static StatusRuntimeException nothingToDelete(String stream, ExpectedRevision expected) {
     return wrongRevision(

@@ -17,7 +17,7 @@ final class FeaturesService extends ServerFeaturesGrpc.ServerFeaturesImplBase {
 
   private static final String GROUPS = "persistentsubscriptions";
 
-  /** Features of a method that clients look for before they use them. */
+  /** The optional features of each method. Clients check this list before they use a feature. */
   private static final Map<String, List<String>> FEATURES =
       Map.ofEntries(
           Map.entry("streams/read", List.of("position", "events")),

@@ -43,7 +43,8 @@ public final class FlowControlledSender<T> {
 
   /** Waits until the client can accept more data, and returns the number of bytes to read next. */
   int nextPage(int usual) throws InterruptedException {
-    // Yield, because virtual threads are not preempted and a filtered read may rarely block.
+    // Yield explicitly. Virtual threads are not preempted, and a read whose filter matches few
+    // events can run for a long time without blocking.
     Thread.yield();
     awaitConsumed();
     return held.page(usual);

@@ -22,16 +22,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the call of one consumer in a group. The client sends its options, followed by
- * acknowledgments. The group never sends more messages than fit in the consumer's buffer, so a slow
- * consumer does not block the group.
+ * Handles the gRPC call of one consumer in a consumer group. The client sends its options, followed
+ * by acknowledgments. The group never sends more messages than fit in the consumer's buffer, so a
+ * slow consumer does not block the group.
  */
 final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   /** The maximum number of acknowledgment messages queued for the group. */
   private static final int WINDOW = 64;
 
-  /** The maximum length, in characters, of the reason stored with a parked message. */
+  /**
+   * The maximum length, in characters, of the reason stored with a parked (dead-letter) message.
+   */
   private static final int MAX_REASON_LENGTH = 1_000;
 
   private final EventServices services;
@@ -41,7 +43,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   private final ReadPermission readPermission = ReadPermission.KEY.get();
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  // Set before the group's first message and the client's second.
+  // These fields are set before the group sends its first message and before the client's second
+  // message is delivered.
   private volatile GroupKey key = new GroupKey("", "");
   private volatile boolean structured;
   private volatile @Nullable GroupConnection connection;
@@ -77,7 +80,9 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     }
   }
 
-  /** Fails the call after the group has stopped sending to it. */
+  /**
+   * Disconnects the consumer from the group, and fails the call once the group has stopped sending.
+   */
   private void reject(StatusRuntimeException failure) {
     GroupConnection connected = connection;
     if (connected == null) {
@@ -110,7 +115,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     if (buffer <= 0) {
       throw Failures.invalid("the buffer size must be at least 1");
     }
-    // Connect on another thread, because connecting blocks while a new leader gets ready.
+    // Connect on another thread, because connect() blocks while a newly elected leader is starting
+    // its groups.
     Thread.ofVirtual().start(() -> connect(buffer));
   }
 

@@ -18,7 +18,7 @@ import dev.trimaran.events.node.model.Ticks;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reads the options of a group from requests. */
+/** Parses the options of a consumer group from requests. */
 final class GroupOptions {
 
   /** The maximum length of a group name, in characters. */
@@ -171,7 +171,10 @@ final class GroupOptions {
     return new GroupFilter.Regex(subject, regex);
   }
 
-  /** Translates an index name to an equivalent ordinary filter, which every release can run. */
+  /**
+   * Translates an index name such as {@code $idx-et-<type>} to an equivalent prefix or regex
+   * filter. Such a filter also works if the group later runs on a node with an older release.
+   */
   private static GroupFilter index(String index) {
     IndexedName name = IndexedName.parse(index);
     if (name == null) {

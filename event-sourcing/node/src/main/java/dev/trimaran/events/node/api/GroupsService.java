@@ -112,7 +112,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
    * this store.
    */
   private GroupDefinition definition(CreateReq.Options options) throws GroupException {
-    groups.awaitReady(); // until then, this node may not know the true end of the log
+    groups.awaitReady(); // Until it is ready, this node may not know the true end of the log.
     GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
     var views = new ReadableStreams(services);
     long start = definition.settings().start();
@@ -131,7 +131,8 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         () -> {
           try {
             if (services.cluster().leads()) {
-              wait(services.barrier().reached()); // a deposed leader would miss newer groups
+              // A deposed leader would not know about groups that its successor created.
+              wait(services.barrier().reached());
             }
             return work.run();
           } catch (GroupException e) {

@@ -4,7 +4,7 @@ import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.core.model.EventId;
 import java.util.HexFormat;
 
-/** Converts ids of events between the protocol and the store. */
+/** Converts event ids between their protocol form and {@link EventId}. */
 final class Ids {
 
   private Ids() {}
@@ -20,7 +20,10 @@ final class Ids {
     };
   }
 
-  /** Parses a UUID with or without dashes. The Emmett library writes UUIDs without dashes. */
+  /**
+   * Parses a UUID with or without dashes. Some clients, such as the Emmett library, omit the
+   * dashes.
+   */
   private static EventId parse(String text) {
     try {
       if (text.length() == 32) {

@@ -3,10 +3,11 @@ package dev.trimaran.events.node.api;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory that calls hold on behalf of slow clients, namely unsent pages and incomplete
- * appends. Without a limit, these could exhaust the heap and crash the process. Above the limit,
- * only small reservations succeed, and above twice the limit, none do. Readers of small events can
- * therefore continue while another reader is stalled on large events.
+ * Limits the memory that calls hold on behalf of slow clients: pages that have not been sent yet,
+ * and appends that have not been fully received. Without a limit, this data could exhaust the heap
+ * and crash the process. When usage exceeds the limit, only small reservations succeed. When usage
+ * exceeds twice the limit, all reservations fail. Readers of small events can therefore continue
+ * while another reader is stalled on large events.
  */
 final class MemoryBudget {
 
@@ -26,7 +27,7 @@ final class MemoryBudget {
     return held.getAndUpdate(now -> now <= room ? now + bytes : now) <= room;
   }
 
-  /** Creates the reservation of one call. */
+  /** Creates an empty reservation, which tracks the memory that one call uses. */
   Reservation share() {
     return new Reservation();
   }
