@@ -82,8 +82,8 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       requested += more;
     }
     if (more > 0) {
-      responses.request(
-          more); // On the socket's thread, this call delivers waiting messages synchronously.
+      // On the socket's thread, this call delivers waiting messages synchronously.
+      responses.request(more);
     }
   }
 

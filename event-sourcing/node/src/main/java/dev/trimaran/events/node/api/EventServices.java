@@ -107,11 +107,9 @@ public record EventServices(
     definitions.add(new StreamsService(this, appends).definition());
     all.forEach(service -> definitions.add(service.bindService()));
     definitions.add(new FeaturesService(config.version(), definitions).bindService());
-    definitions.add(
-        new ProjectionsService()
-            // Added after FeaturesService so that it is not advertised: user-defined projections
-            // are unsupported.
-            .bindService());
+    // Added after FeaturesService so that it is not advertised: user-defined projections
+    // are unsupported.
+    definitions.add(new ProjectionsService().bindService());
     return definitions.stream()
         .map(definition -> ServerInterceptors.intercept(definition, new CallHeaders()))
         .toList();

@@ -59,12 +59,12 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
             TimeoutException;
   }
 
-  private <R> void answer(StreamObserver<R> observer, Work<R> work) {
+  private <R> void respond(StreamObserver<R> observer, Work<R> work) {
     Thread.ofVirtual()
         .start(() -> {
-          R answer;
+          R result;
           try {
-            answer = work.run();
+            result = work.run();
           } catch (GroupException e) {
             observer.onError(Failures.of(e, services.cluster().leader()));
             return;
@@ -81,14 +81,14 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
             observer.onError(Failures.of(e));
             return;
           }
-          observer.onNext(answer);
+          observer.onNext(result);
           observer.onCompleted();
         });
   }
 
   @Override
   public void create(CreateReq request, StreamObserver<CreateResp> observer) {
-    answer(
+    respond(
         observer,
         () -> {
           groups.create(definition(request.getOptions()));
@@ -98,7 +98,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
 
   @Override
   public void update(UpdateReq request, StreamObserver<UpdateResp> observer) {
-    answer(
+    respond(
         observer,
         () -> {
           CreateReq.Options options = GroupOptions.asCreation(request.getOptions());
@@ -126,7 +126,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
 
   /** Responds to a query about groups, after confirming that this node is still the leader. */
   private <R> void report(StreamObserver<R> observer, Work<R> work) {
-    answer(
+    respond(
         observer,
         () -> {
           try {
@@ -171,7 +171,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   @Override
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
     DeleteReq.Options options = request.getOptions();
-    answer(
+    respond(
         observer,
         () -> {
           groups.delete(
@@ -201,15 +201,15 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
         });
   }
 
-  private <T> T wait(CompletableFuture<T> answer)
+  private <T> T wait(CompletableFuture<T> future)
       throws InterruptedException, ExecutionException, TimeoutException {
-    return answer.get(services.config().writeTimeout().toMillis() / 2, TimeUnit.MILLISECONDS);
+    return future.get(services.config().writeTimeout().toMillis() / 2, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public void replayParked(ReplayParkedReq request, StreamObserver<ReplayParkedResp> observer) {
     ReplayParkedReq.Options options = request.getOptions();
-    answer(
+    respond(
         observer,
         () -> {
           GroupKey key =
@@ -223,7 +223,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   public void truncateParked(
       TruncateParkedReq request, StreamObserver<TruncateParkedResp> observer) {
     TruncateParkedReq.Options options = request.getOptions();
-    answer(
+    respond(
         observer,
         () -> {
           GroupKey key =
@@ -267,7 +267,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
 
   @Override
   public void restartSubsystem(Empty request, StreamObserver<Empty> observer) {
-    answer(
+    respond(
         observer,
         () -> {
           groups.restart();

@@ -70,12 +70,12 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
         .whenComplete((answer, failure) -> {
           // A node that does not respond is treated as down, whatever the reason.
           if (failure == null) {
-            lastAnswers(node, answer);
+            onResponse(node, answer);
           }
         });
   }
 
-  private void lastAnswers(NodeId node, byte[] answer) {
+  private void onResponse(NodeId node, byte[] answer) {
     try {
       known.put(node, NodeAddress.decode(answer));
       lastAnswers.put(node, System.nanoTime());

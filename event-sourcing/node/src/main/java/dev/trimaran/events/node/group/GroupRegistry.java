@@ -38,9 +38,8 @@ final class GroupRegistry {
 
   GroupRegistry(GroupContext context) throws IOException {
     this.context = context;
-    this.expectedRevision =
-        context.expected(
-            STREAM); // read first, so that a later change of another node is not overwritten
+    // Read the revision first, so that a later change by another node is not overwritten.
+    this.expectedRevision = context.expected(STREAM);
     Optional<RecordedEvent> last = StoredGroup.last(STREAM, context.reader());
     if (last.isPresent()) {
       for (GroupDefinition one : GroupDocuments.definitions(last.get().event().data())) {
