@@ -11,8 +11,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One append of a {@code Streams.BatchAppend} call, whose events arrive in parts. After an error it
- * ignores further parts, and the client receives the error after the last one.
+ * One append of a {@code Streams.BatchAppend} call, whose events arrive in parts. After an error,
+ * further parts are ignored, and the error is sent to the client when the final part has arrived.
  */
 final class OpenAppend {
 
@@ -81,7 +81,10 @@ final class OpenAppend {
     return wanted.compareTo(max) < 0 ? wanted : max;
   }
 
-  /** Limits seconds to the range of a protobuf timestamp, so that no sum overflows. */
+  /**
+   * Limits a number of seconds to the range of a protobuf timestamp, so that later arithmetic
+   * cannot overflow.
+   */
   private static long clamped(long seconds) {
     return Math.clamp(seconds, -315_576_000_000L, 315_576_000_000L);
   }
@@ -112,7 +115,7 @@ final class OpenAppend {
     batch.clear();
   }
 
-  /** Returns the error that rejected this append, or null. */
+  /** Returns the error with which this append was rejected, or null if it has not been rejected. */
   @Nullable StatusRuntimeException failure() {
     return failure;
   }

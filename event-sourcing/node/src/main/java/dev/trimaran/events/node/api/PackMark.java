@@ -1,9 +1,9 @@
 package dev.trimaran.events.node.api;
 
 /**
- * The 16-byte prefix by which the transport recognizes {@link PackedMessages}. The first byte is
- * zero, which cannot start a protobuf message. The rest is secret, so clients cannot forge the
- * marker.
+ * The 16-byte prefix that tells the transport that a buffer contains several gRPC messages ({@link
+ * PackedMessages}). The first byte is zero, which cannot start a protobuf message. The remaining
+ * bytes are secret, so clients cannot forge the marker.
  */
 public record PackMark(long first, long second) {
 

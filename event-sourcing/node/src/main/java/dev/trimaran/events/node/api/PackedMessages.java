@@ -9,12 +9,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * One or more response messages in wire format. gRPC frames each message separately and hands it to
- * the event loop, and for small events that overhead dominates. If the transport supports a {@link
- * PackMark}, many messages are therefore passed to gRPC as one: the marker, followed by messages
- * that are already framed.
+ * One or more response messages in wire format. Normally, gRPC frames each message separately and
+ * hands it to the event loop. For small events, that overhead dominates the cost of a read. If the
+ * transport supports it, many messages are therefore passed to gRPC as a single message. That
+ * message consists of a marker ({@link PackMark}), followed by the original messages, each already
+ * framed.
  *
- * @param bytes the backing array, which can be reused after the pack has been sent
+ * @param bytes the backing array, which can be reused after the messages have been sent
  */
 record PackedMessages(byte[] bytes, int from, int to) {
 
@@ -36,7 +37,7 @@ record PackedMessages(byte[] bytes, int from, int to) {
     }
   }
 
-  /** Copies the bytes once, to the buffer of the transport. */
+  /** An input stream that copies the bytes directly to the transport's buffer. */
   private static final class Content extends ByteArrayInputStream
       implements KnownLength, Drainable {
 

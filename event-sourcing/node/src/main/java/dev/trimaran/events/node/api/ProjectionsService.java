@@ -29,9 +29,10 @@ import java.util.List;
 
 /**
  * A minimal implementation of KurrentDB's Projections service. The server runs no projections, but
- * its index provides the output streams of three system projections. These three are reported as
- * running, and requests that would leave them unchanged succeed. All other requests return an error
- * that names the alternatives.
+ * its index provides the streams that three of KurrentDB's system projections would write. These
+ * three projections are reported as running. A request succeeds if it would leave them unchanged,
+ * such as a request to enable one of them. All other requests return an error that suggests
+ * alternatives.
  */
 final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
 
@@ -46,7 +47,10 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
   private static final Value NO_STATE =
       Value.newBuilder().setStructValue(Struct.getDefaultInstance()).build();
 
-  /** A system projection whose streams do not exist here, with the prefix of their names. */
+  /**
+   * A KurrentDB system projection that this server does not provide, with the name prefix of the
+   * streams that it would write.
+   */
   private record Unsupported(String name, String prefix, String alternative) {
 
     StatusRuntimeException failure() {
@@ -163,8 +167,8 @@ final class ProjectionsService extends ProjectionsGrpc.ProjectionsImplBase {
   }
 
   /**
-   * Returns the status of a built-in projection. It never lags, because the index is updated with
-   * each event.
+   * Returns the status of a built-in projection. Such a projection never lags, because the index is
+   * updated with each event.
    */
   private static StatisticsResp running(String name) {
     return StatisticsResp.newBuilder()

@@ -11,7 +11,9 @@ import dev.trimaran.events.core.model.StreamNames;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the events that clients want to append. */
+/**
+ * Validates the stream names and events in append requests, and converts them to internal types.
+ */
 final class ProposedMessages {
 
   private static final String TYPE = "type";
@@ -19,7 +21,9 @@ final class ProposedMessages {
 
   private ProposedMessages() {}
 
-  /** Reads the name of a stream for a write, and checks that clients can write to it. */
+  /**
+   * Decodes the name of a stream to be written, and checks that clients may write to that stream.
+   */
   static String stream(StreamIdentifier identifier, EventLimits limits) {
     String stream = name(identifier, limits);
     String rejection = StreamNames.rejectionReason(stream);

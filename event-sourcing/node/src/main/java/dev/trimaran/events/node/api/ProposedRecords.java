@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts records to events. The schema name becomes the event type, and the properties become the
- * metadata. As in KurrentDB, the schema is also added to the properties.
+ * Converts records, the events of version 2 of KurrentDB's protocol, to internal events. The schema
+ * name becomes the event type, and the properties become the metadata. As in KurrentDB, the schema
+ * information is also added to the properties.
  */
 final class ProposedRecords {
 
@@ -81,8 +82,8 @@ final class ProposedRecords {
   }
 
   /**
-   * Converts a record to an event. A record without an id is assigned a random id, so the client
-   * cannot safely retry it.
+   * Converts a record to an event. A record without an id is assigned a random id. A retry of such
+   * a record cannot be recognized as a duplicate.
    */
   static ProposedEvent event(
       String stream, AppendRecord record, EventLimits limits, Randomness randomness) {

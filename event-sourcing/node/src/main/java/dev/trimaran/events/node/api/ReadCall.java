@@ -19,7 +19,8 @@ import java.util.concurrent.TimeoutException;
 final class ReadCall implements ReadThreads.ReadTask {
 
   /**
-   * The maximum number of events in a read that is served inline, without waiting for the client.
+   * The maximum number of events in a read that is served inline. An inline read runs on the thread
+   * that delivered the call and never waits for the client.
    */
   private static final int MAX_INLINE_EVENTS = 128;
 
@@ -69,8 +70,9 @@ final class ReadCall implements ReadThreads.ReadTask {
   }
 
   /**
-   * Serves a small stream read whose result fits in one message. Link streams are excluded, because
-   * numbering their links requires a pass over the whole index.
+   * Serves a small stream read whose result fits in one message. Link streams such as {@code
+   * $ce-<category>} are excluded, because computing their revisions requires a pass over the whole
+   * index.
    */
   @Override
   public boolean tryInline() {
@@ -183,15 +185,19 @@ final class ReadCall implements ReadThreads.ReadTask {
     }
   }
 
-  /** Returns the start of a backwards read, which excludes the given position, as in KurrentDB. */
+  /**
+   * Returns the first position that a backward read returns. As in KurrentDB, the read excludes the
+   * position that the client gave.
+   */
   private static long below(long position) {
     return position == Long.MAX_VALUE ? position : position - 1;
   }
 
   /**
-   * Returns the error that closes or rejects a subscription that requires the leader. It omits the
-   * trailers with the leader's address, because KurrentDB's Java client fails on them and never
-   * tells its caller that the subscription ended.
+   * Returns the error for a subscription that requires the leader when this node is not the leader.
+   * The error omits the usual trailers with the leader's address. KurrentDB's Java client fails
+   * when it receives those trailers, and then never tells the application that the subscription has
+   * ended.
    */
   static StatusRuntimeException leaderChanged() {
     return Status.UNAVAILABLE

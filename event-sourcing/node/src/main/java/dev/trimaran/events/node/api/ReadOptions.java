@@ -11,10 +11,11 @@ import java.util.List;
  * The validated options of a read.
  *
  * @param stream the stream name, or an empty string for {@code $all}
- * @param from where to start: -1 for the beginning, {@link Long#MAX_VALUE} for the end. It is
- *     exclusive for subscriptions and for backwards reads of {@code $all}, and otherwise inclusive
+ * @param from where to start: -1 for the beginning, {@link Long#MAX_VALUE} for the end. The value
+ *     is exclusive for subscriptions and for backward reads of {@code $all}, and inclusive for all
+ *     other reads
  * @param count the maximum number of events, or {@link Long#MAX_VALUE} for no limit
- * @param subscription whether the call continues after the last event
+ * @param subscription whether the call stays open after the last event and delivers new events
  * @param interval the number of events between checkpoints of a filtered subscription
  * @param structured true to send ids as two numbers, false to send them as text
  * @param compatibility the protocol level that the client supports; at level 1 and above, the
@@ -171,8 +172,8 @@ record ReadOptions(
   }
 
   /**
-   * Returns whether a filter selects an index, which it does by giving the index name as its only
-   * stream prefix.
+   * Returns whether a filter selects an index. A client selects an index by giving the index name
+   * as the filter's only stream prefix.
    */
   static boolean namesIndex(EventFilter.Subject subject, List<String> prefixes) {
     return subject == EventFilter.Subject.STREAM

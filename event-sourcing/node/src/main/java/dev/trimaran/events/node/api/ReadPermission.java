@@ -3,7 +3,10 @@ package dev.trimaran.events.node.api;
 import io.grpc.Context;
 import java.io.IOException;
 
-/** Determines which streams the caller may read. Links to any other stream are not resolved. */
+/**
+ * Determines which streams the caller may read. A link event is resolved only if the caller may
+ * read the stream that the link points to.
+ */
 @FunctionalInterface
 public interface ReadPermission {
 

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the messages for a reader and sends them in batches. Links are resolved if the reader
- * requests it and may read the target. Create the instance in the gRPC context of the call, and
- * call {@link #send} after adding the last message.
+ * Encodes the response messages of a read and sends them in batches. A link event is resolved if
+ * the client requested that and is allowed to read the link's target. Create the instance in the
+ * gRPC context of the call, and call {@link #send} after adding the last message.
  */
 final class ReadReplies {
 

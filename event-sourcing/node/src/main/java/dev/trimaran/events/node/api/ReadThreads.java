@@ -10,15 +10,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Schedules reads. Each read normally runs on its own virtual thread, where it can wait for the
- * disk and the client. If a small read is the only one in progress, the thread that delivered the
- * call first tries to serve it inline, because the handoff to another thread and back can take
- * longer than the read itself.
+ * disk and the client. If a small read is the only read in progress, the thread that delivered the
+ * call first tries to serve the read itself (<em>inline</em>). This avoids the handoff to another
+ * thread and back, which can take longer than the read.
  */
 final class ReadThreads {
 
   /**
-   * How long inline reads are suspended after they turn slow, which probably means that they waited
-   * for the disk.
+   * How long inline reads are suspended after they have become slow. Slow inline reads probably had
+   * to wait for the disk.
    */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 

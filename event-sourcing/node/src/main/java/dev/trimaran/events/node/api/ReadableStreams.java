@@ -13,9 +13,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Provides uniform access to everything that clients can read by name: ordinary streams, system
- * link streams (which exist only in the index), and indexes (selected by a filter with a single
- * prefix).
+ * Provides uniform access to everything that clients can read by name:
+ *
+ * <ul>
+ *   <li>ordinary streams;
+ *   <li>system link streams such as {@code $ce-<category>}, which are computed from the index;
+ *   <li>indexes such as {@code $idx-et-<type>}, which a client selects by reading {@code $all} with
+ *       the index name as the filter's only prefix.
+ * </ul>
  */
 final class ReadableStreams {
 
@@ -68,7 +73,8 @@ final class ReadableStreams {
     if (reader.state(stream).kind() == StreamState.Kind.ABSENT) {
       ProjectionsService.checkProduced(stream);
     }
-    // Revisions of ordinary streams survive a migration; the numbering of links does not.
+    // Check only link streams. A migration from another store preserves the revisions of ordinary
+    // streams, but renumbers the links.
     if (links.isLinkStream(stream)
         && revision > 0
         && revision != Long.MAX_VALUE
@@ -87,8 +93,9 @@ final class ReadableStreams {
   }
 
   /**
-   * Returns whether a revision or position is past the end. The client may have used a node that is
-   * further ahead, so this node catches up before it concludes that it is.
+   * Returns whether a revision or position is past the end. The client may have obtained the value
+   * from a node that is further ahead, so this node catches up with the leader before it returns
+   * true.
    */
   private boolean isBeyond(long place, LongSupplier last) {
     if (place <= last.getAsLong()) {

@@ -18,10 +18,11 @@ import java.util.Map;
 
 /**
  * An {@code AppendRecords} request, translated to a command. The request contains records for any
- * streams in any order, and consistency checks on any streams. If checks fail, the error lists all
- * of them.
+ * streams in any order, and consistency checks on any streams. If checks fail, the error lists
+ * every failed check.
  *
- * <p>The command starts with one guard per check, followed by the records, both in request order.
+ * <p>Each check becomes a <em>guard</em>: a write without events, which only verifies the stream's
+ * state. The command starts with the guards, followed by the records, both in request order.
  * Consecutive records for the same stream form one write.
  *
  * @param checks the number of guards at the start of the command

@@ -8,7 +8,7 @@ final class Replies {
 
   private Replies() {}
 
-  /** Sends the response when it completes, or its failure as an error. */
+  /** Sends the response when the future completes. If the future fails, sends an error instead. */
   static <R> void send(CompletableFuture<R> response, StreamObserver<R> observer) {
     response.whenComplete((message, failure) -> {
       if (failure == null) {

@@ -14,12 +14,12 @@ final class ReplyBuffer {
   private static final int INITIAL_BYTES = 1 << 10;
 
   /**
-   * The array is released when it is this many times larger than needed, because ten thousand
-   * subscribers may each hold one.
+   * The array is replaced with a small one when it is this many times larger than needed. This
+   * matters because there may be ten thousand subscribers, each with its own buffer.
    */
   private static final int SHRINK_FACTOR = 8;
 
-  /** An array larger than this is always released. */
+  /** An array larger than this is always replaced when the buffer is cleared. */
   private static final int MAX_RETAINED_BYTES = 256 << 10;
 
   private final PackMark mark;
@@ -47,8 +47,8 @@ final class ReplyBuffer {
   }
 
   /**
-   * Returns the next messages to send. {@link PackedMessages#to} is the offset for the following
-   * call.
+   * Returns the next messages to send. To get the messages after these, call this method again with
+   * the result's {@link PackedMessages#to}.
    *
    * @param from the offset at which to start, initially 0
    */

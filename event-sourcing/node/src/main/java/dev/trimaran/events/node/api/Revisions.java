@@ -3,7 +3,7 @@ package dev.trimaran.events.node.api;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamState;
 
-/** Converts expectations and states of streams between the protocol and the store. */
+/** Converts expected revisions and stream states between their protocol and internal forms. */
 final class Revisions {
 
   static final long ANY = -2;
@@ -36,8 +36,8 @@ final class Revisions {
   }
 
   /**
-   * Returns whether a write failed because the stream is deleted: either it is tombstoned, or it is
-   * soft-deleted and the client expected it to exist.
+   * Returns whether a write failed because the stream is deleted. That is the case if the stream is
+   * tombstoned, or if it is soft-deleted and the client expected it to exist.
    */
   static boolean isDeleted(ExpectedRevision expected, StreamState actual) {
     return actual.kind() == StreamState.Kind.TOMBSTONED

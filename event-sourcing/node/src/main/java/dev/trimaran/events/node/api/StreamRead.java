@@ -8,7 +8,10 @@ import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
 import java.io.IOException;
 
-/** A read of one stream, page by page: {@link #read} reads a page, {@link #send} sends it. */
+/**
+ * A read of one stream, page by page. Call {@link #read} to read each page and {@link #send} to
+ * send it.
+ */
 final class StreamRead {
 
   private final ReadableStreams views;

@@ -48,8 +48,9 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   }
 
   /**
-   * Fails the call if it requires the leader and this node is not the leader. Returns whether it
-   * failed the call.
+   * Fails the call if the call requires the leader and this node is not the leader.
+   *
+   * @return true if the call was rejected
    */
   private boolean rejectIfNotLeader(StreamObserver<?> observer) {
     if (!CallHeaders.requireLeader() || services.cluster().leads()) {
@@ -82,7 +83,8 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   }
 
   /**
-   * Returns the service definition, with a {@code Read} method that responds with packed messages.
+   * Returns the service definition. Its {@code Read} method is replaced by a version that sends
+   * {@link PackedMessages}.
    */
   ServerServiceDefinition definition() {
     ServerServiceDefinition generated = bindService();

@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Serves a catch-up subscription, which consists of a confirmation followed by an unbounded
- * sequence of events. It ends when the client disconnects, when the stream is tombstoned, or when
- * the client required the leader and this node loses leadership.
+ * Serves a catch-up subscription: a confirmation message followed by an unbounded sequence of
+ * events. The subscription ends when the client disconnects or the stream is tombstoned. If the
+ * client required the leader, the subscription also ends when this node loses leadership.
  */
 final class SubscriptionCall implements SubscriptionSink {
 
@@ -47,7 +47,8 @@ final class SubscriptionCall implements SubscriptionSink {
   }
 
   void run() throws IOException, InterruptedException {
-    // Determine the end before confirming, because the client may append right after that.
+    // Determine the start before sending the confirmation. Otherwise, a subscription from the end
+    // could miss an event that the client appends right after the confirmation.
     long after = after();
     send(
         ReadResp.newBuilder()

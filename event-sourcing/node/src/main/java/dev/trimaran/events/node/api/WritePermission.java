@@ -13,6 +13,9 @@ public interface WritePermission {
   /** The gRPC context key for the caller's write permission. The default allows everything. */
   Context.Key<WritePermission> KEY = Context.keyWithDefault("write-right", _ -> "");
 
-  /** Returns the reason why the caller may not write to a stream, or an empty string if it may. */
+  /**
+   * Returns the reason why the caller may not write to a stream, or an empty string if the write is
+   * allowed.
+   */
   String denialReason(String stream) throws IOException;
 }

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the other nodes once per second for their client addresses, using the Raft connections. No
- * node therefore needs the client addresses of the others in its configuration. A node that
- * responds is considered alive.
+ * Polls the other nodes once per second, over the Raft connections, for the addresses at which they
+ * serve clients. A node's configuration therefore does not have to list those addresses. A node
+ * that responds is considered alive.
  */
 public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
@@ -49,7 +49,10 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     this.poller = Thread.ofVirtual().name("event store members").start(this::run);
   }
 
-  /** Sets this node's priority. The setting is lost when the node stops. */
+  /**
+   * Sets this node's priority for taking over from a resigning leader. The setting is lost when the
+   * node stops.
+   */
   public void prioritize(int priority) {
     own = new NodeAddress(own.host(), own.port(), priority);
   }

@@ -19,10 +19,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Determines the {@link CommandVersion} that this node writes: the highest version that every
- * member, voter or learner, can read. The node polls the members until the log contains a command
- * of the latest version, which every member must be able to read from then on. A member that has
- * not responded recently is assumed to run the first release. A cluster can therefore be upgraded
- * one node at a time, and can be downgraded until the first command of the new version is written.
+ * member (voter or learner) can read. A member that has not responded recently is assumed to read
+ * only the first version. A cluster can therefore be upgraded one node at a time, and can be
+ * downgraded until the first command of the new version is written.
+ *
+ * <p>The node polls the members until the log contains a command of the latest version. Polling
+ * then stops, because from that point on every member must be able to read that version.
  */
 public final class VersionNegotiation implements Poller {
 
@@ -36,8 +38,8 @@ public final class VersionNegotiation implements Poller {
   private static final byte[] REQUEST = {2};
 
   /**
-   * The first byte of a version response. It is needed because the first release responds to every
-   * request with a {@link NodeAddress}.
+   * The first byte of a version response. The byte distinguishes a version response from a {@link
+   * NodeAddress}, which the first release sends in response to every request.
    */
   private static final byte RESPONSE = 'v';
 

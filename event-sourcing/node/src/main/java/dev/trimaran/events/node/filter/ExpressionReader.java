@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates a .NET regular expression to RE2 syntax, one character at a time, and extracts
- * look-arounds as conditions on the whole input. Errors that RE2 detects itself are not checked
- * here.
+ * Translates a .NET regular expression to RE2 syntax, one character at a time. RE2 does not support
+ * look-ahead or look-behind, so those constructs are extracted as separate conditions on the whole
+ * input. Syntax errors that RE2 itself detects are not checked here.
  */
 final class ExpressionReader {
 
@@ -25,11 +25,10 @@ final class ExpressionReader {
    */
   static final int MAX_STEPS = 10_000;
 
-  /**
-   * The characters that .NET's {@code \w} and {@code \s} match. RE2's versions match only ASCII.
-   */
+  /** The characters that .NET's {@code \w} matches. RE2's {@code \w} matches only ASCII. */
   private static final String WORD = "\\p{L}\\p{Mn}\\p{Nd}\\p{Pc}";
 
+  /** The characters that .NET's {@code \s} matches. RE2's {@code \s} matches only ASCII. */
   private static final String SPACE = "\\f\\n\\r\\t\\v\\x{85}\\p{Z}";
 
   private static final Pattern TIMES = Pattern.compile("\\{(\\d{1,9})(?:(,)(\\d{0,9}))?}");
@@ -69,7 +68,8 @@ final class ExpressionReader {
     boolean multiline;
 
     /**
-     * The value of {@link #first} before the most recent item, to which a quantifier would apply.
+     * The value that {@link #first} had before the most recent item. A quantifier applies to that
+     * item.
      */
     boolean firstBefore;
 
@@ -115,8 +115,8 @@ final class ExpressionReader {
   }
 
   /**
-   * Reads to the end of a group, and returns whether every alternative ends at the start of the
-   * input.
+   * Reads to the end of a group. Returns whether, after every alternative, the match is still
+   * anchored at the start of the input.
    */
   private boolean alternatives(Output out, GroupState state) {
     boolean begin = state.first;
@@ -205,8 +205,8 @@ final class ExpressionReader {
   }
 
   /**
-   * Handles {@code ^((?!x).)*$}, the usual way to write "does not contain x", which checks a
-   * condition at every character. No other condition can be repeated.
+   * Handles {@code ^((?!x).)*$}, the usual way to write "does not contain x". This idiom repeats a
+   * look-ahead at every character. Every other repeated look-around is rejected.
    */
   private void repeatedCondition(Output out, GroupState state, char repetition) {
     String repeated = out.text.substring(state.textBefore, out.text.length() - 1);

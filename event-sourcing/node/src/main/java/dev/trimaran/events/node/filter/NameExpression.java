@@ -12,8 +12,9 @@ import java.util.function.Predicate;
  * <p>Matching uses RE2, which runs in linear time and therefore does not support look-around.
  * However, a look-ahead at the start of the input, as in {@code ^(?!\$)}, is simply a condition on
  * the whole input, and so is a look-behind at the end. These conditions are evaluated first, one by
- * one. Each is then replaced in the expression by the empty pattern if it holds, or by a pattern
- * that never matches if it does not, and the resulting expression is run.
+ * one. In the expression, a condition that holds is then replaced by the empty pattern, and a
+ * condition that does not hold is replaced by a pattern that never matches. Finally, RE2 runs the
+ * resulting expression.
  */
 public final class NameExpression implements Predicate<String> {
 
@@ -29,7 +30,9 @@ public final class NameExpression implements Predicate<String> {
   private final String translated;
   private final List<Condition> conditions;
 
-  /** The compiled forms, indexed by the results of the conditions, one bit each. */
+  /**
+   * The compiled variants. The index is a bit mask with one bit for the result of each condition.
+   */
   private final AtomicReferenceArray<Pattern> compiled;
 
   /** What a condition checks. */

@@ -1,6 +1,7 @@
 /**
- * Regular expressions for filters. Clients use .NET syntax, as KurrentDB expects. Matching takes
- * time linear in the length of the name, so no expression can stall a node.
+ * Regular expressions for filtering events by stream name or type. Clients use .NET syntax, as they
+ * do with KurrentDB. Matching takes time linear in the length of the input, so no expression can
+ * stall a node.
  */
 @NullMarked
 package dev.trimaran.events.node.filter;

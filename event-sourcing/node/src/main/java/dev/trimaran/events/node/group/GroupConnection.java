@@ -19,8 +19,8 @@ public final class GroupConnection {
   /**
    * Acknowledges messages that the consumer has handled.
    *
-   * @param onProcessed runs when the group has processed the acknowledgment, after which the client
-   *     may send more
+   * @param onProcessed runs when the group has processed the acknowledgment; the client may then
+   *     send another acknowledgment
    */
   public void ack(List<EventId> ids, Runnable onProcessed) {
     runner.submit(new GroupInput.Ack(number, ids), onProcessed);
@@ -34,8 +34,8 @@ public final class GroupConnection {
   /**
    * Disconnects the consumer.
    *
-   * @param onDisconnected runs when no more events will be sent to the consumer, unless its call
-   *     was already closed
+   * @param onDisconnected runs when no more events will be sent to the consumer. It does not run if
+   *     the group has already closed the consumer's call
    */
   public void disconnect(Runnable onDisconnected) {
     runner.disconnect(number, onDisconnected);

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 /**
  * The dependencies of consumer groups.
  *
- * @param eventBytes the maximum size of an event
- * @param stop stops the node if a group fails with a bug
+ * @param eventBytes the maximum size of an event in bytes
+ * @param stop stops the node if a group fails with an internal error
  */
 public record GroupContext(
     EventReader reader,

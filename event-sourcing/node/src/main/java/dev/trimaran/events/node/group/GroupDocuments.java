@@ -24,10 +24,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON documents that groups write to their streams. The next leader may run any release and
- * must be able to read them, because a single definition that it rejects stops all groups. A value
- * that an earlier release would reject is therefore either stored in an equivalent form, or flagged
- * through {@link #minVersion}.
+ * The JSON documents that consumer groups write to their streams. The next leader may run an older
+ * release and must still be able to read these documents, because all groups stop if the leader
+ * rejects a single group definition. A value that an older release would reject is therefore stored
+ * in an equivalent form if possible. Otherwise, {@link #minVersion} reports the version that all
+ * members must support before the definition is written.
  */
 final class GroupDocuments {
 
@@ -52,7 +53,7 @@ final class GroupDocuments {
     return bytes(document);
   }
 
-  /** Returns the {@link CommandVersion} of the first release that can run a group. */
+  /** Returns the {@link CommandVersion} of the oldest release that can run the given group. */
   static int minVersion(GroupDefinition definition) {
     if (definition.filter() instanceof GroupFilter.Regex regex) {
       try {
@@ -79,7 +80,8 @@ final class GroupDocuments {
         .put("readBatchSize", settings.readBatchSize())
         .put("historyBufferSize", settings.historyBufferSize())
         .put("checkpointAfterMs", settings.checkpointAfterMs())
-        // Release 0.1.0 rejects a minimum above the maximum, where it has no effect anyway.
+        // Release 0.1.0 rejects a minimum above the maximum. Capping the minimum does not change
+        // behavior.
         .put(
             "minCheckpointCount",
             Math.min(settings.minCheckpointCount(), settings.maxCheckpointCount()))
@@ -165,8 +167,8 @@ final class GroupDocuments {
   }
 
   /**
-   * Serializes the retry counts of the messages beyond a checkpoint. If they do not all fit, the
-   * highest counts are kept, because they identify messages that no consumer can handle.
+   * Serializes the retry counts of the messages beyond a checkpoint. If the counts do not all fit,
+   * the highest are kept, because a high count identifies a message that no consumer can handle.
    *
    * @param room the maximum size of the document in bytes
    */
@@ -224,8 +226,8 @@ final class GroupDocuments {
   }
 
   /**
-   * Returns the metadata for a group's checkpoint stream. It keeps only the latest checkpoints
-   * visible, and hides the checkpoints of any earlier group with the same name.
+   * Returns the metadata for a group's checkpoint stream. The metadata keeps only the latest
+   * checkpoints visible, and hides the checkpoints of any deleted group with the same name.
    */
   static byte[] latest(int count, long truncateBefore) {
     return bytes(JSON.createObjectNode().put("$maxCount", count).put("$tb", truncateBefore));

@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * A snapshot of a consumer group's state.
  *
- * @param hasCheckpoint whether the group has stored a checkpoint; until it has, the statistics
- *     report the revision or position just before its start
+ * @param hasCheckpoint whether the group has stored a checkpoint. If it has not, the checkpoint in
+ *     the statistics is the revision or position just before the group's start
  * @param last the last revision or position in the group's source, or -1 if the source is empty
  * @param consumers the consumers' identities, keyed by the consumer numbers in the statistics
  */

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 
 /**
- * The definitions of all groups. They are stored together in the last event of {@code
- * $persistentSubscriptionConfig}. A change succeeds only if that event is still the last one in the
- * stream.
+ * The definitions of all consumer groups. They are stored together in the last event of {@code
+ * $persistentSubscriptionConfig}. A change succeeds only if no other node has written to that
+ * stream since this node last read or wrote it.
  */
 final class GroupRegistry {
 

@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one group on two threads. The stepping thread feeds inputs to the group and carries out its
- * effects. The reading thread reads events and waits at the end of the stream. If a read or write
- * fails, both threads stop and the consumers' calls are closed. The group can then be restarted
- * from its durable state.
+ * Runs one consumer group on two threads. The <em>stepping thread</em> passes inputs to {@link
+ * Group#step} and carries out the effects that it returns. The <em>reading thread</em> reads events
+ * from the source stream and waits at the end for new events. If a read or write fails, both
+ * threads stop and the consumers' calls are closed. The group can then be restarted from its
+ * durable state.
  */
 final class GroupRunner {
 
@@ -52,7 +53,8 @@ final class GroupRunner {
   private final Map<Long, GroupConsumer> consumers = new ConcurrentHashMap<>();
 
   /**
-   * Calls that are waiting for parked messages to be removed. Accessed only by the stepping thread.
+   * Calls that are waiting for parked (dead-letter) messages to be removed. Accessed only by the
+   * stepping thread.
    */
   private final List<CompletableFuture<Void>> pendingDiscards = new ArrayList<>();
 
@@ -71,8 +73,8 @@ final class GroupRunner {
   /** The metrics as of the last tick, or null before the first tick. */
   private volatile @Nullable GroupMetrics metrics;
 
-  // The cached end of the source, and the log length at which it was computed. Stepping thread
-  // only.
+  // The cached end of the source stream, and the length of the log when that end was determined.
+  // Accessed only by the stepping thread.
   private long last = -1;
   private long logAtLast = -1;
   private long delivered;
@@ -107,7 +109,10 @@ final class GroupRunner {
     return stopped;
   }
 
-  /** Returns the age of the oldest unsettled message in milliseconds, or 0 if there is none. */
+  /**
+   * Returns the age in milliseconds of the oldest message that is not yet acknowledged, skipped or
+   * parked. Returns 0 if there is no such message.
+   */
   long oldestMs() {
     long created = oldest;
     return created < 0 ? 0 : Math.max(0, context.clock().currentTimeMillis() - created);
@@ -339,7 +344,10 @@ final class GroupRunner {
     }
   }
 
-  /** Continues on the stepping thread after a write. */
+  /**
+   * Passes the result of a write to a callback on the stepping thread. If the write fails, stops
+   * the group so that it can be restarted.
+   */
   private <T> void after(String what, CompletableFuture<T> write, Consumer<T> then) {
     write.whenComplete((result, failure) -> {
       if (failure == null) {

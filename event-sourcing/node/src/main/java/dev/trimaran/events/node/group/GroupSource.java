@@ -19,10 +19,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events for a group from a stream, a link stream or {@code $all}. A group on {@code
- * $all} does not receive the events that groups themselves write, because each checkpoint would
- * then trigger another. It also does not receive events that contain user passwords, because its
- * consumers need not be administrators.
+ * Reads the events for a consumer group from a stream, a link stream such as {@code
+ * $ce-<category>}, or {@code $all}. A group on {@code $all} does not receive the events that groups
+ * themselves write, because each checkpoint would then trigger another checkpoint. Nor does such a
+ * group receive events that contain user passwords, because its consumers are not necessarily
+ * administrators.
  */
 final class GroupSource {
 
@@ -115,8 +116,8 @@ final class GroupSource {
         links.readLinks(definition.key().stream(), from, Direction.FORWARDS, max, PAGE_BYTES);
     List<GroupEvent> events = new ArrayList<>(page.links().size());
     for (LinkReader.Link link : page.links()) {
-      // Resolve the target by stream and revision, like any other link, so that hidden events stay
-      // hidden.
+      // Resolve the target by stream and revision, like any other link, so that deleted and expired
+      // events are not delivered.
       events.add(resolved(link.record(), link.revision()));
     }
     return new GroupInput.Page(events, Math.max(from, page.next()), page.end());

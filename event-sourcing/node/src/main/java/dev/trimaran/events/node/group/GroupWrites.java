@@ -27,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes a group's checkpoints and parked messages. A write with an unknown outcome is retried with
- * the same event ids, so the store records it only once.
+ * Writes a consumer group's checkpoints and parked (dead-letter) messages. A write with an unknown
+ * outcome is retried with the same event ids, so the store records the write only once.
  */
 final class GroupWrites {
 
@@ -69,8 +69,8 @@ final class GroupWrites {
   }
 
   /**
-   * Writes a checkpoint, provided that the last known checkpoint is still the latest. Only one
-   * write may be outstanding.
+   * Writes a checkpoint, provided that no other node has written one since this node's last
+   * checkpoint. Only one write may be outstanding.
    *
    * @return a future that yields true when the checkpoint is durable, or false if another node
    *     wrote a checkpoint first
@@ -98,14 +98,14 @@ final class GroupWrites {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      // Safe to ignore. If the write succeeds later, the group's next runner detects it, because
-      // each checkpoint write expects the last known revision.
+      // Safe to ignore. If the write succeeds later, the restarted group detects the conflict,
+      // because each checkpoint write expects the last known revision.
     }
   }
 
   /**
-   * Parks a message. The future yields its revision in the stream of parked messages, or empty if
-   * parking failed.
+   * Parks a message. The future yields the message's revision in the stream of parked messages, or
+   * an empty result if parking failed.
    */
   CompletableFuture<Optional<Long>> park(GroupEvent message, String reason) {
     RecordedEvent at = message.event() == null ? message.link() : message.event();
@@ -169,7 +169,8 @@ final class GroupWrites {
     try {
       return context.writer().write(command);
     } catch (IllegalArgumentException e) {
-      // The limits may have been lowered since the group was created. That must not stop the node.
+      // The size limits may have been lowered since the group was created. Report this as a failed
+      // write, because an uncaught exception would stop the node.
       return CompletableFuture.failedFuture(e);
     }
   }

@@ -1,8 +1,8 @@
 /**
  * Persistent subscriptions (consumer groups), which run on the leader. Their durable state is
  * stored in system streams and is therefore replicated through the log. {@code
- * $persistentSubscriptionConfig} holds the settings of all groups, and each group has one stream
- * for checkpoints and one for parked messages.
+ * $persistentSubscriptionConfig} holds the settings of all groups. Each group also has one stream
+ * for its checkpoints and one for its parked (dead-letter) messages.
  *
  * <pre>
  *   reader thread --pages--> +--------+ --deliver--> consumers' calls
@@ -10,9 +10,10 @@
  *   writer --done----------> +--------+
  * </pre>
  *
- * Each group has a thread that feeds it inputs. A node that loses leadership stops all groups and
- * closes their consumers' calls. A deposed leader that has not noticed yet cannot do harm, because
- * each checkpoint write succeeds only if the previous checkpoint is still the latest.
+ * Each group has a thread that passes inputs to the group's state machine. A node that loses
+ * leadership stops all groups and closes their consumers' calls. A deposed leader may keep running
+ * its groups until it notices the change. It cannot overwrite the new leader's checkpoints, because
+ * a checkpoint write succeeds only if the last checkpoint known to the writer is still the latest.
  *
  * <p>See {@code docs/internals/events.md}.
  */
