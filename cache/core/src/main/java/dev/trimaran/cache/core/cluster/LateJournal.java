@@ -19,7 +19,7 @@ final class LateJournal implements Journal {
 
   private Units units() {
     return Objects.requireNonNull(
-        units, "the store was modified while the cluster node was being constructed");
+        units, "the store must not be modified while the cluster node is being constructed");
   }
 
   @Override

@@ -21,8 +21,8 @@ public final class CommandTable {
 
   public void add(CommandSpec spec) {
     byte[] name = spec.name().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
-    Checks.that(find(name, 0, name.length) == null, "only one command is named " + spec.name());
-    Checks.that(all.size() < slots.length / 2, "the table has room for the commands");
+    Checks.that(find(name, 0, name.length) == null, "duplicate command name " + spec.name());
+    Checks.that(all.size() < slots.length / 2, "the command table is full");
     all.add(spec);
     int slot = hash(name, 0, name.length) & (slots.length - 1);
     while (slots[slot] != null) {

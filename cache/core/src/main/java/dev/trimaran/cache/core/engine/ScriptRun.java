@@ -290,7 +290,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     }
     if (function != isFunction()) {
       throw requireNonNull(
-          busyError(), "other clients can send requests only while a script is busy");
+          busyError(), "another client sent a request although the running script is not busy");
     }
     killed = true;
   }

@@ -256,7 +256,7 @@ public final class TimerWheel {
     int index = timer % CHUNK;
     long at = Math.max(chunk.dues[index], time);
     int level = (Long.SIZE - 1 - Long.numberOfLeadingZeros((at ^ time) | (SLOTS - 1))) / BITS;
-    Checks.that(level < LEVELS, "a timer's due time is within the range of the wheel");
+    Checks.that(level < LEVELS, "a timer's due time must be within the range of the wheel");
     int slot = (int) (at >>> (level * BITS)) & (SLOTS - 1);
     int list = level * SLOTS + slot;
     int head = heads[list];
@@ -299,7 +299,7 @@ public final class TimerWheel {
   private Chunk linked(int timer) {
     Chunk chunk = chunkOf(timer);
     if (chunk == null) {
-      throw new InvariantViolation("the chunk of an armed timer is allocated");
+      throw new InvariantViolation("the chunk of an armed timer must be allocated");
     }
     return chunk;
   }

@@ -79,7 +79,7 @@ final class GossipOutbox {
     all.addAll(carried);
     byte[] bytes = GossipCodec.encode(new GossipMessage(self.state.incarnation(), body, all));
     Checks.that(
-        bytes.length <= Gossip.MOST_MESSAGE_BYTES, "a gossip message is within the size limit");
+        bytes.length <= Gossip.MOST_MESSAGE_BYTES, "a gossip message exceeds the size limit");
     messagesSent++;
     bytesSent += bytes.length;
     sender.send(run, bytes);

@@ -168,18 +168,18 @@ final class GossipView {
 
   /** Proves the invariants of the fields. It visits all peers, so only tests call it. */
   void check() {
-    Checks.that(byRun.size() == peers.size(), "each peer is listed once");
+    Checks.that(byRun.size() == peers.size(), "each peer must be listed once");
     int notDead = 0;
     int suspects = 0;
     for (GossipPeer peer : peers) {
       boolean isSuspect = peer.state.health() == Health.SUSPECT;
-      Checks.that(isSuspect == suspicions.containsKey(peer.run), "each suspect has a timer");
+      Checks.that(isSuspect == suspicions.containsKey(peer.run), "each suspect must have a timer");
       Checks.that(
-          peer.isDead() != living.contains(peer), "a peer is either dead or in the live set");
+          peer.isDead() != living.contains(peer), "a peer must be either dead or in the live set");
       notDead += peer.isDead() ? 0 : 1;
       suspects += isSuspect ? 1 : 0;
     }
-    Checks.that(notDead == living.size(), "the live set contains only members");
-    Checks.that(suspects == suspicions.size(), "only members are suspected");
+    Checks.that(notDead == living.size(), "the live set must contain only members");
+    Checks.that(suspects == suspicions.size(), "only members may be suspected");
   }
 }
