@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The log of recently denied requests ({@code ACL LOG}), newest first. Identical denials within one
- * minute share one entry with a count.
+ * The log of recently denied requests ({@code ACL LOG}), newest first. A denial that repeats within
+ * one minute increments the count of the existing entry instead of adding a new entry.
  */
 final class AccessLog {
 

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * SHA-256 (FIPS 180-4). It is implemented here because the core does not use the platform's
- * security providers.
+ * SHA-256 (FIPS 180-4). The algorithm is implemented here because the cache's core module does not
+ * use the JDK's security providers.
  */
 final class Sha256 {
 

@@ -79,7 +79,10 @@ public final class User implements Identity {
     return root;
   }
 
-  /** Returns the additional sets of permissions. A request is allowed if any one set allows it. */
+  /**
+   * Returns the selectors: the sets of permissions that the user has in addition to the root set. A
+   * request is allowed if at least one set allows it.
+   */
   List<Selector> selectors() {
     return selectors;
   }

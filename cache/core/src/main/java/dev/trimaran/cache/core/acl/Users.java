@@ -19,7 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All users. There is always a user named default; new connections act as that user. */
+/**
+ * The registry of ACL users. A user named {@code default} always exists, and new connections start
+ * as that user.
+ */
 public final class Users {
 
   /** The name of the file that {@code ACL SAVE} writes. */
@@ -63,7 +66,8 @@ public final class Users {
 
   /**
    * Replaces all users with the users defined in {@code lines}. If any line is invalid, nothing
-   * changes. If no line defines the default user, that user is reset to its initial permissions.
+   * changes. If no line defines the default user, the default user is reset to its initial
+   * permissions.
    *
    * @throws CommandException if a line is invalid; the message gives the line number
    */
@@ -91,7 +95,10 @@ public final class Users {
     loaded.forEach((name, user) -> replace(name, user, revocation));
   }
 
-  /** Updates a user in place, so that the new permissions also apply to its connected clients. */
+  /**
+   * Updates a user in place, so that the new permissions also apply to clients that are already
+   * connected as that user.
+   */
   private void replace(String name, User by, Revocation revocation) {
     User before = byName.putIfAbsent(name, by);
     if (before != null) {
@@ -132,7 +139,7 @@ public final class Users {
     log.length(max);
   }
 
-  /** Returns the user that new connections act as. */
+  /** Returns the user that new connections start as. */
   public User defaultUser() {
     return Objects.requireNonNull(byName.get(DEFAULT));
   }
@@ -143,8 +150,8 @@ public final class Users {
   }
 
   /**
-   * Sets the only password of the default user ({@code requirepass}). An empty password turns
-   * authentication off.
+   * Replaces all passwords of the default user with the given password ({@code requirepass}). An
+   * empty password turns authentication off.
    */
   public void requirePassword(String password) {
     defaultUser().apply("resetpass");
@@ -232,7 +239,8 @@ public final class Users {
     if (!(session.identity() instanceof User user)) {
       return true;
     }
-    // Key positions can be determined only if the number of arguments is valid.
+    // Key positions can be determined only if the number of arguments is valid. Otherwise, check
+    // only the permission for the command.
     return spec.takes(request.count())
         ? denial(user, spec, request) == null
         : user.root().allows(spec, request);

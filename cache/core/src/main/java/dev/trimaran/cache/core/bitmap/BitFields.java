@@ -158,14 +158,15 @@ final class BitFields {
       call.changed(KeyEvent.STRING, "setbit", 1);
       call.dirty(changes - 1);
     } else if (string.grown()) {
-      // The value reads as before, so publish no event. The growth must still be logged.
+      // No field changed its value, so no event is published. The string grew, however, so the
+      // command must still be written to the append-only log.
       call.dirty(1);
     }
   }
 
   /**
-   * Returns the value of the field after the operation, or null if it overflows in {@code FAIL}
-   * mode.
+   * Returns the value of the field after the operation. Returns null if the result overflows and
+   * the overflow mode is {@code FAIL}.
    */
   private static @Nullable Long after(Operation operation, long before) {
     return switch (operation) {

@@ -40,8 +40,9 @@ final class BitSearch {
   }
 
   /**
-   * Runs {@code BITPOS}. If a search for a clear bit without an end offset finds none, it returns
-   * the first bit after the string, because the string is considered to be padded with zeros.
+   * Runs {@code BITPOS}. If the client searches for a 0 bit without giving an end offset, the
+   * string is treated as if it were padded with zeros. If all of its bits are 1, the result is
+   * therefore the position just past the end of the string.
    */
   void find(Call call) {
     long bit = call.integer(2);

@@ -25,7 +25,8 @@ final class BitString {
   }
 
   /**
-   * Extends the string at key argument 1 so that it contains the given bit, and returns its place.
+   * Extends the string stored at the command's key (argument 1) so that it contains the given bit.
+   * Returns the entry's handle, which identifies the entry in the {@link Keyspace}.
    */
   long ensureBit(Call call, long bit) {
     Keyspace keys = call.keys();
@@ -45,7 +46,7 @@ final class BitString {
     return handle;
   }
 
-  /** Returns whether the last call of {@link #ensureBit} created or extended the string. */
+  /** Returns whether the last call to {@link #ensureBit} created or extended the string. */
   boolean grown() {
     return grown;
   }

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.bitmap;
 import dev.trimaran.cache.core.model.LittleEndian;
 
 /**
- * Counts and finds bits in a byte array, one word at a time. Bit 0 is the most significant bit of
+ * Counts and finds bits in a byte array, 64 bits at a time. Bit 0 is the most significant bit of
  * the first byte.
  */
 final class Bits {
@@ -31,8 +31,8 @@ final class Bits {
   }
 
   /**
-   * Returns the first set or clear bit from {@code from} to {@code to}, inclusive, or -1 if there
-   * is none.
+   * Returns the position of the first bit in the inclusive range {@code from} to {@code to} that is
+   * 1 (if {@code set} is true) or 0 (otherwise). Returns -1 if there is no such bit.
    */
   static long find(byte[] array, int offset, long from, long to, boolean set) {
     int other = set ? 0 : 0xFF;

@@ -8,7 +8,7 @@ enum Overflow {
   WRAP,
   /** Saturates at the minimum or maximum of the type. */
   SAT,
-  /** Writes nothing. */
+  /** Leaves the field unchanged and replies with nil. */
   FAIL;
 
   final Word word = Word.of(name());

@@ -22,10 +22,16 @@ import org.jspecify.annotations.Nullable;
  * The context of one command execution: the arguments, the client's session, the selected database,
  * the reply buffer, and methods for reporting changes. Instances are reused from call to call.
  *
- * <p>By default, a call that modifies data is written to the append-only log exactly as the client
- * sent it. A command whose result depends on the time, on randomness or on floating-point rounding
- * logs its effect instead, using {@link #journal}. For example, a relative TTL is logged as an
- * absolute expiry time, and a random pop as the removal of specific elements.
+ * <p>Methods that access a key take the index of the argument that holds the key. They identify the
+ * stored entry by its <i>handle</i>, a {@code long} that is passed to the methods of {@link
+ * Keyspace}.
+ *
+ * <p>The <i>journal</i> is the sequence of requests that is sent to the append-only log and to
+ * replicas. By default, a call that modifies data is journaled exactly as the client sent it. If a
+ * command's result depends on the time, on randomness or on floating-point rounding, the command
+ * passes an equivalent deterministic request to {@link #journal} instead. For example, a relative
+ * TTL is journaled as an absolute expiry time, and a random pop is journaled as the removal of
+ * specific elements.
  */
 public final class Call {
 
@@ -56,11 +62,14 @@ public final class Call {
     keys = databases.database(0);
   }
 
-  /** Resets this object for the next call, with no changes, nothing journaled and no blocking. */
+  /**
+   * Prepares this object for the next call. Clears the change count and the journaled and blocked
+   * flags.
+   */
   public Call begin(Session session, Arguments arguments, Reply reply, boolean mayBlock) {
     Keyspace selected = databases.database(session.database());
-    // These references rarely change within a pipeline. Skip the stores if possible, because under
-    // G1 each reference store costs a memory fence.
+    // These references rarely change within a pipeline. Assign them only if they have changed,
+    // because with the G1 garbage collector each write to a reference field costs a memory fence.
     if (this.session != session
         || this.arguments != arguments
         || this.reply != reply
@@ -103,8 +112,8 @@ public final class Call {
   }
 
   /**
-   * Returns the time in milliseconds since the epoch. It does not advance during a command or a
-   * transaction.
+   * Returns the current time in milliseconds since the Unix epoch. The time does not advance during
+   * a command or a transaction.
    */
   public long now() {
     return databases.now();
@@ -181,7 +190,10 @@ public final class Call {
     return handle;
   }
 
-  /** Stores an argument unchanged as the string value of a key. */
+  /**
+   * Sets a key to a string value. {@code key} and {@code argument} are the indexes of the arguments
+   * that hold the key and the value.
+   */
   public long set(int key, int argument, long deadlineMs) {
     return keys.set(
         arguments.array(),
@@ -246,12 +258,15 @@ public final class Call {
     journalled = true;
   }
 
-  /** Journals nothing for this call. */
+  /** Prevents this call from being journaled, even if it changed data. */
   public void journalNothing() {
     journalled = true;
   }
 
-  /** Returns whether the handler has taken over journaling for this call. */
+  /**
+   * Returns whether the command has called {@link #journal} or {@link #journalNothing}. If so, the
+   * engine does not journal the client's request.
+   */
   public boolean journalled() {
     return journalled;
   }
@@ -264,10 +279,11 @@ public final class Call {
   }
 
   /**
-   * Blocks the call without a reply. When one of its keys is modified, the command runs again from
-   * the start. If the deadline passes first, {@code onTimeout} writes the reply.
+   * Blocks the call without writing a reply. When one of the command's keys is modified, the
+   * command runs again from the start. If the deadline passes first, {@code onTimeout} writes the
+   * reply.
    *
-   * @param deadlineMs the deadline in milliseconds since the epoch, or 0 to wait indefinitely
+   * @param deadlineMs the deadline in milliseconds since the Unix epoch, or 0 to wait indefinitely
    */
   public void block(long deadlineMs, Handler onTimeout) {
     blocked = true;
@@ -277,8 +293,9 @@ public final class Call {
   }
 
   /**
-   * Blocks a call that must keep state while it waits. When one of its keys is modified, {@code
-   * onChange} runs instead of the command, and either replies or blocks again.
+   * Blocks a call that must keep state while it waits. When one of the command's keys is modified,
+   * {@code onChange} runs instead of the command. {@code onChange} must either reply or block
+   * again.
    */
   public void block(long deadlineMs, Handler onTimeout, Handler onChange) {
     block(deadlineMs, onTimeout);

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a command: its name, arguments and keys, its documentation for {@code
- * COMMAND}, and its handler.
+ * COMMAND}, and its handler. A <i>container</i> is a command that consists of subcommands, such as
+ * {@code CLIENT}.
  *
  * @param name the name in lowercase; {@code container|name} for a subcommand
- * @param arity the number of arguments including the name; a negative value means at least that
- *     many
+ * @param arity the number of arguments including the name; {@code -n} means at least {@code n}
  * @param flags the properties that determine how the server treats the command
  * @param keys the positions of the keys and how the command accesses them
  * @param group the documentation group
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary a one-sentence description, written for Trimaran rather than copied from Redis
  * @param syntax the argument syntax, such as {@code key [EX seconds|PX milliseconds]}
  * @param subcommands the subcommands in registration order, followed by {@code HELP}
- * @param handler the code that runs the command; a container's handler does not run its subcommands
+ * @param handler the code that runs the command; each subcommand has a separate handler
  * @param stats call counts and durations
  */
 public record CommandSpec(
@@ -41,7 +41,9 @@ public record CommandSpec(
   public CommandSpec {
     EnumSet<Flag> own = EnumSet.noneOf(Flag.class);
     own.addAll(flags);
-    flags = own; // No unmodifiable wrapper, because every request tests several flags.
+    // The set is not wrapped in an unmodifiable view, which would slow down the several flag tests
+    // that every request makes.
+    flags = own;
     keys = List.copyOf(keys);
     subcommands = List.copyOf(subcommands);
   }
@@ -116,7 +118,8 @@ public record CommandSpec(
     }
 
     /**
-     * Declares the first argument as the only key, with the access that the {@link #flags} imply.
+     * Declares the first argument as the only key. The key is read if the command has the {@code
+     * READONLY} flag, and read and updated otherwise.
      */
     public Builder key() {
       return key(flags.contains(Flag.READONLY) ? KeyUse.READ : KeyUse.READ_AND_UPDATE);

@@ -63,9 +63,7 @@ public final class CommandStats {
     return failed;
   }
 
-  /**
-   * Returns the number of calls that took at most 2 to the power of {@code exponent} microseconds.
-   */
+  /** Returns the number of calls that took at most 2<sup>exponent</sup> microseconds. */
   public long atMost(int exponent) {
     long sum = 0;
     for (int i = 0; i <= exponent && i < buckets.length; i++) {

@@ -32,7 +32,7 @@ public final class CommandTable {
     names[slot] = name;
   }
 
-  /** Adds a task that the engine runs on each tick. */
+  /** Adds a background task, which the engine runs on each tick of its timer. */
   public void add(PeriodicTask periodic) {
     periodics.add(periodic);
   }

@@ -6,14 +6,14 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Receives a command's reports of its changes. The engine forwards them to the interested
- * components.
+ * Receives a command's reports of the changes that it makes. The engine forwards each report to the
+ * components that depend on keys, such as {@code WATCH}, client tracking and blocked requests.
  */
 public interface Effects {
 
   /**
-   * Reports a change to a key together with its event. Combines {@link #modified} and {@link
-   * #event}.
+   * Reports that a key was changed, and publishes a keyspace event for the change. Equivalent to
+   * calling {@link #modified} and then {@link #event}.
    */
   default void changed(Keyspace keys, KeyEvent kind, String event, View key) {
     modified(keys, key.array(), key.offset(), key.length());
@@ -21,14 +21,15 @@ public interface Effects {
   }
 
   /**
-   * Reports that a key was changed. Transactions that watch the key fail, clients that track it
-   * receive an invalidation, and clients that are blocked on it are woken after the call returns.
+   * Reports that a key was changed. As a result, transactions that watch the key fail, and clients
+   * that track the key receive an invalidation message. Clients that are blocked on the key are
+   * woken after the command finishes.
    */
   void modified(Keyspace keys, byte[] key, int offset, int length);
 
   /**
-   * Reports that a key is about to be changed by a read-only command or by expiry. For write
-   * commands, the engine reports this itself.
+   * Reports that a key is about to be changed by a read-only command or by expiry. Write commands
+   * do not need to call this method, because the engine reports their keys before it runs them.
    */
   default void changing(Keyspace keys, byte[] key, int offset, int length) {}
 
@@ -38,7 +39,7 @@ public interface Effects {
   /**
    * Reports that a database is about to be flushed or swapped with another database.
    *
-   * @param by the database that replaces it, or {@code keys} itself for a flush
+   * @param by the other database of a swap, or {@code keys} itself for a flush
    */
   void emptied(Keyspace keys, Keyspace by);
 
@@ -49,14 +50,18 @@ public interface Effects {
   default void flushed() {}
 
   /**
-   * Reports an attempt to delete a key that does not exist. No data changes, but a value that a
-   * client is loading for the key is now out of date.
+   * Reports an attempt to delete a key that does not exist. No data changes. However, another
+   * client may be loading a value for the key from the backing database, and the deletion means
+   * that this value is out of date.
    */
   default void missed(Keyspace keys, byte[] key, int offset, int length) {}
 
-  /** Runs the requests that are blocked on a key again, although the key has not changed. */
+  /** Retries the requests that are blocked on a key, even though the key has not changed. */
   default void wake(Keyspace keys, byte[] key, int offset, int length) {}
 
-  /** Appends to the log a request that reproduces the call's effect. */
+  /**
+   * Journals a request that reproduces the command's change. Journaled requests are sent to the
+   * append-only log and to replicas.
+   */
   void journal(int database, Arguments request);
 }

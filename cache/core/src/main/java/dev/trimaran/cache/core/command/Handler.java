@@ -1,9 +1,10 @@
 package dev.trimaran.cache.core.command;
 
 /**
- * Runs one command: reads its arguments, changes the keyspace, writes exactly one reply. To return
- * an error it throws {@link dev.trimaran.cache.core.model.CommandException} before it has changed
- * or written anything.
+ * The implementation of one command. A handler reads the arguments, changes the keyspace, and
+ * writes exactly one reply. To return an error, the handler throws {@link
+ * dev.trimaran.cache.core.model.CommandException}; it must do so before it has changed any data or
+ * written any part of the reply.
  */
 @FunctionalInterface
 public interface Handler {

@@ -32,7 +32,10 @@ final class KeyOptions {
     };
   }
 
-  /** {@code SET} reveals the old value only with {@code GET} or a comparison option. */
+  /**
+   * Returns how {@code SET} accesses its key. The access counts as a read only with {@code GET} or
+   * a comparison option such as {@code IFEQ}, because those options reveal the old value.
+   */
   private static KeyUse set(Arguments request) {
     for (int i = 3; i < request.count(); i++) {
       if (request.is(i, GET) || request.text(i).regionMatches(true, 0, "IF", 0, 2)) {
@@ -42,7 +45,10 @@ final class KeyOptions {
     return KeyUse.OVERWRITE;
   }
 
-  /** {@code BITFIELD} is read-only if all of its operations are {@code GET}. */
+  /**
+   * Returns how {@code BITFIELD} accesses its key. The access is read-only if all operations are
+   * {@code GET}.
+   */
   private static KeyUse bitField(Arguments request) {
     int i = 2;
     while (i < request.count()) {
@@ -56,8 +62,9 @@ final class KeyOptions {
   }
 
   /**
-   * Returns the first half of the arguments after {@code STREAMS}. The names after {@code GROUP}
-   * are skipped, because a group or consumer may itself be named "streams".
+   * Returns the keys of {@code XREAD} or {@code XREADGROUP}, which are the first half of the
+   * arguments after {@code STREAMS}. The two names after {@code GROUP} are skipped, because a group
+   * or consumer may itself be named "streams".
    */
   private static List<KeyArgument> streams(Arguments request) {
     int at = 1;
@@ -72,8 +79,8 @@ final class KeyOptions {
   }
 
   /**
-   * Returns the source key and the key after the last {@code STORE}. The word is not an option
-   * where it is the argument of another option.
+   * Returns the keys of {@code SORT}: the source key, and the destination key that follows the last
+   * {@code STORE} option. The word "store" is ignored where it is the argument of another option.
    */
   private static List<KeyArgument> sort(Arguments request) {
     List<KeyArgument> keys = new ArrayList<>();

@@ -11,8 +11,8 @@ public final class KeyPositions {
   private KeyPositions() {}
 
   /**
-   * Returns the index of the first key, or 0 if there is none. For most commands this does not
-   * allocate.
+   * Returns the index of the first key, or 0 if there is none. For most commands, this method does
+   * not allocate memory.
    */
   public static int first(CommandSpec spec, Arguments request) {
     if (spec.keys().isEmpty()) {
@@ -67,8 +67,8 @@ public final class KeyPositions {
   }
 
   /**
-   * Parses an argument as a key count, capped at the int range. Returns 0 if it is missing or not
-   * an integer.
+   * Parses an argument as a key count, capped at {@code Integer.MAX_VALUE}. Returns 0 if the
+   * argument is missing or is not an integer.
    */
   private static long number(Arguments request, int index) {
     if (index >= request.count()) {

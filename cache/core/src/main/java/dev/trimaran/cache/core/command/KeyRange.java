@@ -3,8 +3,8 @@ package dev.trimaran.cache.core.command;
 import java.util.List;
 
 /**
- * The key positions of a command in the legacy form that older clients read. It covers only keys at
- * fixed positions; {@link KeySpec} is more expressive.
+ * The key positions of a command in the legacy form that older clients read. This form can describe
+ * only keys at fixed positions; {@link KeySpec} can also describe the other cases.
  *
  * @param first the index of the first key, or 0 if there is none
  * @param last the index of the last key; a negative value counts from the end

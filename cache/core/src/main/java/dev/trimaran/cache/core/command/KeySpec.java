@@ -3,13 +3,13 @@ package dev.trimaran.cache.core.command;
 /**
  * Describes where a command's keys are among its arguments, and how the command accesses them.
  *
- * @param at the index of the first key or of the key count; 0 if the position depends on the whole
- *     request
+ * @param at the index of the first key, or of the key count if {@code counted} is true; 0 if the
+ *     position can be found only by parsing the whole request
  * @param last the index of the last key; a negative value counts from the end
  * @param step the distance between consecutive keys
  * @param counted whether the keys are preceded by their count
- * @param keyword the keyword that precedes the keys, at index {@code at} or later; empty if there
- *     is none
+ * @param keyword the keyword that precedes the keys, or an empty string if there is none; the
+ *     search for the keyword starts at index {@code at}
  */
 public record KeySpec(int at, int last, int step, boolean counted, String keyword, KeyUse use) {
 
@@ -28,12 +28,18 @@ public record KeySpec(int at, int last, int step, boolean counted, String keywor
     return new KeySpec(index, 0, 1, true, "", use);
   }
 
-  /** Describes keys that follow a keyword and are followed by one more argument per key. */
+  /**
+   * Describes a list of keys that follows a keyword and is followed by a list of equal length, as
+   * in {@code XREAD STREAMS key1 key2 id1 id2}.
+   */
   public static KeySpec after(String keyword, int earliest, KeyUse use) {
     return new KeySpec(earliest, -1, 1, false, keyword, use);
   }
 
-  /** Describes keys that are named by options or by stored values. */
+  /**
+   * Describes keys that have no fixed position, because their names come from options or from
+   * stored values.
+   */
   public static KeySpec anywhere(KeyUse use) {
     return new KeySpec(0, 0, 0, false, "", use);
   }

@@ -3,9 +3,10 @@ package dev.trimaran.cache.core.command;
 import java.util.List;
 
 /**
- * How a command accesses a key. As in Redis's key specifications, one flag describes the access to
- * the value as a whole (read, modified, overwritten or removed), and further flags describe the
- * access to its contents.
+ * How a command accesses a key. Each constant lists its flags from Redis's key specifications. The
+ * first flag says whether the value as a whole is read ({@code RO}), modified ({@code RW}),
+ * overwritten ({@code OW}) or removed ({@code RM}). The other flags say what the command does with
+ * the value's contents.
  */
 public enum KeyUse {
   /** Returns metadata about the key, but none of its contents. */

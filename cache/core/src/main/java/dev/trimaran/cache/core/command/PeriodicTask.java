@@ -5,7 +5,10 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.packed.View;
 
-/** Background work that commands defer. The engine runs it on each tick. */
+/**
+ * Background work on behalf of commands, such as removing expired hash fields. The engine runs the
+ * task on each tick of its timer.
+ */
 public interface PeriodicTask {
 
   /**
@@ -15,13 +18,14 @@ public interface PeriodicTask {
   int run(Databases databases, Effects effects, int limit);
 
   /**
-   * Returns when work is next due, in milliseconds since the epoch, or {@link Keyspace#NO_EXPIRY}.
+   * Returns the time at which work is next due, in milliseconds since the Unix epoch. Returns
+   * {@link Keyspace#NO_EXPIRY} if no work is pending.
    */
   long nextDeadline();
 
   /**
-   * Receives each keyspace event from a command or the store (see {@link Effects#event}), because a
-   * change to a key may add or remove work for the task.
+   * Called for each keyspace event from a command or the store (see {@link Effects#event}). A task
+   * needs these events because a change to a key may add or remove work for the task.
    */
   default void happened(Keyspace keys, KeyEvent kind, String event, View key) {}
 

@@ -187,8 +187,9 @@ final class ClientCommands {
   }
 
   /**
-   * Validates a client name, which must be printable in a {@code CLIENT LIST} line. An empty name
-   * clears the name.
+   * Validates a client name. The name may contain only printable ASCII characters other than
+   * spaces, because it appears in the output of {@code CLIENT LIST}. An empty name is valid and
+   * clears the client's name.
    */
   static String checkedName(String name) {
     if (!isPrintable(name)) {

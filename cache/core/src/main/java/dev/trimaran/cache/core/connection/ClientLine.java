@@ -50,8 +50,8 @@ public final class ClientLine {
   }
 
   /**
-   * Formats a field set by {@code CLIENT SETINFO}. An unset field is omitted, because Redis 7.0
-   * does not have these fields.
+   * Formats a field set by {@code CLIENT SETINFO}. An unset field is omitted, so that the line
+   * matches Redis 7.0, which does not have these fields.
    */
   private static String optionalField(String field, String value) {
     return value.isEmpty() ? "" : " " + field + "=" + value;

@@ -11,7 +11,9 @@ public interface Clients {
   /** Discards a session's transaction, and cancels its subscriptions, tracking and monitoring. */
   void reset(Session session);
 
-  /** Unblocks the session's blocked request. Returns false if it has none. */
+  /**
+   * Unblocks the session's blocked request. Returns false if the session has no blocked request.
+   */
   boolean unblock(Session session, boolean asError);
 
   /** Pauses all requests, or only writes, until {@code untilMs}. A value of 0 ends the pause. */
@@ -26,7 +28,7 @@ public interface Clients {
    */
   boolean open();
 
-  /** Returns the user that new connections act as. */
+  /** Returns the user that new connections start as. */
   Identity defaultUser();
 
   /** Returns whether a user with this name exists. */

@@ -6,7 +6,7 @@ import dev.trimaran.cache.core.session.Session;
 
 /**
  * The subscribed mode of RESP2. A client with subscriptions may send only subscription commands,
- * because it could not distinguish other replies from published messages.
+ * because the client could not distinguish the replies to other commands from published messages.
  */
 public final class SubscribedMode {
 

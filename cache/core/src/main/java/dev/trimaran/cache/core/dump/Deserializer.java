@@ -20,7 +20,10 @@ import java.util.function.Consumer;
 /** Deserializes a value from any of the RDB encodings of its type. */
 final class Deserializer {
 
-  /** The container type of a list node that holds one unpacked element. */
+  /**
+   * The RDB code for a list node that holds a single element directly, rather than a listpack of
+   * elements.
+   */
   private static final int ONE_ELEMENT = 1;
 
   private final ValueLimits limits;
@@ -69,8 +72,9 @@ final class Deserializer {
   }
 
   /**
-   * Reads the elements of all nodes of a list. In the listpack encoding, a node may be a single
-   * large element.
+   * Reads the elements of a list that is stored as a sequence of nodes. Each node is a ziplist or a
+   * listpack (Redis's two compact encodings). In the listpack variant, a node may instead be a
+   * single large element.
    */
   private static List<byte[]> packs(RdbInput in, boolean listpacks) {
     List<byte[]> elements = new ArrayList<>();

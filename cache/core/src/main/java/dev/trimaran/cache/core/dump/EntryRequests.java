@@ -6,16 +6,20 @@ import dev.trimaran.cache.core.keyspace.Keyspace;
 import dev.trimaran.cache.core.model.ValueType;
 
 /**
- * Converts an entry to the requests that recreate it, regardless of the key's previous value. A
- * string becomes {@code SET}, followed by {@code SOFTEXPIREAT} if it has a soft TTL. A collection
- * becomes {@code RESTORE}.
+ * Converts a stored entry to the requests that recreate it. The requests work regardless of the
+ * value that the key has when they run. A string becomes {@code SET}, followed by {@code
+ * SOFTEXPIREAT} if the entry has a soft TTL (the time after which its value is considered stale). A
+ * collection becomes {@code RESTORE}.
  */
 public final class EntryRequests {
 
   /** Receives the generated requests. */
   public interface Sink {
 
-    /** Starts a request. The given number of {@code argument} calls follows. */
+    /**
+     * Starts a request. This call is followed by one call to {@code argument} for each of the
+     * request's arguments.
+     */
     void begin(int database, int arguments);
 
     void argument(byte[] bytes, int offset, int length);

@@ -112,8 +112,8 @@ final class Restore implements Handler {
   }
 
   /**
-   * Journals the request with an absolute expiry time, because a relative TTL would restart on
-   * every replay.
+   * Writes the request to the append-only log with an absolute expiry time, because a relative TTL
+   * would restart each time the log is replayed.
    */
   private static void journal(Call call, long expiryTime) {
     Arguments all = call.arguments();

@@ -42,8 +42,8 @@ public final class Serializer {
   }
 
   /**
-   * Writes each field with its expiry time relative to the earliest expiry time, plus 1. A field
-   * without a TTL is written with 0.
+   * Writes a hash that has field TTLs. The earliest expiry time is written once. Each field then
+   * stores {@code expiryTime - earliest + 1}, or 0 if the field has no TTL.
    */
   private void hashWithTtls(HashValue hash) {
     long earliest = hash.nextExpiryTime();

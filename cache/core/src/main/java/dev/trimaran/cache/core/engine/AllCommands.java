@@ -14,12 +14,15 @@ import dev.trimaran.cache.core.sortedset.SortedSetCommands;
 import dev.trimaran.cache.core.stream.StreamCommands;
 import dev.trimaran.cache.core.string.StringCommands;
 
-/** Builds the table of the data commands of all families. */
+/** Builds the command table for all data types, such as strings, lists and hashes. */
 public final class AllCommands {
 
   private AllCommands() {}
 
-  /** Creates a command table for one engine. Its commands enforce the given value limits. */
+  /**
+   * Creates a command table for one engine. The commands in the table enforce the given value
+   * limits.
+   */
   public static CommandTable table(ValueLimits limits) {
     CommandTable table = new CommandTable();
     KeysCommands.register(table);

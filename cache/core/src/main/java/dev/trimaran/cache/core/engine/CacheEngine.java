@@ -43,9 +43,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single-threaded cache. It runs client requests in the order of the calls, and takes the current
- * time as an argument; it has no socket, clock or file of its own. Pushed messages and deferred
- * replies are written to an {@link Outbox}, and changes to the {@link Journal}.
+ * A single-threaded cache. The engine runs client requests in the order in which they are passed
+ * in, and takes the current time as an argument; it has no socket, clock or file of its own. The
+ * surrounding code that provides those is called the <i>shell</i>. Pushed messages and deferred
+ * replies are written to the client's {@link Outbox}. Changes to the data are written to the {@link
+ * Journal}.
  */
 public final class CacheEngine {
 
@@ -166,8 +168,8 @@ public final class CacheEngine {
   }
 
   /**
-   * Returns whether a running script has already written, so that the data shows only part of its
-   * changes.
+   * Returns whether a script is running and has already executed a write. In that state, the data
+   * contains only some of the script's changes.
    */
   public boolean isHalfWritten() {
     return scriptRun.hasWritten();
@@ -183,7 +185,7 @@ public final class CacheEngine {
     return observer.counters;
   }
 
-  /** Returns the number of changes since startup. */
+  /** Returns the number of changes to the data since startup. */
   public long changes() {
     return runner.changes();
   }
@@ -222,7 +224,8 @@ public final class CacheEngine {
 
   /**
    * Prefetches the keys of a client's next requests into the CPU cache. If all of the requests use
-   * the same key, prefetches the given members of that key instead.
+   * the same key, the caller passes the collection members that they access in {@code members}, and
+   * those members are prefetched instead.
    */
   public void prefetch(Client client, Arguments keys, Arguments members) {
     Keyspace database = databases.database(client.session.database());
@@ -234,9 +237,9 @@ public final class CacheEngine {
   }
 
   /**
-   * Runs one request and writes its reply. A request that blocks gets its reply later. While a
-   * script is busy, this method is reentered for the requests of other clients; those requests do
-   * not advance the time or change any key.
+   * Runs one request and writes its reply. A request that blocks gets its reply later. A script
+   * that exceeds {@code busy-reply-threshold} calls this method reentrantly for the requests of
+   * other clients. Those requests do not advance the time or change any key.
    */
   public void request(Client client, Arguments request, Reply reply, long nowMs) {
     if (scriptRun.isBusy()) {
@@ -260,8 +263,8 @@ public final class CacheEngine {
   }
 
   /**
-   * Checks a request and then runs, queues or postpones it. Returns its command, or null if the
-   * command is unknown.
+   * Checks a request and then runs, queues or postpones it. Returns the request's command, or null
+   * if the command is unknown.
    */
   private @Nullable CommandSpec answer(Client client, Arguments request, Reply reply, long nowMs) {
     int mark = reply.length();
@@ -300,8 +303,9 @@ public final class CacheEngine {
   }
 
   /**
-   * Handles a request that does not run on this node. It is rejected with {@code error} if that is
-   * not null. Returns whether the request passed the checks and may run on another node.
+   * Handles a request that does not run on this node. If {@code error} is not null, the request is
+   * rejected with that error. Returns whether the request passed the checks and may run on another
+   * node.
    */
   boolean divert(
       Client client, Arguments request, Reply reply, long nowMs, @Nullable CommandException error) {
@@ -324,7 +328,9 @@ public final class CacheEngine {
       }
     } catch (CommandException refused) {
       CommandException aborted = rejected(client, spec, request, refused);
-      CommandException answer = refused == error ? refused : aborted; // Clients act on MOVED.
+      // Send a redirection such as MOVED unchanged, rather than wrapped in EXECABORT, because
+      // cluster clients must recognize it.
+      CommandException answer = refused == error ? refused : aborted;
       observer.counters.error(answer.text());
       reply.refused(answer);
     }
@@ -340,8 +346,9 @@ public final class CacheEngine {
   }
 
   /**
-   * Handles a request that was rejected before it ran. An open transaction will fail at {@code
-   * EXEC}. If the rejected request is {@code EXEC} itself, the transaction is discarded.
+   * Handles a request that was rejected before it ran, and returns the error to send. If a
+   * transaction is open, it is marked to fail at {@code EXEC}. If the rejected request is {@code
+   * EXEC} itself, the transaction is discarded.
    */
   private CommandException rejected(
       Client client, @Nullable CommandSpec spec, Arguments request, CommandException refused) {
@@ -362,8 +369,8 @@ public final class CacheEngine {
   }
 
   /**
-   * Returns the client whose request is running. This is not necessarily the client that last sent
-   * a request, because {@code CLIENT PAUSE} postpones requests.
+   * Returns the client whose request is running. That client is not necessarily the last client
+   * that sent a request, because {@code CLIENT PAUSE} postpones requests.
    */
   public Client current() {
     return Objects.requireNonNull(current, "no request is running");
@@ -371,8 +378,8 @@ public final class CacheEngine {
 
   /**
    * Removes expired keys, evicts keys while the store is above its memory limit, replies to blocked
-   * requests that have timed out, and runs postponed requests. The work per call is bounded, so the
-   * {@link #nextTick} may be due immediately.
+   * requests that have timed out, and runs postponed requests. Each call does a limited amount of
+   * work. If work remains, {@link #nextTick} returns a time that is already due.
    */
   public void tick(long nowMs) {
     advance(nowMs);
@@ -387,7 +394,10 @@ public final class CacheEngine {
     burstEnds();
   }
 
-  /** Marks the end of a batch of requests, and sends the messages that are sent once per batch. */
+  /**
+   * Marks the end of a batch of requests, and sends the invalidation messages that client tracking
+   * has collected during the batch.
+   */
   public void burstEnds() {
     tracking.burstEnds();
   }
@@ -419,7 +429,10 @@ public final class CacheEngine {
     return next;
   }
 
-  /** Returns the periodic tasks that may run. They modify data, so none may run during a pause. */
+  /**
+   * Returns the periodic tasks that may run. The list is empty during {@code CLIENT PAUSE}, because
+   * the tasks modify data.
+   */
   private List<PeriodicTask> periodics() {
     return databases.frozen() ? List.of() : table.periodics();
   }

@@ -38,9 +38,9 @@ final class Change {
   }
 
   /**
-   * Reuses this object for the next change. Unchanged references are not stored again, because
-   * under G1 each reference store is a memory fence that waits for the preceding write of the
-   * entry.
+   * Reuses this object for the next change. References that have not changed are not assigned
+   * again. With the G1 garbage collector, each write to a reference field causes a memory fence,
+   * which would have to wait until the cache entry has been written to memory.
    */
   @SuppressWarnings("ReferenceEquality")
   Change of(Keyspace keys, View key, @Nullable KeyEvent kind, String event) {

@@ -21,9 +21,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns each report from a command or the store into a {@link Change}, and dispatches it to all
- * components that depend on keys, always in the same order. Effects are written to the journal,
- * which feeds the append-only log and the replicas.
+ * Turns each report from a command or the store into a {@link Change}, and dispatches the change to
+ * all components that depend on keys, always in the same order. Requests that reproduce the changes
+ * are written to the journal, which feeds the append-only log and the replicas.
  */
 final class Changes implements Effects, StoreListener {
 
@@ -41,8 +41,8 @@ final class Changes implements Effects, StoreListener {
   private final Change commandChange;
 
   /**
-   * Separate from {@code commandChange}, because a key may expire while a command's change is being
-   * dispatched.
+   * The reusable object for expiries and evictions. It is separate from {@code commandChange}
+   * because a key may expire while a command's change is being dispatched.
    */
   private final Change storeChange;
 
@@ -50,8 +50,8 @@ final class Changes implements Effects, StoreListener {
   OtherNodes others = OtherNodes.NONE;
 
   /**
-   * Whether the changes are replicated from a primary on another node, which has already notified
-   * the clients.
+   * Whether the current changes are being replicated from a primary on another node. If so, clients
+   * are not notified, because the primary has already notified them.
    */
   boolean replicating;
 
@@ -86,7 +86,8 @@ final class Changes implements Effects, StoreListener {
       return;
     }
     if (change.modifies) {
-      // Expiry and eviction do not mean that the backing data changed, so the lease stays valid.
+      // Only a command invalidates a lease (a client's right to store the value that it is loading
+      // for a missing key). Expiry and eviction do not imply that the backing database changed.
       if (change.cause == Change.Cause.COMMAND) {
         leases.invalidate(keys, key.array(), key.offset(), key.length());
       }
@@ -141,7 +142,8 @@ final class Changes implements Effects, StoreListener {
   @Override
   public void emptied(Keyspace keys, Keyspace by) {
     if (!others.isSharded()) {
-      table.emptied(keys, by); // In a sharded cluster, only part of the database is removed.
+      // Skipped in a sharded cluster, where only part of the database is removed.
+      table.emptied(keys, by);
     }
     journal.emptied(keys.number());
     if (!replicating) {

@@ -39,7 +39,10 @@ public final class Client implements Subscriber, ClientState {
 
   private boolean inRequest;
 
-  /** Messages pushed during a request whose own reply is discarded ({@code CLIENT REPLY}). */
+  /**
+   * Buffers messages that are pushed during a request whose reply is discarded because of {@code
+   * CLIENT REPLY}. The messages must still be delivered.
+   */
   private @Nullable Reply pushes;
 
   @Nullable BlockedRequest waiting;
@@ -134,8 +137,8 @@ public final class Client implements Subscriber, ClientState {
   }
 
   /**
-   * Returns whether the command matches the predicate, or is the {@code EXEC} of a transaction that
-   * contains a matching command.
+   * Returns whether the command matches the predicate. For {@code EXEC}, also returns true if any
+   * queued command matches.
    */
   boolean includes(CommandSpec spec, Predicate<CommandSpec> kind) {
     if (kind.test(spec)) {
@@ -179,8 +182,8 @@ public final class Client implements Subscriber, ClientState {
   }
 
   /**
-   * Returns whether the last request is still waiting for its reply. The client's next request must
-   * not run until then.
+   * Returns whether the client's last request is still waiting for its reply. The client's next
+   * request must not run until that reply has been written.
    */
   public boolean isBlocked() {
     return blocked();

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checks that a request must pass before it runs or is queued in a transaction. They are made
+ * The checks that a request must pass before it runs or is queued in a transaction. The checks run
  * in the same order as in Redis.
  */
 final class CommandChecks {
@@ -66,8 +66,9 @@ final class CommandChecks {
   }
 
   /**
-   * Checks authentication and permissions, and that the command is allowed in a transaction or
-   * while a script is busy. Throws the error reply on failure.
+   * Checks authentication and permissions. Inside a transaction, also checks that the command may
+   * be queued. While a script is busy (running longer than {@code busy-reply-threshold}), also
+   * checks that the command may run during the script. Throws the error reply on failure.
    *
    * @param busy the error to throw while a script is busy, or null if no script is busy
    */
@@ -97,7 +98,7 @@ final class CommandChecks {
     if (stores) {
       checkSize(request);
     }
-    // Nothing is evicted during a pause. Writes are postponed and checked again afterward.
+    // Nothing is evicted during CLIENT PAUSE. Writes are postponed and checked again afterward.
     if (!databases.frozen() && (stores || client.includes(spec, CommandSpec::runsScript))) {
       wasFull = !databases.makeRoom(largeBytes(client, request));
       if (wasFull && stores) {
@@ -111,7 +112,10 @@ final class CommandChecks {
     }
   }
 
-  /** Rejects a value that would not fit into an empty cache, before anything is evicted for it. */
+  /**
+   * Rejects a value that would not fit even into an empty cache. This check comes first so that no
+   * keys are evicted in vain.
+   */
   private void checkSize(Arguments request) {
     long limit = databases.maxBytes();
     if (limit == 0 || request.span() <= Math.max(limit, LARGE_BYTES)) {
@@ -136,7 +140,7 @@ final class CommandChecks {
     if (client.queueing
         && !Transactions.runsImmediately(spec)
         && isTooMuch(client, Client.bytes(request))) {
-      client.takeQueue(); // None of its requests will run.
+      client.takeQueue(); // Free the queued requests, because the transaction will fail anyway.
       throw TOO_MUCH_QUEUED;
     }
     if (SubscribedMode.limits(session, reply) && !WHILE_SUBSCRIBED.contains(spec.name())) {
@@ -157,8 +161,8 @@ final class CommandChecks {
   }
 
   /**
-   * Returns whether memory was full at the last check before a script. No keys are evicted while a
-   * script runs.
+   * Returns whether memory was full when it was checked before the current script started. The
+   * check is not repeated during the script, because no keys are evicted while a script runs.
    */
   boolean wasFull() {
     return wasFull;
@@ -197,7 +201,10 @@ final class CommandChecks {
             + " bytes of entries. Increase the heap size (-Xmx).");
   }
 
-  /** Returns the error for writes while they cannot be persisted, or null if writes are allowed. */
+  /**
+   * Returns the error that a write receives while writes cannot be persisted. Returns null if
+   * writes are allowed.
+   */
   private @Nullable CommandException writeError() {
     return switch (process.danger()) {
       case NONE -> null;
@@ -217,8 +224,9 @@ final class CommandChecks {
   }
 
   /**
-   * Returns whether a command that is not a write has effects that Redis replicates. These are the
-   * publishing commands and {@code PFCOUNT}, which caches its estimate in the value.
+   * Returns whether Redis would replicate the command even though it is not a write command. This
+   * applies to the publishing commands and to {@code PFCOUNT}, which caches its estimate in the
+   * value.
    */
   static boolean mayReplicate(CommandSpec spec) {
     return publishes(spec) || spec.name().equals("pfcount");

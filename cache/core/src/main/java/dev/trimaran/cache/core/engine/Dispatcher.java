@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class Dispatcher {
 
   /**
-   * The maximum number of bytes of the command name, and of the arguments, that an error message
-   * quotes.
+   * The maximum number of bytes that an error message quotes from a request. The limit applies
+   * separately to the command name and to the arguments.
    */
   private static final int SHOWN_BYTES = 128;
 
   /**
-   * A web page can make a browser send HTTP to any port. The engine closes such a connection, so
-   * that no command in the body runs.
+   * The error for an HTTP request. A malicious web page can make a browser send an HTTP request to
+   * any TCP port, with Redis commands in the body. The engine closes the connection so that those
+   * commands do not run.
    */
   static final CommandException HTTP =
       new CommandException(
@@ -51,7 +52,10 @@ final class Dispatcher {
     return spec;
   }
 
-  /** Returns the command of a request that {@link #find} and {@link #check} accept, or null. */
+  /**
+   * Returns the command of a request. Returns null if {@link #find} or {@link #check} would reject
+   * the request.
+   */
   @Nullable CommandSpec findValid(Arguments request) {
     try {
       CommandSpec spec = find(request);

@@ -6,11 +6,13 @@ import dev.trimaran.cache.core.server.HostProcess;
 import java.util.function.LongSupplier;
 
 /**
- * The dependencies of the engine, which its shell provides.
+ * The dependencies of the engine. They are provided by the shell, the code around the engine that
+ * performs I/O.
  *
- * @param journal receives the changes
+ * @param journal receives the requests that reproduce each change to the data
  * @param nanoTime a monotonic clock for timing commands
- * @param process information about the host process, and actions on it
+ * @param process provides information about the server process and performs actions such as
+ *     shutdown
  * @param interpreter compiles scripts
  */
 public record EngineContext(

@@ -11,16 +11,17 @@ public interface Journal {
   void append(int database, Arguments request);
 
   /**
-   * Appends the {@code DEL} for a key that has expired or been evicted. This can happen during any
-   * request.
+   * Appends the {@code DEL} for a key that has expired or been evicted. This method may be called
+   * in the middle of any request.
    */
   default void removed(int database, Arguments request) {
     append(database, request);
   }
 
   /**
-   * Starts a transaction or a script. The requests up to {@link #end} are stored atomically. For a
-   * script inside a transaction, the calls are nested.
+   * Starts a transaction or a script. The requests appended before the matching {@link #end} are
+   * stored atomically. Pairs of {@code begin} and {@code end} are nested when a script runs inside
+   * a transaction.
    */
   void begin();
 

@@ -4,7 +4,10 @@ import dev.trimaran.cache.core.lease.LeaseCounts;
 import dev.trimaran.cache.core.lease.Leases;
 import dev.trimaran.cache.core.server.Counters;
 
-/** Registers the {@code INFO} fields for loading leases. */
+/**
+ * Registers the {@code INFO} fields that count leases. A lease gives one client the right to load
+ * the value of a missing key.
+ */
 final class LeaseInfo {
 
   private LeaseInfo() {}

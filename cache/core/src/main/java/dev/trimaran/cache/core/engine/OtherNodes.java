@@ -6,8 +6,8 @@ import dev.trimaran.cache.core.packed.View;
 import dev.trimaran.cache.core.session.Consistency;
 
 /**
- * The engine's interface to the rest of its cluster: the changes that it reports, and the decisions
- * that it delegates.
+ * The engine's interface to the rest of its cluster. The engine uses this interface to report
+ * changes to other nodes, and to make checks that depend on the cluster.
  */
 public interface OtherNodes {
 

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The requests that {@code CLIENT PAUSE} delays, in their order. */
+/** The requests that {@code CLIENT PAUSE} has postponed, in order of arrival. */
 final class PausedRequests {
 
   private final Map<Client, Arguments> held = new LinkedHashMap<>();
@@ -83,7 +83,10 @@ final class PausedRequests {
     return taken;
   }
 
-  /** Returns the end time of the pause if it is active or requests are still postponed. */
+  /**
+   * Returns the end time of the pause if the pause is active or requests are still postponed.
+   * Otherwise returns {@link Keyspace#NO_EXPIRY}.
+   */
   long nextDeadline(boolean active) {
     return held.isEmpty() && !active ? Keyspace.NO_EXPIRY : untilMs;
   }

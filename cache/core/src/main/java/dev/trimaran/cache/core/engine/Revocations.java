@@ -7,8 +7,8 @@ import dev.trimaran.cache.core.session.Session;
 import dev.trimaran.cache.core.session.Sessions;
 
 /**
- * Disconnects the clients of a deleted user, and clients that are subscribed to a channel that
- * their user may no longer access.
+ * Disconnects clients that have lost their permissions. A client is disconnected if its user is
+ * deleted, or if it is subscribed to a channel that its user may no longer access.
  */
 record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
 
@@ -29,8 +29,8 @@ record Revocations(Sessions sessions, PubSub pubSub) implements Revocation {
   }
 
   /**
-   * Closes a client after its pending replies have been sent. That can take a long time, so its
-   * subscriptions are canceled immediately.
+   * Closes a client after its pending replies have been sent. Sending them can take a long time, so
+   * the client's subscriptions are canceled immediately.
    */
   private void end(Session session) {
     if (session.clientState() instanceof Client client) {

@@ -21,9 +21,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interface through which the cluster uses the engine. In a cluster, a client's request may run
- * on another node, a proxy client represents a client of another node, and the effects of other
- * nodes are applied to local replicas.
+ * The interface through which the cluster uses the engine. It supports three tasks. First, it
+ * checks a local client's request that will run on another node. Second, it runs requests that
+ * other nodes have forwarded; each remote client is represented by a local <i>proxy</i> client.
+ * Third, it applies <i>effects</i> to local replicas. An effect is a deterministic request that
+ * reproduces a change made on the primary.
  */
 public final class RoutedEngine {
 
@@ -96,8 +98,9 @@ public final class RoutedEngine {
   }
 
   /**
-   * Performs the local steps for a request that runs on another node: checks the client and records
-   * the keys read for client tracking. For {@code EXEC}, also ends the local transaction.
+   * Performs the local steps for a request that runs on another node. Checks that the client may
+   * send the request, and records the request's keys for client tracking. For {@code EXEC}, also
+   * ends the local transaction.
    *
    * @return whether the request may run; if not, the error reply has been written
    */
@@ -136,7 +139,7 @@ public final class RoutedEngine {
     client.watchedKeyChanged = true;
   }
 
-  /** Shortens the timeout of the request that has just blocked by {@code ms} milliseconds. */
+  /** Subtracts {@code ms} milliseconds from the timeout of the client's blocked request. */
   public void shortenWait(Client client, long ms) {
     BlockedRequest waiting = requireNonNull(client.waiting);
     if (waiting.deadlineMs() > 0) {
@@ -185,14 +188,18 @@ public final class RoutedEngine {
     }
   }
 
-  /** Invalidates all keys of all tracking clients, because changes may have been missed. */
+  /**
+   * Invalidates all keys of all tracking clients. Called when this node may have missed
+   * notifications of changes on other nodes.
+   */
   public void forgetTracked() {
     changes.tracking.flushed();
   }
 
   /**
-   * Invalidates all loading leases. Called when this node stops being a primary, after which values
-   * that are still being loaded must not be stored.
+   * Invalidates all leases, which allow clients to store the values that they are loading for
+   * missing keys. Called when this node stops being a primary, because those values must then no
+   * longer be stored.
    */
   public void endLeases() {
     for (int database = 0; database < engine.databases().count(); database++) {

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Runs checked commands, journals their changes, and serves blocked requests. */
+/**
+ * Runs commands that have passed all checks, writes their changes to the {@link Journal}, and
+ * retries blocked requests.
+ */
 final class Runner {
 
   private final Databases databases;
@@ -30,7 +33,8 @@ final class Runner {
   private final BlockedRequests blocking;
 
   /**
-   * One call per nesting level: {@code EXEC}, an {@code EVAL} inside it, and the script's request.
+   * One reusable {@link Call} per nesting level. There are at most three levels: {@code EXEC}, an
+   * {@code EVAL} inside the transaction, and a request sent by that script.
    */
   private final Call[] calls = new Call[3];
 
@@ -80,7 +84,9 @@ final class Runner {
     }
   }
 
-  /** Applies an effect from another node, which has already been journaled. */
+  /**
+   * Applies a request that was replicated from another node. The request is not journaled again.
+   */
   void apply(Session session, CommandSpec spec, Arguments effect, Reply reply) {
     journal.changing(spec, session.database(), effect);
     Call one = calls[depth].begin(session, effect, reply, false);
@@ -143,8 +149,8 @@ final class Runner {
   }
 
   /**
-   * Serves the blocked requests whose keys have changed. Repeats as necessary, because serving one
-   * request may change the keys of others.
+   * Retries the blocked requests whose keys have changed. Repeats until no request is ready,
+   * because a retried request may change keys that other requests are waiting for.
    */
   void serveReady() {
     while (blocking.hasReady()) {

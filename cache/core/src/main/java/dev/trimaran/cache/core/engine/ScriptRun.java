@@ -21,12 +21,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The execution of the current script. Checks and runs the script's requests, and monitors how long
- * it takes. A script is journaled atomically, and the cache's time does not advance while it runs.
+ * The execution of the current script. This class checks and runs the script's requests, and
+ * monitors how long the script takes. All writes of a script are written to the journal (the
+ * append-only log and the replicas) as one atomic unit. The cache's time does not advance while a
+ * script runs.
  *
- * <p>A script is never preempted. After {@code busy-reply-threshold} it is <i>busy</i>: other
- * clients then receive an error instead of waiting, and may kill the script as long as it has not
- * written.
+ * <p>A script is never preempted. After it has run for {@code busy-reply-threshold} milliseconds,
+ * the script is <i>busy</i>. Other clients then receive an error instead of waiting. They may kill
+ * the script, provided that it has not executed a write.
  */
 final class ScriptRun implements ScriptRunner, ScriptHost {
 
@@ -90,12 +92,18 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     replies = new Reply(Long.MAX_VALUE, limits::hasRoom);
   }
 
-  /** Sets the time after which a script is busy. 0 means never. */
+  /**
+   * Sets the running time after which a script counts as busy. With 0, a script never counts as
+   * busy.
+   */
   void threshold(long ms) {
     thresholdNanos = ms == 0 || ms > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE : ms * 1_000_000;
   }
 
-  /** Returns the error for other clients while a script is busy, or null. */
+  /**
+   * Returns the error that other clients receive while a script is busy. Returns null if no script
+   * is busy.
+   */
   @Nullable CommandException busyError() {
     return !busy ? null : isFunction() ? CommandErrors.FUNCTION_BUSY : CommandErrors.SCRIPT_BUSY;
   }
@@ -147,8 +155,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Checks a script that declares flags up front, so that it fails before it starts rather than
-   * partway through.
+   * Checks whether a script with declared flags may run. Checking in advance makes the script fail
+   * before it starts rather than partway through.
    */
   private void checkDeclaration(Script next, boolean askedReadOnly) {
     if (next.kind() == Script.Kind.PLAIN || next.is(ScriptFlag.NO_WRITES)) {
@@ -164,8 +172,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Counts the error that a script returned, unless it only propagates an error that was already
-   * counted.
+   * Adds an error returned by a script to the error statistics. The error is skipped if it came
+   * from one of the script's requests, because it has then already been counted.
    */
   private void countError(Reply reply, int mark) {
     if (reply.length() > mark && reply.array()[mark] == '-') {
@@ -180,7 +188,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   public Reply call(Arguments inner) {
     Client caller = requireNonNull(client, "no script is running");
     Databases databases = engine.databases();
-    databases.now(databases.now()); // Lets the store clean up after the previous requests.
+    // Setting the time lets the store clean up after the previous requests.
+    databases.now(databases.now());
     replies.clear();
     try {
       CommandSpec spec = find(inner);
@@ -225,9 +234,10 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   }
 
   /**
-   * Checks a write by a script. Once a script has written, it may finish regardless of the disk and
-   * {@code maxmemory}. Only the heap limits it, because the heap must hold both its entries and its
-   * effects, which the journal buffers until the script ends.
+   * Checks a write by a script. After its first write, a script is allowed to finish even if the
+   * disk is full or {@code maxmemory} is exceeded. From then on, a write fails only to protect the
+   * Java heap. The heap must hold both the new entries and the journaled requests, which are
+   * buffered until the script ends.
    */
   private void checkWrite(CommandSpec spec, Arguments inner) {
     if (!written) {

@@ -2,5 +2,8 @@ package dev.trimaran.cache.core.engine;
 
 import dev.trimaran.cache.core.keyspace.DatabaseKey;
 
-/** A key under {@code WATCH}, and whether it existed at that time. */
+/**
+ * A key that a client watches with {@code WATCH}, and whether the key existed when the watch
+ * started.
+ */
 record WatchedKey(DatabaseKey key, boolean existed) {}

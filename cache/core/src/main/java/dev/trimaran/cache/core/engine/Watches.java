@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * The keys under {@code WATCH}. A transaction fails if any key that its client watches has changed.
+ * The keys that clients watch with {@code WATCH}. A client's transaction fails if any key that the
+ * client watches has changed.
  */
 final class Watches {
 

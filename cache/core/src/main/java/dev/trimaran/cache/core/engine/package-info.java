@@ -1,6 +1,8 @@
 /**
  * The engine: a single-threaded cache that takes a client's request and produces its reply. The
- * shell also calls {@code tick} at the time that {@code nextTick} returns.
+ * engine does no I/O. It is driven by the shell, the surrounding code that owns the sockets, clock
+ * and files. The shell passes in requests, and calls {@code tick} at the time that {@code nextTick}
+ * returns.
  *
  * <pre>
  *   request -> Dispatcher      finds the command, checks the argument count
@@ -15,17 +17,19 @@
  *
  * <p>Each request runs to completion before the next one starts, so commands need no locks and
  * transactions need no private copy of the data. When a command blocks, the engine saves a copy of
- * its request. After another request has changed one of its keys, the blocked request runs again
- * from the start.
+ * the request. After another request has changed one of the keys that the blocked request is
+ * waiting for, the blocked request runs again from the start.
  *
  * <p>Each change is reported once, through {@link dev.trimaran.cache.core.command.Effects} or
  * {@link dev.trimaran.cache.core.keyspace.StoreListener}. {@link
- * dev.trimaran.cache.core.engine.CacheEngine} forwards it to {@code WATCH}, client tracking,
- * leases, keyspace events and blocked requests.
+ * dev.trimaran.cache.core.engine.CacheEngine} forwards the report to {@code WATCH}, client
+ * tracking, leases, keyspace events and blocked requests.
  *
- * <p>A change that depends on time, randomness or rounding is journaled as its effect. For example,
- * an expired key is journaled as {@code DEL}, and a relative TTL as an absolute expiry time.
- * Replaying the journal therefore produces the same state whenever it is done.
+ * <p>The journal is the sequence of requests that is sent to the append-only log and to replicas. A
+ * change that depends on time, randomness or rounding is journaled as an equivalent deterministic
+ * request. For example, an expired key is journaled as {@code DEL}, and a relative TTL is journaled
+ * as an absolute expiry time. Replaying the journal therefore produces the same state, no matter
+ * when the replay happens.
  *
  * <p>See docs/internals/cache.md.
  */

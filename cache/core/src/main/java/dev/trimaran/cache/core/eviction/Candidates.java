@@ -1,10 +1,13 @@
 package dev.trimaran.cache.core.eviction;
 
 /**
- * The pool of the best eviction candidates found by sampling, sorted with the best last. As in
- * Redis 3.0 and later, the pool is kept between evictions, so that a few samples approximate the
- * true order. A candidate is a key hash and a database number. The caller must check that the entry
- * still exists and has not been used since.
+ * A pool of the best eviction candidates found by random sampling. The pool is sorted by rank, and
+ * the candidate with the highest rank is evicted first. As in Redis 3.0 and later, the pool is kept
+ * between evictions, so that a few samples per eviction are enough to approximate the ideal
+ * eviction order.
+ *
+ * <p>A candidate is identified by a key hash and a database number. Before evicting a candidate,
+ * the caller must check that the entry still exists and has not been accessed since it was sampled.
  */
 public final class Candidates {
 

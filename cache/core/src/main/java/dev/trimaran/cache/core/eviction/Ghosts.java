@@ -3,12 +3,15 @@ package dev.trimaran.cache.core.eviction;
 import java.util.Arrays;
 
 /**
- * The ghost queue of S3-FIFO, which stores fingerprints of the keys recently evicted from the small
- * queue (Yang et al., "FIFO queues are all you need for cache eviction", SOSP 2023, section 4).
+ * The ghost queue of the S3-FIFO eviction algorithm (Yang et al., "FIFO queues are all you need for
+ * cache eviction", SOSP 2023, section 4). S3-FIFO puts new keys into a small probationary queue.
+ * The ghost queue remembers the keys that were recently evicted from that small queue, so that they
+ * can go directly to the main queue if they are stored again.
  *
- * <p>It is a hash table with four slots per bucket. A slot holds 16 bits of the hash and a 16-bit
- * timestamp, measured in evictions. A fingerprint stays valid for as many evictions as the table
- * has slots. A full bucket drops its oldest fingerprint.
+ * <p>The ghost queue is implemented as a hash table with four slots per bucket. A slot holds a
+ * fingerprint (16 bits of the key's hash) and a 16-bit timestamp. Time is measured by counting
+ * evictions. In a table with n slots, a fingerprint expires after n evictions. A full bucket drops
+ * its oldest fingerprint.
  */
 public final class Ghosts {
 
@@ -101,7 +104,10 @@ public final class Ghosts {
     return (hash >>> 32) * (slots / WAYS) >>> 32 << 2;
   }
 
-  /** Uses hash bits that do not select the bucket. Never returns 0, which marks an empty slot. */
+  /**
+   * Returns the fingerprint of a hash, taken from bits that are not used to select the bucket.
+   * Never returns 0, which marks an empty slot.
+   */
   private static int fingerprint(long hash) {
     return (int) hash & 0xFFFF | 1;
   }

@@ -2,16 +2,19 @@ package dev.trimaran.cache.core.eviction;
 
 /**
  * Packs the access statistics of an entry into 32 bits. The low 24 bits are the time of the last
- * access in seconds, which wraps around after 194 days. The high 8 bits are a counter. Under
- * S3-FIFO, it counts accesses up to {@value #MAX_QUEUE_COUNTER}. Under LFU, it works as in Redis:
- * it grows with the logarithm of the number of accesses and decreases by one for each idle minute.
+ * access in seconds; this clock wraps around after 194 days. The high 8 bits are a counter. With
+ * the S3-FIFO eviction policy, the counter counts accesses up to {@value #MAX_QUEUE_COUNTER}. With
+ * an LFU policy, the counter works as in Redis: it grows with the logarithm of the number of
+ * accesses, and decreases by one for each idle minute.
  */
 public final class Use {
 
   /** The maximum value of the S3-FIFO counter. */
   public static final int MAX_QUEUE_COUNTER = 3;
 
-  /** The counter of a new entry under LFU, so that it is not the first to be evicted. */
+  /**
+   * The initial LFU counter of an entry. It is above zero so that a new entry is not evicted first.
+   */
   public static final int NEW_FREQUENCY = 5;
 
   private static final int CLOCK_MASK = (1 << 24) - 1;
@@ -58,9 +61,10 @@ public final class Use {
   }
 
   /**
-   * Returns the statistics of a new entry that is restored with the idle time or LFU frequency it
-   * had on another server. A negative value means unknown. As in Redis, LFU ignores the idle time,
-   * which would otherwise decay the counter.
+   * Returns the statistics of an entry created by {@code RESTORE}, given the idle time or LFU
+   * frequency that the entry had on another server. A negative idle time or frequency means that
+   * the value is unknown. As in Redis, an LFU policy ignores the idle time, because applying the
+   * idle time would decay the counter.
    */
   public static int restored(int fresh, Policy.Ranking ranking, long idleSeconds, int frequency) {
     int counter = counter(fresh);
@@ -68,7 +72,8 @@ public final class Use {
       counter =
           ranking == Policy.Ranking.QUEUES ? Math.min(frequency, MAX_QUEUE_COUNTER) : frequency;
     }
-    // Half of the clock's range, so that the oldest entries do not wrap around and look new.
+    // Limit the idle time to half of the clock's range, so that very old entries do not wrap around
+    // and look new.
     int idle = ranking == Policy.Ranking.FREQUENCY ? 0 : Math.clamp(idleSeconds, 0, CLOCK_MASK / 2);
     return of(counter, (clockOf(fresh) - idle) & CLOCK_MASK);
   }

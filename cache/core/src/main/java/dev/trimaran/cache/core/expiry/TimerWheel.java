@@ -6,24 +6,29 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hierarchical timer wheel with millisecond resolution (Varghese and Lauck 1987, scheme 7). It
- * has {@value #LEVELS} levels of 64 slots, and each slot spans as much time as the whole level
- * below. Timers are identified by number, and their list links are stored in arrays indexed by that
- * number, so arming, disarming and rescheduling a timer do not allocate.
+ * A hierarchical timer wheel with millisecond resolution (Varghese and Lauck 1987, scheme 7). The
+ * wheel has {@value #LEVELS} levels of 64 slots, and each slot spans as much time as the whole
+ * level below. Each slot holds a linked list of timers. Timers are identified by number, and the
+ * list links are stored in arrays indexed by that number. Arming, disarming and rescheduling a
+ * timer therefore do not allocate an object per timer.
  *
- * <p>A timer's level is determined by the highest group of six bits in which its due time differs
- * from the wheel's time. All timers on one level are therefore due before those on the level above,
- * and the next timer is in the first occupied slot of the lowest occupied level.
+ * <p>To find a timer's level, its due time is compared with the wheel's current time in groups of
+ * six bits. The most significant group that differs gives the level. All timers on one level are
+ * therefore due before any timer on the level above, and the next timer is in the first occupied
+ * slot of the lowest occupied level.
  *
  * <p>Timer numbers are grouped into chunks of {@value #CHUNK}. A chunk is allocated when one of its
- * timers is first armed, and is kept until it is dropped.
+ * timers is first armed, and is kept until {@link #drop} is called for it.
  */
 public final class TimerWheel {
 
   /** The number of timers in a chunk. */
   public static final int CHUNK = 128;
 
-  /** The due time of an unarmed timer, and the result of {@link #next} if no timer is armed. */
+  /**
+   * The time that means "not scheduled". It is the due time of an unarmed timer, and {@link #next}
+   * returns it if no timer is armed.
+   */
   public static final long NEVER = Long.MAX_VALUE;
 
   /** The size of one chunk in bytes. */
@@ -167,8 +172,8 @@ public final class TimerWheel {
   }
 
   /**
-   * Returns the first timer of the slot that is due next without disarming it, or -1 if no timer is
-   * armed.
+   * Returns the first timer in the earliest occupied slot, or -1 if no timer is armed. The timer
+   * stays armed.
    */
   public int peek() {
     int level = lowest();
@@ -243,8 +248,8 @@ public final class TimerWheel {
   }
 
   /**
-   * Returns the start time of a slot. Its timers share the wheel's time in all bits above the
-   * level.
+   * Returns the start time of a slot. The bits above the slot's level are taken from the wheel's
+   * current time.
    */
   private long begin(int level, int slot) {
     int shift = level * BITS;

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Removes expired hash fields, both when a command accesses their hash and on the engine's ticks.
- * For each database, it keeps an index of the hashes that have expiring fields, ordered by their
- * earliest expiry time. A time in the index may be too early, because a field's TTL can be removed
- * without updating the index.
+ * Removes expired hash fields. Fields are removed when a command accesses their hash, and also by a
+ * periodic background task. For each database, this class keeps an index of the hashes that have
+ * expiring fields, ordered by the earliest expiry time in each hash. A time in the index may be too
+ * early, because a field's TTL can be removed without updating the index.
  */
 final class FieldExpiry implements PeriodicTask {
 
@@ -28,8 +28,8 @@ final class FieldExpiry implements PeriodicTask {
   private static final int MAX_ARGUMENTS_PER_REQUEST = 1024;
 
   /**
-   * A replica leaves expiry to its primary, but checks again after this interval in case of a
-   * failover.
+   * The interval at which a replica checks an expired field again. Only the primary removes expired
+   * fields, but the replica may become the primary after a failover.
    */
   private static final double REPLICA_RECHECK_MS = 1000;
 
@@ -80,8 +80,8 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   /**
-   * Updates the index after a whole value was stored, because it may be a hash with expiring
-   * fields.
+   * Updates the index after a command such as {@code RENAME} or {@code RESTORE} has stored a
+   * complete value. The new value may be a hash with expiring fields.
    */
   private void arrived(Keyspace keys, View key) {
     long handle = keys.find(key.array(), key.offset(), key.length(), Access.PEEK);
@@ -160,7 +160,8 @@ final class FieldExpiry implements PeriodicTask {
   }
 
   /**
-   * Removes the expired fields of the key's hash, if it exists, and records its next expiry time.
+   * Removes the expired fields of the hash stored at the key, and records the hash's next expiry
+   * time in the index. Does nothing if the key does not hold a hash.
    */
   private int removeExpired(Databases databases, Effects effects, Keyspace keys, byte[] key) {
     long handle = keys.find(key, 0, key.length, Access.PEEK);

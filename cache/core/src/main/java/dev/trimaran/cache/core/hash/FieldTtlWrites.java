@@ -16,7 +16,9 @@ import java.util.List;
 /** The commands that set or remove the TTL of hash fields, as in Redis 7.4. */
 final class FieldTtlWrites {
 
-  /** The condition on a field's current expiry time under which a new one is set. */
+  /**
+   * The condition that a field's current expiry time must meet for the new expiry time to be set.
+   */
   private enum Condition {
     ALWAYS,
     NX,
@@ -150,8 +152,9 @@ final class FieldTtlWrites {
   }
 
   /**
-   * Publishes events and journals the changes. Expiry times are journaled as absolute times, and
-   * times in the past as field deletions.
+   * Publishes keyspace events and writes the changes to the append-only log. An expiry time is
+   * logged as an absolute time. If that time is already in the past, a deletion of the field is
+   * logged instead.
    */
   private static void reply(
       Call call, List<byte[]> changed, List<byte[]> deleted, long expiryTime) {

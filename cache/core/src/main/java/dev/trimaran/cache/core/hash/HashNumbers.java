@@ -81,8 +81,8 @@ final class HashNumbers {
   }
 
   /**
-   * Journals the result as {@code HSET}. Because {@code HSET} clears a field's TTL, the expiry time
-   * is journaled too.
+   * Writes the result to the append-only log as {@code HSET}. Because {@code HSET} clears a field's
+   * TTL, the field's expiry time is logged as well.
    */
   private void journal(Call call, HashValue hash, byte[] after) {
     byte[] key = call.arguments().copy(1);
