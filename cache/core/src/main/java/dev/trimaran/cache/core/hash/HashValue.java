@@ -195,7 +195,7 @@ public final class HashValue implements CollectionValue, Sampleable {
   private double earliest(View field) {
     RankedMembers.Cursor first =
         Objects.requireNonNull(expiryTimes, "no field has a TTL").ascending(0);
-    Checks.that(first.next(field), "at least one field has a TTL");
+    Checks.that(first.next(field), "at least one field must have a TTL");
     return first.score();
   }
 
@@ -266,7 +266,7 @@ public final class HashValue implements CollectionValue, Sampleable {
 
   @Override
   public void random(Randomness randomness, View field, View value) {
-    Checks.that(size() > 0, "a random field is requested only from a non-empty hash");
+    Checks.that(size() > 0, "cannot pick a random field from an empty hash");
     PackedTable large = table;
     if (large != null) {
       large.random(randomness, field, value);

@@ -98,7 +98,7 @@ public final class WireReader {
   }
 
   private int skip(int size) {
-    Checks.that(size >= 0 && size <= end - at, "the message is not truncated", size, end - at);
+    Checks.that(size >= 0 && size <= end - at, "the message must not be truncated", size, end - at);
     at += size;
     return at - size;
   }

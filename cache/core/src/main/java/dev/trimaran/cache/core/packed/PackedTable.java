@@ -145,7 +145,7 @@ public final class PackedTable {
 
   /** Points the views at a uniformly random record. The table must not be empty. */
   public void random(Randomness randomness, View key, View value) {
-    Checks.that(size > 0, "a random record is requested only from a non-empty table");
+    Checks.that(size > 0, "cannot pick a random record from an empty table");
     int max = segments == 1 ? all[0].slots() : Segment.MAX_SLOTS;
     while (true) {
       Segment segment = all[randomness.nextInt(segments)];

@@ -327,7 +327,7 @@ final class Segment {
 
   /** Compacts the live records into a new array. */
   private void rebuild(int capacity) {
-    Checks.that(capacity <= OFFSET_MASK, "offsets in a segment have 24 bits");
+    Checks.that(capacity <= OFFSET_MASK, "offsets in a segment must fit in 24 bits");
     byte[] to = new byte[Math.max(FIRST_BYTES, capacity)];
     int filled = 0;
     for (int slot = 0; slot < slots.length; slot++) {

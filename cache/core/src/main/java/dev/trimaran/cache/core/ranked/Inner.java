@@ -184,7 +184,7 @@ final class Inner extends Node {
 
   @Override
   void absorb(Node next) {
-    Checks.that(next instanceof Inner, "nodes at the same height have the same type");
+    Checks.that(next instanceof Inner, "nodes at the same height must have the same type");
     if (next instanceof Inner inner) {
       int first = count;
       take(inner, 0, inner.count);

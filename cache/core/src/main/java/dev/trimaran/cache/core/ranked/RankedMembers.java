@@ -90,10 +90,10 @@ public final class RankedMembers {
    * NaN for a new member. Returns whether the member is new.
    */
   public boolean put(View member, double before, double score) {
-    Checks.that(!Double.isNaN(score), "a score is never NaN");
+    Checks.that(!Double.isNaN(score), "a score must not be NaN");
     boolean isNew = Double.isNaN(before);
     if (!isNew) {
-      Checks.that(root.remove(bound.beforeElement(before, member)), "every member is in the tree");
+      Checks.that(root.remove(bound.beforeElement(before, member)), "a member must be in the tree");
       shrink();
     }
     insert(member, score);
@@ -112,7 +112,7 @@ public final class RankedMembers {
     if (Double.isNaN(score)) {
       return false;
     }
-    Checks.that(root.remove(bound.beforeElement(score, member)), "every member is in the tree");
+    Checks.that(root.remove(bound.beforeElement(score, member)), "a member must be in the tree");
     if (table != null) {
       table.remove(member);
     }

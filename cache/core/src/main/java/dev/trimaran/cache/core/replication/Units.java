@@ -149,7 +149,7 @@ public final class Units implements Journal {
 
   private void add(@Nullable Primary primary, int database, Arguments request) {
     if (primary != null) {
-      Checks.that(!primary.isClosed(), "a primary changes nothing after it has closed its epoch");
+      Checks.that(!primary.isClosed(), "a primary must not write after it has closed its epoch");
       if (primary.unit.length() == 0) {
         open(primary, primary.last() + 1);
       }

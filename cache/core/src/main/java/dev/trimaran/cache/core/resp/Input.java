@@ -66,7 +66,7 @@ public final class Input {
     }
     int length = end - start;
     long needed = (long) length + bytes;
-    Checks.that(needed <= MAX_BYTES, "the input of a connection fits in an array");
+    Checks.that(needed <= MAX_BYTES, "the input of a connection must fit in an array");
     int capacity = capacityWith(bytes, whole);
     byte[] to = capacity == array.length ? array : new byte[capacity];
     System.arraycopy(array, start, to, 0, length);
@@ -88,7 +88,7 @@ public final class Input {
   /** Records that {@code bytes} bytes were written into the reserved space at the end. */
   public void added(int bytes) {
     Checks.that(
-        bytes >= 0 && bytes <= array.length - end, "the added bytes fit in the reserved space");
+        bytes >= 0 && bytes <= array.length - end, "the added bytes exceed the reserved space");
     end += bytes;
   }
 
@@ -101,7 +101,7 @@ public final class Input {
 
   /** Discards {@code bytes} bytes from the start. */
   public void consume(int bytes) {
-    Checks.that(bytes >= 0 && bytes <= end - start, "only buffered bytes are consumed");
+    Checks.that(bytes >= 0 && bytes <= end - start, "cannot consume more bytes than are buffered");
     start += bytes;
     if (start == end) {
       start = 0;

@@ -154,7 +154,7 @@ final class Levelling {
         for (int node = giver; node != taker; node = givesTo[node]) {
           Checks.that(
               passOne(node, givesTo[node]),
-              "each step of a shortest chain can transfer a virtual node");
+              "each step of a shortest chain must be able to transfer a virtual node");
         }
         return;
       }
