@@ -16,14 +16,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a hash. A small hash is a packed list of alternating fields and values in insertion
- * order, and a large hash is a hash table.
+ * The value of a hash. A small hash is stored as a packed list of alternating fields and values in
+ * insertion order. A large hash is stored as a hash table.
  *
- * <p>The encoding reported by {@code OBJECT ENCODING} follows Redis's limits and may differ from
- * the actual representation. A hash that is reported as a table remains a list for as long as it is
- * small.
+ * <p>The encoding that {@code OBJECT ENCODING} reports follows Redis's configurable limits, and may
+ * differ from the actual representation. A hash that is reported as {@code hashtable} is still
+ * stored as a list while it is small.
  *
- * <p>Views filled by a method are valid until the next modification.
+ * <p>Methods return data by pointing a {@link View} at the internal storage. Such a view is valid
+ * until the hash is next modified.
  */
 public final class HashValue implements CollectionValue, Sampleable {
 
@@ -147,7 +148,9 @@ public final class HashValue implements CollectionValue, Sampleable {
     return true;
   }
 
-  /** Converts the list to a table if it would be too large after adding {@code more} bytes. */
+  /**
+   * Converts the list to a table if the list would be too large after adding {@code more} bytes.
+   */
   private void widen(int more) {
     boolean small = list.count() / PAIR <= LIST_FIELDS && (long) list.end() + more <= LIST_BYTES;
     if (listed || small || table != null) {
@@ -165,7 +168,10 @@ public final class HashValue implements CollectionValue, Sampleable {
     return expiryTimes != null && expiryTimes.size() > 0;
   }
 
-  /** Returns the expiry time of a field in milliseconds since the epoch, or -1 if it has no TTL. */
+  /**
+   * Returns the expiry time of a field in milliseconds since the Unix epoch, or -1 if the field has
+   * no TTL.
+   */
   public long expiryTime(View field) {
     double found = expiryTimes == null ? Double.NaN : expiryTimes.score(field);
     return Double.isNaN(found) ? NO_EXPIRY : (long) found;

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up and stores hashes. Expired fields are removed on each lookup, so that no command sees
- * them.
+ * them. During {@code CLIENT PAUSE}, the data is <i>frozen</i> and must not change, so a read uses
+ * a copy of the hash without the expired fields instead.
  */
 final class Hashes {
 
   private final FieldExpiry expiry;
   private final View key = new View();
 
-  /** The hash that was last read while the data was frozen, and its copy without expired fields. */
+  /** The hash that was last read while the data was frozen. */
   private @Nullable HashValue original;
 
+  /** The copy of {@code original} without its expired fields. */
   private @Nullable HashValue filtered;
 
   Hashes(FieldExpiry expiry) {
@@ -36,7 +38,10 @@ final class Hashes {
     return handle == Keyspace.ABSENT ? null : withoutExpired(at(call, handle), call.now());
   }
 
-  /** Frozen data must not change, so expired fields are removed from a copy. */
+  /**
+   * Returns a hash without its expired fields, or null if no fields remain. The fields are removed
+   * from a copy, because frozen data must not change.
+   */
   private @Nullable HashValue withoutExpired(HashValue hash, long nowMs) {
     if (!hash.hasTtls() || hash.nextExpiryTime() > nowMs) {
       return hash;
@@ -50,9 +55,12 @@ final class Hashes {
     return copy.size() == 0 ? null : copy;
   }
 
-  /** Returns the handle of the hash at argument 1, or {@link Keyspace#ABSENT}. */
+  /**
+   * Looks up the key at argument 1. Returns the handle that identifies its entry in the {@link
+   * Keyspace}, or {@link Keyspace#ABSENT} if the key does not exist.
+   */
   long find(Call call, Access access) {
-    original = null; // The caller may change it.
+    original = null; // Discard the cached copy, because the caller may modify the hash.
     filtered = null;
     long handle = call.find(1, access, ValueType.HASH);
     if (handle == Keyspace.ABSENT) {
@@ -82,7 +90,8 @@ final class Hashes {
   }
 
   /**
-   * Returns the hash for a handle. For an absent key, returns a new hash to pass to {@link #store}.
+   * Returns the hash that a handle refers to. If the handle is {@link Keyspace#ABSENT}, returns a
+   * new hash, which the caller must pass to {@link #store}.
    */
   static HashValue atOrNew(Call call, long handle) {
     return handle == Keyspace.ABSENT

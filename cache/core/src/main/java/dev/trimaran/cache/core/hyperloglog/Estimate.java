@@ -6,7 +6,10 @@ package dev.trimaran.cache.core.hyperloglog;
  */
 final class Estimate {
 
-  /** The number of values that fit in a register, including values that no element can produce. */
+  /**
+   * The number of distinct values of a 6-bit register. The highest of these values never occur in
+   * practice, but the histogram has room for them.
+   */
   static final int VALUES = 64;
 
   private static final int HIGHEST = 50;

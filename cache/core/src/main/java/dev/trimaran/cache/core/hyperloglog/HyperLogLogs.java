@@ -115,8 +115,9 @@ final class HyperLogLogs {
   }
 
   /**
-   * Loads the key's HyperLogLog into {@code sketch} if the key exists, and returns its handle.
-   * Throws the error reply if the value is not a HyperLogLog.
+   * Looks up a key and, if it exists, loads its HyperLogLog into {@code sketch}. Returns the
+   * entry's handle, or {@link Keyspace#ABSENT}. Throws the error reply if the value is not a
+   * HyperLogLog.
    */
   private long open(Call call, int key, Access access) {
     long handle = call.find(key, access, ValueType.STRING);
@@ -127,7 +128,7 @@ final class HyperLogLogs {
     return handle;
   }
 
-  /** Stores the changed sketch as the string of key argument 1. */
+  /** Stores the modified sketch as the string value of the command's key (argument 1). */
   private void store(Call call, long handle) {
     sketch.invalidateCardinality();
     Keyspace keys = call.keys();

@@ -20,8 +20,8 @@ final class Registers {
   }
 
   /**
-   * Returns the register value for a hash: the position of the first 1 among the bits not used for
-   * the index.
+   * Returns the register value for a hash. The value is the position of the lowest 1 bit among the
+   * bits that are not used for the register index.
    */
   static int rank(long hash) {
     return Long.numberOfTrailingZeros(hash >>> 14 | 1L << 50) + 1;

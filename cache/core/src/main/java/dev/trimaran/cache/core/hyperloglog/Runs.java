@@ -1,8 +1,9 @@
 package dev.trimaran.cache.core.hyperloglog;
 
 /**
- * Encodes and decodes the runs of equal registers in a sparse HyperLogLog. If the second byte of a
- * two-byte run is missing, it is read as 0.
+ * Encodes and decodes the sparse HyperLogLog format, which is a run-length encoding. A <i>run</i>
+ * is a sequence of registers with the same value, and is encoded in one or two bytes. If the input
+ * ends after the first byte of a two-byte run, the missing byte is read as 0.
  */
 final class Runs {
 
@@ -26,8 +27,8 @@ final class Runs {
   }
 
   /**
-   * Returns the number of registers in the run at {@code at}, without reading at or past {@code
-   * end}.
+   * Returns the number of registers in the run at offset {@code at}. Only bytes before {@code end}
+   * are read.
    */
   static int length(byte[] array, int at, int end) {
     int first = array[at];

@@ -6,8 +6,9 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
 /**
- * A reusable editor for one HyperLogLog. A dense HyperLogLog is modified in place. A sparse one may
- * grow, so it is copied to this object's buffer and must be {@link #store stored} back.
+ * A reusable editor for one HyperLogLog. A HyperLogLog in the dense encoding has a fixed size and
+ * is modified in place. A HyperLogLog in the sparse (run-length) encoding may grow, so it is copied
+ * to this object's buffer and must be written back with {@link #store}.
  */
 final class Sketch {
 
@@ -24,7 +25,10 @@ final class Sketch {
   private static final long OUT_OF_DATE = Long.MIN_VALUE;
   private static final int LOOK_AHEAD = 5;
 
-  /** A run covers at least one register and takes at most two bytes. */
+  /**
+   * The maximum size of a sparse HyperLogLog. In the worst case, each register is a separate
+   * two-byte run.
+   */
   private static final int LONGEST_SPARSE = HEADER_BYTES + 2 * Registers.COUNT;
 
   private byte[] own = new byte[256];
@@ -43,7 +47,8 @@ final class Sketch {
   }
 
   /**
-   * Opens the HyperLogLog stored in a string, or throws the error reply if the string is not one.
+   * Opens the HyperLogLog stored in a string. Throws the error reply if the string is not a valid
+   * HyperLogLog.
    */
   void open(byte[] from, int start, int bytes) {
     boolean known =
@@ -188,7 +193,10 @@ final class Sketch {
     return raise(Registers.index(hash), Registers.rank(hash), sparseBytes);
   }
 
-  /** Raises a register to {@code value}; returns whether it was lower. */
+  /**
+   * Sets a register to {@code value} if its current value is lower. Returns whether the register
+   * changed.
+   */
   boolean raise(int register, int value, long sparseBytes) {
     if (isDense()) {
       return raiseDense(register, value);
@@ -268,8 +276,8 @@ final class Sketch {
   }
 
   /**
-   * Encodes a run in which one register was raised as up to three runs: the registers before it,
-   * the register itself, and the registers after it.
+   * Splits a run in which one register was raised. Writes up to three runs: the registers before
+   * the raised register, the raised register, and the registers after it.
    */
   private static int split(byte[] into, int old, int left, int right, int value) {
     int at = 0;

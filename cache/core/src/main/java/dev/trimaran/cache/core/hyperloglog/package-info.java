@@ -1,8 +1,8 @@
 /**
- * HyperLogLog, which estimates the number of distinct elements in at most 12 KiB with a standard
- * error of 0.81% (Flajolet et al. 2007; Heule et al. 2013; the estimator is from Ertl, arXiv
- * 1702.01284). The string format is byte-for-byte that of Redis, so values can be exchanged with
- * it:
+ * HyperLogLog, which estimates the number of distinct elements using at most 12 KiB of memory, with
+ * a standard error of 0.81% (Flajolet et al. 2007; Heule et al. 2013; the estimator is from Ertl,
+ * arXiv 1702.01284). A HyperLogLog is stored as a string. The format is identical to Redis's, so
+ * values can be exchanged with a Redis server:
  *
  * <pre>
  * header: "HYLL" | encoding (0 dense, 1 sparse) | 3 zero bytes | cached cardinality

@@ -85,8 +85,8 @@ final class ExpireCommands implements Handler {
   }
 
   /**
-   * Replies with the key's expiry time or remaining TTL: -1 if the key has no TTL, and -2 if it
-   * does not exist.
+   * Replies with the key's expiry time or remaining TTL. The reply is -1 if the key has no TTL, and
+   * -2 if the key does not exist.
    */
   static void reply(Call call, long unitMs, boolean left) {
     long handle = call.find(1, Access.GLANCE);

@@ -53,7 +53,10 @@ final class MemoryCommand {
         .does(summary, "");
   }
 
-  /** The exact number is known, so {@code SAMPLES} has no effect. */
+  /**
+   * Runs {@code MEMORY USAGE}. The {@code SAMPLES} option is accepted but ignored, because the
+   * store tracks the size of each entry and does not need to sample.
+   */
   private static void usage(Call call) {
     for (int i = 3; i < call.count(); i += 2) {
       if (i + 1 >= call.count() || !call.arguments().is(i, SAMPLES)) {

@@ -17,8 +17,8 @@ import dev.trimaran.cache.core.text.Numbers;
 public final class ObjectCommand {
 
   /**
-   * The length of the longest string that Redis allocates together with its header ({@code
-   * embstr}).
+   * The maximum length of a string that Redis reports as {@code embstr}, the encoding in which a
+   * string is allocated together with its object header.
    */
   private static final int LONGEST_EMBEDDED = 44;
 

@@ -19,7 +19,10 @@ final class RenameCommands {
 
   private RenameCommands() {}
 
-  /** Renames a key. If {@code free} is true, does so only if the new key does not exist. */
+  /**
+   * Renames a key. If {@code free} is true, the key is renamed only if the destination does not
+   * exist.
+   */
   static void rename(Call call, boolean free) {
     long source = call.find(1, Access.WRITE);
     if (source == Keyspace.ABSENT) {

@@ -28,8 +28,8 @@ public interface CollectionValue {
   }
 
   /**
-   * Prefetches the memory needed to look up these members into the CPU cache. The return value has
-   * no meaning.
+   * Loads into the CPU cache the memory that a lookup of these members will read. The return value
+   * has no meaning; it only prevents the compiler from optimizing the reads away.
    */
   default int warm(Arguments members) {
     return 0;

@@ -12,12 +12,15 @@ public interface Databases {
   Keyspace database(int number);
 
   /**
-   * Swaps the contents of two databases ({@code SWAPDB}). The keyspace objects change their
-   * numbers, so callers must fetch them again with {@link #database}.
+   * Swaps the contents of two databases ({@code SWAPDB}). The swap exchanges the numbers of the two
+   * {@link Keyspace} objects, so callers must fetch the objects again with {@link #database}.
    */
   void swap(int one, int other);
 
-  /** Sets the time, in milliseconds since the epoch; called before each command and tick. */
+  /**
+   * Sets the current time, in milliseconds since the Unix epoch. The engine calls this method
+   * before each command and before each round of background work.
+   */
   void now(long nowMs);
 
   long now();
@@ -31,8 +34,8 @@ public interface Databases {
   }
 
   /**
-   * Returns the part of the used memory that is not entries, such as indexes. Takes time
-   * proportional to the size of the indexes.
+   * Returns the memory used by everything other than the entries, such as indexes. This method
+   * takes time proportional to the size of the indexes.
    */
   default long overheadBytes() {
     return 0;
@@ -42,9 +45,10 @@ public interface Databases {
   long maxBytes();
 
   /**
-   * Evicts entries according to the policy until the store is within its limits. Each entry is
-   * reported to the listener before it is removed. Returns whether the store is now within its
-   * limits, which may be false under {@code noeviction}, for example.
+   * Evicts entries according to the eviction policy until the store is within its memory limits.
+   * Each entry is reported to the {@link StoreListener} before it is removed. Returns whether the
+   * store is now within its limits. The result may be false, for example under the {@code
+   * noeviction} policy.
    */
   default boolean makeRoom() {
     return makeRoom(0);
@@ -59,10 +63,11 @@ public interface Databases {
   boolean makeRoom(long more);
 
   /**
-   * Sets the heap budget for all databases, in bytes. The store stays within it even if {@link
-   * #maxBytes} is higher.
+   * Sets the heap budget: the number of bytes of Java heap that all databases together may use. The
+   * store stays within this budget even if {@link #maxBytes} is higher.
    *
-   * @param unit the granularity in which the heap allocates large arrays, or 0 if there is none
+   * @param unit the granularity, in bytes, to which the JVM rounds up the size of large arrays, or
+   *     0 if it does not round
    */
   default void memory(long bytes, long unit) {}
 
@@ -88,8 +93,8 @@ public interface Databases {
   long nextDeadline();
 
   /**
-   * Enables or disables active expiry by {@link #expire}. Lookups never return an expired entry in
-   * either case.
+   * Enables or disables active expiry, the background removal of expired entries by {@link
+   * #expire}. Regardless of this setting, lookups never return an expired entry.
    */
   default void activeExpiry(boolean enabled) {}
 
@@ -107,7 +112,8 @@ public interface Databases {
   default void policy(Policy policy) {}
 
   /**
-   * Returns the number of entries that a sampling policy compares for each eviction, from 1 to 64.
+   * Returns the number of entries that the LRU and LFU policies sample for each eviction, from 1 to
+   * 64.
    */
   default int samples() {
     return 5;

@@ -5,17 +5,23 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * One numbered database. It must be used by a single thread.
+ * One numbered database. A keyspace must be used by a single thread.
  *
- * <p>An entry is identified by a <i>handle</i>, a {@code long} that needs no allocation. Because
- * the store moves entries, all handles become invalid at the next call that creates, replaces,
- * resizes or removes any entry ({@link #set}, {@link #resize}, {@link #put}, {@link #remove},
- * {@link #rename}, {@link #clear}), and at the next call of {@link Databases#now(long)}, {@link
- * Databases#makeRoom} or {@link Databases#expire}. A {@link CollectionValue} stays valid for as
- * long as it is the value of its key.
+ * <p>An entry is identified by a <i>handle</i>. A handle is a plain {@code long}, so a lookup does
+ * not allocate an object. The store moves entries in memory, so handles are short-lived. All
+ * handles become invalid at the next call to any of these methods:
  *
- * <p>An expired key is treated as nonexistent. A lookup that finds an expired key reports it to the
- * {@link StoreListener} and removes it. Every change gives the entry a new, higher version.
+ * <ul>
+ *   <li>the methods that create, replace, resize or remove an entry: {@link #set}, {@link #resize},
+ *       {@link #put}, {@link #remove}, {@link #rename} and {@link #clear};
+ *   <li>{@link Databases#now(long)}, {@link Databases#makeRoom} and {@link Databases#expire}.
+ * </ul>
+ *
+ * <p>A {@link CollectionValue} stays valid for as long as it is the value of its key.
+ *
+ * <p>An expired key is treated as nonexistent. A lookup that finds an expired key reports the key
+ * to the {@link StoreListener} and removes it. Every change gives the entry a new, higher version
+ * number.
  */
 public interface Keyspace {
 
@@ -35,15 +41,18 @@ public interface Keyspace {
   long find(byte[] key, int offset, int length, Access access);
 
   /**
-   * Prefetches the memory needed to look up these keys into the CPU cache. This changes no data,
-   * but speeds up the lookups that follow.
+   * Loads into the CPU cache the memory that a lookup of these keys will read. Prefetching changes
+   * no data, but speeds up the lookups that follow.
    *
    * @param first the index of the first key argument
    * @param step the distance between consecutive keys
    */
   default void prefetch(Arguments keys, int first, int step) {}
 
-  /** Prefetches the given members of the collection stored at the first argument of {@code key}. */
+  /**
+   * Prefetches the given members of a collection. The collection's key is argument 0 of {@code
+   * key}.
+   */
   default void prefetchMembers(Arguments key, Arguments members) {}
 
   ValueType type(long handle);
@@ -55,7 +64,8 @@ public interface Keyspace {
   void expiryTime(long handle, long atMs);
 
   /**
-   * Returns the soft TTLs, after which strings are stale. {@code GET} still returns a stale string.
+   * Returns the soft TTLs of this database. When its soft TTL runs out, a string is considered
+   * stale, but {@code GET} still returns it.
    */
   default SoftTtls soft() {
     return SoftTtls.NONE;
@@ -64,8 +74,8 @@ public interface Keyspace {
   /** Returns the version of the entry's last change. */
   long version(long handle);
 
-  // An entry's key is in one of the store's arrays. It is read-only, and valid as long as the
-  // handle.
+  // The next three methods locate an entry's key within one of the store's arrays. The bytes must
+  // not be modified, and are valid for as long as the handle is valid.
 
   byte[] keyArray(long handle);
 
@@ -89,8 +99,8 @@ public interface Keyspace {
   int length(long handle);
 
   /**
-   * Returns whether the string has been edited in place, which {@code OBJECT ENCODING} reports as
-   * {@code raw}.
+   * Returns whether the string has been edited in place. {@code OBJECT ENCODING} reports an edited
+   * string as {@code raw}.
    */
   boolean edited(long handle);
 
@@ -112,9 +122,9 @@ public interface Keyspace {
   long put(byte[] key, int offset, int length, CollectionValue collection, long expiryMs);
 
   /**
-   * Updates the memory accounting and the version of an entry after its value was modified in
-   * place. {@link #set}, {@link #resize}, {@link #put} and {@link #expiryTime} do this
-   * automatically.
+   * Updates the memory accounting and the version of an entry. Call this method after modifying a
+   * value in place. No call is needed after {@link #set}, {@link #resize}, {@link #put} or {@link
+   * #expiryTime}.
    */
   void touch(long handle);
 
@@ -136,22 +146,27 @@ public interface Keyspace {
   long averageTtlMs();
 
   /**
-   * Visits a batch of unexpired entries, and returns the next cursor, or 0 at the end. The visitor
-   * must not modify the store. As with Redis's {@code SCAN}, an entry that exists throughout the
-   * iteration is visited at least once, regardless of other changes between calls.
+   * Visits a batch of unexpired entries. Returns the cursor for the next batch, or 0 if the
+   * iteration is complete. The visitor must not modify the store. As with Redis's {@code SCAN}, an
+   * entry that exists throughout the iteration is visited at least once, regardless of other
+   * changes between calls.
    *
    * @param cursor 0 to start, or the opaque, unsigned cursor returned by the previous call
    * @param count the approximate number of entries to visit
    */
   long scan(long cursor, int count, Visitor visitor);
 
-  /** Scans like {@link #scan}, but in a cluster also visits replicated and expired entries. */
+  /**
+   * Scans like {@link #scan}. In a cluster, also visits expired entries and the entries for which
+   * this node is only a replica.
+   */
   default long scanHeld(long cursor, int count, Visitor visitor) {
     return scan(cursor, count, visitor);
   }
 
   /**
-   * Returns whether this node is the primary for a key. For other keys, it has at most a replica.
+   * Returns whether this node is the primary for a key. If not, this node either is a replica for
+   * the key or does not store the key at all.
    */
   default boolean owns(View key) {
     return true;
@@ -165,7 +180,10 @@ public interface Keyspace {
     return false;
   }
 
-  /** Returns the handle of a uniformly random unexpired entry, or {@link #ABSENT}. */
+  /**
+   * Returns the handle of an unexpired entry chosen uniformly at random, or {@link #ABSENT} if
+   * there is none.
+   */
   long randomHandle();
 
   /** Returns an entry's logarithmic access counter, from 0 to 255 ({@code OBJECT FREQ}). */
@@ -175,14 +193,14 @@ public interface Keyspace {
   long idleSeconds(long handle);
 
   /**
-   * Gives a new entry the idle time or the frequency that it had on another server ({@code
-   * RESTORE}); a negative value means unknown.
+   * Sets the idle time or access frequency of a restored entry to the value that it had on another
+   * server ({@code RESTORE}). A negative argument means that the value is unknown.
    */
   default void restoreUse(long handle, long idleSeconds, int frequency) {}
 
   /**
-   * Returns the memory used by an entry in bytes: its record, its share of the index, and its value
-   * ({@code MEMORY USAGE}).
+   * Returns the memory used by an entry in bytes ({@code MEMORY USAGE}). The total includes the
+   * key, the value, the entry's metadata, and its share of the index.
    */
   long bytes(long handle);
 

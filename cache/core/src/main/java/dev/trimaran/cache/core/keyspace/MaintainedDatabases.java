@@ -4,14 +4,14 @@ package dev.trimaran.cache.core.keyspace;
 public interface MaintainedDatabases extends Databases {
 
   /**
-   * Returns whether the store is above its memory limit and {@link #shrink} may be able to reduce
-   * its usage.
+   * Returns whether the store is above its memory limit and {@link #shrink} may be able to free
+   * memory.
    */
   boolean needsShrinking();
 
   /**
-   * Evicts entries for a limited number of steps. Used after the limit was lowered or a write
-   * exceeded it.
+   * Evicts entries, doing at most {@code steps} steps of work. Called after the memory limit was
+   * lowered or a write exceeded the limit.
    */
   void shrink(int steps);
 
@@ -19,8 +19,9 @@ public interface MaintainedDatabases extends Databases {
   boolean frozen();
 
   /**
-   * Freezes or thaws the data ({@code CLIENT PAUSE}). While it is frozen, lookups hide expired
-   * entries instead of removing them, and {@link #expire} and {@link #shrink} remove nothing.
+   * Freezes or unfreezes the data for {@code CLIENT PAUSE}. While the data is frozen, lookups hide
+   * expired entries instead of removing them, and {@link #expire} and {@link #shrink} remove
+   * nothing.
    */
   void frozen(boolean is);
 }

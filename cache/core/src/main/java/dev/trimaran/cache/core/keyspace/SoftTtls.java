@@ -2,9 +2,9 @@ package dev.trimaran.cache.core.keyspace;
 
 /**
  * The soft TTLs of the strings in a database. When its soft TTL runs out, a string becomes stale.
- * Clients can still read it until it actually expires, and one of them should reload it. An entry
- * without a soft TTL uses no extra memory. Writing the value removes the soft TTL; renaming the key
- * or changing its regular TTL does not.
+ * Clients can still read a stale string until its regular TTL runs out, and one client is expected
+ * to reload the value. An entry without a soft TTL uses no extra memory. Writing a new value
+ * removes the soft TTL. Renaming the key or changing its regular TTL keeps the soft TTL.
  */
 public interface SoftTtls {
 
@@ -23,8 +23,8 @@ public interface SoftTtls {
       };
 
   /**
-   * Returns the time at which the string becomes stale, in milliseconds since the epoch, or {@link
-   * Keyspace#NO_EXPIRY}.
+   * Returns the time at which the string becomes stale, in milliseconds since the Unix epoch.
+   * Returns {@link Keyspace#NO_EXPIRY} if the string has no soft TTL.
    */
   long get(long handle);
 

@@ -17,8 +17,8 @@ public interface StoreListener {
   default void created(Keyspace keys, long handle) {}
 
   /**
-   * Called when a new or growing entry reaches the size set by {@link Databases#reportFrom}, and
-   * again each time it has grown by another eighth.
+   * Called when a new or growing entry reaches the size set by {@link Databases#reportFrom}. Called
+   * again each time the entry has grown by another eighth of its size.
    */
   default void grew(Keyspace keys, long handle) {}
 

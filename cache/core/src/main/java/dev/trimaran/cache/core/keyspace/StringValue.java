@@ -10,7 +10,9 @@ public final class StringValue {
 
   /** Points this view at a string exactly as a client sent it. */
   public StringValue of(byte[] array, int offset, int length) {
-    if (this.array != array) { // Under G1 each store of a reference costs a memory fence.
+    // Skip an unnecessary assignment, because with the G1 garbage collector each write to a
+    // reference field costs a memory fence.
+    if (this.array != array) {
       this.array = array;
     }
     this.offset = offset;

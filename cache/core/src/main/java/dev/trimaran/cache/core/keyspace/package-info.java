@@ -7,11 +7,11 @@
  *                                      collection: CollectionValue (list, hash, stream ...)
  * </pre>
  *
- * <p>A command looks up a key and receives a handle, a {@code long} that identifies the entry until
- * the next change to the store. Through the handle, the command reads the value without copying it.
- * After modifying a value in place, the command calls {@code touch}, which updates the memory
- * accounting and the entry's version. Commands do not need to check for expiry, because a lookup
- * never returns an expired entry.
+ * <p>A command looks up a key and receives a <i>handle</i>. A handle is a {@code long} that
+ * identifies the entry, and is valid until the next change to the store. Through the handle, the
+ * command reads the value without copying it. After modifying a value in place, the command calls
+ * {@code touch}, which updates the memory accounting and the entry's version. Commands do not need
+ * to check for expiry, because a lookup never returns an expired entry.
  *
  * <p>{@link dev.trimaran.cache.core.store.Store} implements these interfaces. See
  * docs/internals/cache.md.

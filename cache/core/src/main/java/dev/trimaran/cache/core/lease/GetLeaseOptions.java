@@ -6,13 +6,15 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 
 /**
- * The options of {@code GETLEASE}.
+ * The options of {@code GETLEASE}. That command returns a key's value, or grants one client a
+ * lease: the exclusive right to load the value.
  *
  * @param waits whether a client that misses waits for the lease holder to load the value
- * @param untilMs the end of the wait in milliseconds since the epoch, or 0 to wait indefinitely
+ * @param untilMs the end of the wait in milliseconds since the Unix epoch, or 0 to wait
+ *     indefinitely
  * @param earlyMs the expected duration of a load, or 0 to disable early refresh. With early
- *     refresh, a client may be granted the lease before the value is stale, with a probability that
- *     rises as that time approaches.
+ *     refresh, a client may be granted the lease before the value is stale. The closer the value is
+ *     to becoming stale, the more likely an early refresh is.
  */
 record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
 
@@ -50,10 +52,10 @@ record GetLeaseOptions(boolean waits, long untilMs, long earlyMs) {
   }
 
   /**
-   * Decides whether this client should refresh the value before {@code endMs}. The probability
-   * rises as that time approaches and with the duration of a load. This is XFetch with a beta of 1
-   * (Vattani, Chierichetti and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB
-   * 2015).
+   * Decides at random whether this client should refresh the value ahead of {@code endMs}, the time
+   * at which the value becomes stale or expires. A refresh is more likely the closer {@code endMs}
+   * is and the longer a load takes. The algorithm is XFetch with a beta of 1 (Vattani, Chierichetti
+   * and Lowenstein, "Optimal probabilistic cache stampede prevention", VLDB 2015).
    */
   boolean refreshesEarly(Call call, long endMs) {
     if (earlyMs == 0) {

@@ -3,10 +3,11 @@ package dev.trimaran.cache.core.lease;
 import dev.trimaran.cache.core.keyspace.DatabaseKey;
 
 /**
- * The exclusive right to load one key.
+ * A client's exclusive right to load the value of one key from the backing database and store it in
+ * the cache.
  *
  * @param token a positive number known only to the lease holder
- * @param endMs the time at which the lease expires, in milliseconds since the epoch
+ * @param endMs the time at which the lease expires, in milliseconds since the Unix epoch
  */
 record Lease(DatabaseKey key, long token, long endMs) {
 

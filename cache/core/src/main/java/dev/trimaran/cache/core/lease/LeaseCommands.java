@@ -13,8 +13,10 @@ import dev.trimaran.cache.core.command.Group;
 import dev.trimaran.cache.core.command.KeyUse;
 
 /**
- * Registers {@code GETLEASE}, {@code SETLEASE}, {@code DELLEASE} and the soft TTL commands. These
- * commands do not exist in Redis, but any Redis client can send them and parse their replies.
+ * Registers {@code GETLEASE}, {@code SETLEASE}, {@code DELLEASE} and the soft TTL commands. A lease
+ * gives one client the exclusive right to load the value of a key. A soft TTL is the time after
+ * which a value is stale but still readable. These commands do not exist in Redis, but any Redis
+ * client can send them and parse their replies.
  */
 public final class LeaseCommands {
 
@@ -64,7 +66,10 @@ public final class LeaseCommands {
     table.add(leases);
   }
 
-  /** The "since" version is Trimaran's, because Redis does not have these commands. */
+  /**
+   * Returns a builder for one of these commands. The "since" version is a Trimaran version, because
+   * Redis does not have the commands.
+   */
   private static CommandSpec.Builder spec(String name, int arity, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).key().group(Group.STRING, "0.1.0");
   }

@@ -1,6 +1,9 @@
 package dev.trimaran.cache.core.lease;
 
-/** Lease counters since startup or the last {@code CONFIG RESETSTAT}. */
+/**
+ * Counters for leases since startup or the last {@code CONFIG RESETSTAT}. A lease gives one client
+ * the exclusive right to load the value of a key.
+ */
 public final class LeaseCounts {
 
   long granted;

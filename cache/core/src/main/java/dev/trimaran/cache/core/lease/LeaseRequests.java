@@ -14,9 +14,10 @@ import dev.trimaran.cache.core.model.ValueType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the lease commands. {@code GETLEASE} always replies with three elements: the status
- * ({@code hit}, {@code stale} or {@code miss}), the value or null, and a token or null. A client
- * that receives a token holds the lease and is expected to load the value.
+ * Implements the lease commands. A lease gives one client the exclusive right to load the value of
+ * a key. {@code GETLEASE} always replies with three elements: the status ({@code hit}, {@code
+ * stale} or {@code miss}), the value or null, and a token or null. A client that receives a token
+ * holds the lease and is expected to load the value.
  */
 final class LeaseRequests {
 
@@ -26,7 +27,10 @@ final class LeaseRequests {
       new CommandException(
           "ERR the lease duration must be between 1 and " + MAX_LEASE_MS + " milliseconds");
 
-  /** A separate instance, because a blocked request that throws the shared error stays blocked. */
+  /**
+   * The same error as {@link CommandErrors#WRONG_TYPE}, but a separate instance. The engine keeps a
+   * request blocked if it throws the shared instance, whereas {@code GETLEASE} must fail.
+   */
   private static final CommandException WRONG_TYPE =
       new CommandException(CommandErrors.WRONG_TYPE.text());
 
@@ -100,7 +104,7 @@ final class LeaseRequests {
     }
   }
 
-  /** Returns the key's lease if argument 2 is its token, or null. */
+  /** Returns the key's lease if argument 2 matches the lease's token. Otherwise returns null. */
   private @Nullable Lease own(Call call) {
     Arguments all = call.arguments();
     Lease lease = lease(call);

@@ -15,8 +15,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of leases, with at most one lease per key and at most {@code limit} in total. A lease
- * ends when it is used, released or invalidated by a change to its key, or when it expires.
+ * The table of leases. A lease gives one client the exclusive right to load the value of a key.
+ * There is at most one lease per key, and at most {@code limit} leases in total. A lease ends when
+ * its holder stores a value or releases the lease, when the key is changed, or when the lease
+ * expires.
  */
 public final class Leases implements PeriodicTask {
 
@@ -36,9 +38,7 @@ public final class Leases implements PeriodicTask {
     return limit;
   }
 
-  /**
-   * Sets the maximum number of leases. Existing leases above the limit stay valid until they end.
-   */
+  /** Sets the maximum number of leases. Lowering the limit does not revoke existing leases. */
   public void limit(int max) {
     limit = max;
   }

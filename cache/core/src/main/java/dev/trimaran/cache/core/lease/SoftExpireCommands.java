@@ -10,14 +10,17 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 
-/** The commands that set and return the soft TTL of a string. */
+/**
+ * The commands that set and return the soft TTL of a string. When the soft TTL runs out, the value
+ * is considered stale, but clients can still read it.
+ */
 final class SoftExpireCommands {
 
   private static final byte[] SOFTEXPIREAT = "SOFTEXPIREAT".getBytes(US_ASCII);
 
   private SoftExpireCommands() {}
 
-  /** Returns the {@code SOFTEXPIREAT} request for the journal. */
+  /** Returns the {@code SOFTEXPIREAT} request to write to the append-only log. */
   static Arguments repeated(byte[] key, long atMs) {
     return Arguments.of(SOFTEXPIREAT, key, Long.toString(atMs).getBytes(US_ASCII));
   }
@@ -45,8 +48,8 @@ final class SoftExpireCommands {
   }
 
   /**
-   * Replies with the milliseconds until the value is stale: 0 if it is already stale, -1 if it has
-   * no soft TTL, and -2 if the key does not exist.
+   * Replies with the number of milliseconds until the value is stale. The reply is 0 if the value
+   * is already stale, -1 if it has no soft TTL, and -2 if the key does not exist.
    */
   static void reply(Call call) {
     long handle = call.find(1, Access.PEEK, ValueType.STRING);

@@ -1,8 +1,9 @@
 /**
- * Loading leases, which prevent cache stampedes and stale writes. When several clients miss the
- * same key, one of them is granted a lease and loads the value, while the others can wait for it.
- * If the key is changed or deleted in the meantime, the loaded value is out of date and the cache
- * rejects it (Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1).
+ * Leases, which prevent cache stampedes and stale writes. A lease is the exclusive right to load
+ * the value of one key from the backing database. When several clients miss the same key, one of
+ * them is granted the lease and loads the value, while the others can wait for the result. If the
+ * key is changed or deleted during the load, the loaded value is out of date and the cache rejects
+ * it (Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1).
  *
  * <pre>
  *   GETLEASE misses -+-> key is not leased: grant a lease and return its token
@@ -11,7 +12,7 @@
  *   SETLEASE with a valid token           -> store the value, serve the waiting clients
  *   key changed or deleted, DELLEASE, or
  *   lease expired                         -> end the lease; a waiting client that still
- *                                            misses is granted a new one
+ *                                            misses is granted a new lease
  * </pre>
  */
 @NullMarked

@@ -6,12 +6,16 @@ import java.util.Arrays;
 
 /**
  * A sequence of list elements packed into one array. An element is identified by its start offset.
- * Its length is stored before it, and again after it with the bytes reversed. A length is a varint:
- * 7 bits per byte, with the high bit set if another byte follows.
+ * Each element's length is stored twice: before the element, and again after it in reverse byte
+ * order, so that the chunk can also be traversed backward. A length is a varint: 7 bits per byte,
+ * with the high bit set if another byte follows.
  */
 final class Chunk {
 
-  /** The maximum size of a chunk when adding elements. A single element may be larger. */
+  /**
+   * The size limit beyond which no more elements are added to a chunk. A chunk that holds a single
+   * large element may exceed the limit.
+   */
   static final int MAX_BYTES = 8192;
 
   private static final int OWN_BYTES = Bytes.OBJECT + 16 + Bytes.ARRAY;
@@ -106,7 +110,8 @@ final class Chunk {
   }
 
   /**
-   * Removes the element at {@code at}. Returns the offset of the following element, or the tail.
+   * Removes the element at {@code at}. Returns the offset of the following element, or {@link
+   * #tail()} if there is none.
    */
   int remove(int at) {
     int size = size(length(at));
@@ -140,7 +145,10 @@ final class Chunk {
     return at + size(length(at));
   }
 
-  /** Returns the offset of the element before {@code at}, which may be the tail. */
+  /**
+   * Returns the offset of the element that precedes offset {@code at}. Pass {@link #tail()} to get
+   * the last element.
+   */
   int previous(int at) {
     int length = 0;
     int shift = 0;

@@ -193,7 +193,7 @@ final class ListElements {
   private int search(Call call, ListValue list, long rank, long count, long maxCompared) {
     wanted.of(call.arguments(), 2);
     boolean right = rank > 0;
-    // Long.MIN_VALUE cannot be negated. Redis treats it as the last match.
+    // A rank of Long.MIN_VALUE cannot be negated. Like Redis, treat it as -1, the last match.
     long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1;
     long max = count < 0 ? 1 : count == 0 ? Long.MAX_VALUE : count;
     int index = right ? 0 : list.size() - 1;

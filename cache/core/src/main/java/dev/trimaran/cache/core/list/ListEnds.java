@@ -78,7 +78,8 @@ final class ListEnds {
   }
 
   /**
-   * Pops an element from one list, pushes it onto another or the same list, and replies with it.
+   * Pops an element from the source list, pushes it onto the destination list, and replies with the
+   * element. The two lists may be the same.
    */
   void move(Call call, boolean fromLeft, boolean toLeft) {
     ListValue source = Lists.find(call, 1, Access.WRITE);

@@ -7,9 +7,12 @@ import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a list, stored as a ring buffer of chunks. Operations at either end take constant
- * time. Inner elements are reached by walking the chunks from the nearer end. Views filled by a
- * method are valid until the next modification.
+ * The value of a list, stored as a ring buffer of chunks. A {@link Chunk} packs many elements into
+ * one byte array. Operations at either end of the list take constant time. Other elements are
+ * reached by walking the chunks from the nearer end.
+ *
+ * <p>Methods return elements by pointing a {@link View} at the internal storage. Such a view is
+ * valid until the list is next modified.
  */
 public final class ListValue implements CollectionValue {
 
@@ -128,8 +131,8 @@ public final class ListValue implements CollectionValue {
   }
 
   /**
-   * A position in the list. It becomes invalid if the list is modified other than through this
-   * cursor.
+   * A position in the list. A cursor becomes invalid if the list is modified by anything other than
+   * that cursor.
    */
   public final class Cursor {
     private final boolean right;

@@ -26,9 +26,10 @@ final class Lists {
   }
 
   /**
-   * Returns the destination list of a move, or null. A destination of the wrong type throws a
-   * separate error instance, so that a blocked request fails. If the source has the wrong type, the
-   * request stays blocked instead.
+   * Returns the destination list of a move, or null if the key does not exist. If the key has the
+   * wrong type, throws {@link CommandErrors#WRONG_TARGET_TYPE}, which makes a blocked request fail.
+   * In contrast, the usual {@code WRONG_TYPE} error, which is thrown for the source key, leaves the
+   * request blocked.
    */
   static @Nullable ListValue target(Call call, int key) {
     long handle = call.find(key, Access.WRITE);
@@ -79,8 +80,8 @@ final class Lists {
   }
 
   /**
-   * Parses an integer argument. Throws {@code otherwise} if it is malformed or less than {@code
-   * min}.
+   * Parses an integer argument. Throws {@code otherwise} if the argument is malformed or less than
+   * {@code min}.
    */
   static long atLeast(Call call, int argument, long min, CommandException otherwise) {
     long value = call.integer(argument, otherwise);

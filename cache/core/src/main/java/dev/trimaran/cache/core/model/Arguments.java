@@ -74,8 +74,8 @@ public final class Arguments {
   }
 
   /**
-   * Rebases the arguments after the input of an incomplete request was moved to array {@code to}
-   * and shifted by {@code delta}.
+   * Updates the arguments of a partially parsed request after the input buffer was moved. The input
+   * is now in array {@code to}, and all offsets have shifted by {@code delta}.
    */
   public void moved(byte[] to, int delta) {
     array = to;

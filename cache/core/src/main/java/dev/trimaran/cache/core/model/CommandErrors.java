@@ -1,7 +1,8 @@
 package dev.trimaran.cache.core.model;
 
 /**
- * The error replies that many commands share; the texts are Redis's and are part of the protocol.
+ * The error replies that many commands share. The texts are the same as in Redis and must not
+ * change, because clients match them.
  */
 public final class CommandErrors {
 
@@ -35,7 +36,10 @@ public final class CommandErrors {
   public static final CommandException OUT_OF_MEMORY =
       new CommandException("OOM command not allowed when used memory > 'maxmemory'.");
 
-  /** The error for writes after the last snapshot has failed, because the changes could be lost. */
+  /**
+   * The error that writes receive after the last snapshot has failed. Writes are rejected because
+   * they could be lost.
+   */
   public static final CommandException CANNOT_SAVE =
       new CommandException(
           "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist"
@@ -55,12 +59,18 @@ public final class CommandErrors {
   public static final CommandException NEGATIVE_LIMIT =
       new CommandException("ERR LIMIT can't be negative");
 
-  /** The error for other clients while a script is running past its time threshold. */
+  /**
+   * The error that other clients receive while a script runs longer than {@code
+   * busy-reply-threshold}.
+   */
   public static final CommandException SCRIPT_BUSY =
       new CommandException(
           "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
 
-  /** The error for other clients while a function is running past its time threshold. */
+  /**
+   * The error that other clients receive while a function runs longer than {@code
+   * busy-reply-threshold}.
+   */
   public static final CommandException FUNCTION_BUSY =
       new CommandException(SCRIPT_BUSY.text().replace("SCRIPT KILL", "FUNCTION KILL"));
 

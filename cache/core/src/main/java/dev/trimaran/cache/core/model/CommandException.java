@@ -1,9 +1,10 @@
 package dev.trimaran.cache.core.model;
 
 /**
- * The error reply of a command. A handler throws it before changing anything, and the engine writes
- * it to the client. It never propagates out of the core. To keep errors cheap, it has no stack
- * trace, and the common errors are constants in {@link CommandErrors}.
+ * The error reply of a command. A command handler throws this exception before changing any data.
+ * The engine catches it and writes the error to the client, so the exception never propagates out
+ * of the engine. To keep errors cheap, the exception has no stack trace, and the common errors are
+ * constants in {@link CommandErrors}.
  */
 public final class CommandException extends RuntimeException {
 

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.model;
 
-/** The type of a value, as {@code TYPE} names it. */
+/** The type of a value, as reported by the {@code TYPE} command. */
 public enum ValueType {
   STRING("string"),
   LIST("list"),

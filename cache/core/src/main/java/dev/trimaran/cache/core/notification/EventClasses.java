@@ -63,8 +63,8 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
   }
 
   /**
-   * Returns the letters in Redis's order. The letter for new keys is omitted when {@code A} is
-   * present.
+   * Returns the letters in the order in which Redis prints them. The letter {@code n} (new keys) is
+   * omitted when {@code A} is present.
    */
   public String text() {
     StringBuilder text = new StringBuilder();

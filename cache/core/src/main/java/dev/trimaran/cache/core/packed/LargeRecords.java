@@ -3,8 +3,9 @@ package dev.trimaran.cache.core.packed;
 import java.util.Arrays;
 
 /**
- * The large records of a {@link Segment}. Each is stored in its own array, key followed by value,
- * so that moving the segment's other records stays cheap.
+ * The large records (key-value pairs) of one {@link Segment} of a hash table. Each large record is
+ * stored in its own array, with the key followed by the value. Keeping large records separate makes
+ * it cheap to move the segment's other records.
  */
 final class LargeRecords {
 

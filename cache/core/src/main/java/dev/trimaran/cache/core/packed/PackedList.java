@@ -52,8 +52,9 @@ public final class PackedList {
   }
 
   /**
-   * Returns the offset of the first element that equals {@code wanted}, or -1. Only every {@code
-   * stride}-th element is compared.
+   * Returns the offset of the first element that equals {@code wanted}, or -1 if there is none.
+   * Only every {@code stride}-th element is compared; for example, a stride of 2 searches only the
+   * keys in a list of key-value pairs.
    */
   public int find(View wanted, int stride) {
     int length = wanted.length();
@@ -98,7 +99,10 @@ public final class PackedList {
     count++;
   }
 
-  /** Appends {@code elements} elements from another list, starting at its offset {@code at}. */
+  /**
+   * Appends {@code elements} elements from the list {@code from}, starting at offset {@code at} in
+   * that list.
+   */
   public void addAll(PackedList from, int at, int elements) {
     int after = from.after(at, elements);
     int more = after - at;

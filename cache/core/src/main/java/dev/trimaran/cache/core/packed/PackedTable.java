@@ -6,12 +6,14 @@ import dev.trimaran.cache.core.model.Arguments;
 import java.util.Arrays;
 
 /**
- * A hash table from byte strings to byte strings that uses extendible hashing (Fagin, Nievergelt,
- * Pippenger and Strong, 1979). A directory indexed by the high bits of the hash points to segments
- * of at most 512 slots with packed records. A full segment is split in two, so no single operation
- * moves more than one segment's records, however large the table is.
+ * A hash table from byte strings to byte strings. The table uses extendible hashing (Fagin,
+ * Nievergelt, Pippenger and Strong, 1979): it is divided into segments, and a directory maps the
+ * high bits of a key's hash to a segment. A segment is a small hash table of at most 512 slots,
+ * whose records (key-value pairs) are packed into one byte array. A full segment is split in two.
+ * No single operation therefore moves more than one segment's records, however large the table is.
  *
- * <p>Views filled by a method are valid until the next modification.
+ * <p>Methods return data by pointing a {@link View} at the internal storage. Such a view is valid
+ * until the table is next modified.
  */
 public final class PackedTable {
 
@@ -75,8 +77,9 @@ public final class PackedTable {
   }
 
   /**
-   * Prefetches the memory for looking up these keys, so that the cache misses overlap. Returns a
-   * meaningless number that stops the compiler from eliminating the reads.
+   * Loads into the CPU cache the memory that a lookup of these keys will read. Loading all keys
+   * together lets the CPU handle their cache misses in parallel. The return value has no meaning;
+   * it only prevents the compiler from optimizing the reads away.
    */
   public int warm(Arguments keys) {
     int any = 0;
@@ -159,10 +162,12 @@ public final class PackedTable {
   }
 
   /**
-   * Visits about {@code count} records starting at a cursor, and returns the next cursor, or 0 at
-   * the end. A record that exists throughout the iteration is visited at least once, regardless of
-   * other insertions and removals. This holds because the cursor is the next hash value to visit
-   * and segments are ordered by hash.
+   * Visits about {@code count} records, starting at a cursor. Returns the next cursor, or 0 if the
+   * iteration is complete.
+   *
+   * <p>A record that exists throughout the iteration is visited at least once, regardless of other
+   * insertions and removals. The guarantee holds because records are visited in hash order and the
+   * cursor is simply the next hash value to visit.
    */
   public long scan(long cursor, long count, Visitor visitor) {
     int[] visited = new int[1];

@@ -4,12 +4,17 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.LittleEndian;
 
 /**
- * One segment of a {@link PackedTable}, holding the records of all keys whose hashes share the same
- * first {@code depth} bits. Records are found through an array of slots with linear probing. A slot
- * contains an 8-bit tag from the hash and the record's offset plus one, or 0 if it is empty. A
- * key's home slot increases monotonically with its hash, which {@link #scan} relies on.
+ * One segment of a {@link PackedTable}. A segment holds the records (key-value pairs) of all keys
+ * whose hashes start with the same {@code depth} bits.
  *
- * <p>The records are stored consecutively in {@code data}, in one of two forms:
+ * <p>Records are found through an array of slots with linear probing. An empty slot is 0. A used
+ * slot contains the record's offset plus one, and a <i>tag</i>: 8 bits of the key's hash, which
+ * rule out most non-matching keys without reading the record. A key's <i>home slot</i> is the slot
+ * at which probing starts. A higher hash never has a lower home slot, and {@link #scan} relies on
+ * this order.
+ *
+ * <p>The records are stored consecutively in {@code data}, in one of two forms. The lowest bit of
+ * the first field distinguishes the forms:
  *
  * <pre>
  *   2 * key length | value length | key | value
@@ -40,8 +45,9 @@ final class Segment {
   private int count;
 
   /**
-   * The records, in {@code data[0, end)}, of which {@code live} bytes are in use. Invariant: {@code
-   * 0 <= live <= end <= data.length}.
+   * The records, which occupy {@code data[0, end)}. Only {@code live} bytes of that range are in
+   * use; the rest belongs to removed or replaced records. Invariant: {@code 0 <= live <= end <=
+   * data.length}.
    */
   private byte[] data = NONE;
 
@@ -97,7 +103,10 @@ final class Segment {
     return slot;
   }
 
-  /** Returns the next slot, starting at {@code from}, whose tag matches the hash, or -1. */
+  /**
+   * Returns the first slot at or after {@code from} whose tag matches the hash. Returns -1 if an
+   * empty slot is reached first.
+   */
   private int tagged(int hash, int from) {
     int mask = slots.length - 1;
     int tag = hash << 24;
@@ -112,14 +121,17 @@ final class Segment {
     }
   }
 
-  /** Prefetches the home slot of a hash. The return value has no meaning. */
+  /**
+   * Loads the home slot of a hash into the CPU cache. The return value only prevents the compiler
+   * from optimizing the read away.
+   */
   int warm(int hash) {
     return slots[home(hash)];
   }
 
   /**
-   * Prefetches the record that a lookup of this hash will probably find. The return value has no
-   * meaning.
+   * Loads into the CPU cache the record that a lookup of this hash will probably find. The return
+   * value only prevents the compiler from optimizing the read away.
    */
   int warmRecord(int hash) {
     int slot = tagged(hash, home(hash));
@@ -151,8 +163,9 @@ final class Segment {
 
   /**
    * Visits about {@code wanted} records whose hashes are at least {@code from}, roughly in hash
-   * order. Returns the unsigned hash at which to continue. If no records remain, that is the end of
-   * this segment's range, which may need 33 bits.
+   * order. Returns the unsigned hash at which to continue. If the segment has no more records, the
+   * result is the first hash beyond this segment. For the last segment that value is
+   * 2<sup>32</sup>, so the result is a {@code long}.
    */
   long scan(long from, int wanted, PackedTable.Visitor visitor, View key, View value) {
     int bits = Integer.numberOfTrailingZeros(slots.length);
@@ -187,7 +200,10 @@ final class Segment {
     count++;
   }
 
-  /** Replaces the value in a slot. The record is overwritten in place unless it grows. */
+  /**
+   * Replaces the value in a slot. The record is overwritten in place unless the new record is
+   * larger.
+   */
   void replace(int slot, int hash, View key, View value) {
     int at = record(slot);
     if (replaceLarge(at, key, value)) {
@@ -232,9 +248,9 @@ final class Segment {
   }
 
   /**
-   * Copies to another segment the records whose next hash bit after the first {@code depth} bits
-   * equals {@code bit}, or all records if {@code bit} is -1. This segment must be discarded
-   * afterward.
+   * Copies records to another segment during a split or merge. If {@code bit} is -1, all records
+   * are copied. Otherwise, a record is copied if the hash bit that follows the first {@code depth}
+   * bits equals {@code bit}. This segment must be discarded afterward.
    */
   void copyInto(Segment other, int bit) {
     View key = new View();
@@ -280,8 +296,8 @@ final class Segment {
   }
 
   /**
-   * Empties a slot and shifts later entries back into the gap, so that no probe sequence ends
-   * early.
+   * Empties a slot and shifts later entries back into the gap. Otherwise, a lookup would stop at
+   * the empty slot and miss those entries.
    */
   private void close(int slot) {
     int mask = slots.length - 1;
@@ -432,8 +448,8 @@ final class Segment {
   }
 
   /**
-   * Overwrites the value of a large record if the new value has the same length. Returns whether it
-   * did.
+   * Overwrites the value of a large record if the new value has the same length. Returns whether
+   * the value was overwritten.
    */
   private boolean replaceLarge(int at, View key, View value) {
     int head = Bytes.readLength(data, at);

@@ -4,17 +4,16 @@ import dev.trimaran.cache.core.model.CommandErrors;
 import java.util.function.LongPredicate;
 
 /**
- * A node's limits on the size of values, and the thresholds up to which small values keep the
- * compact encodings that {@code OBJECT ENCODING} reports. These are {@code
- * hash-max-listpack-entries} and similar settings, with the defaults of Redis 7.0. A change applies
- * only to subsequent writes.
+ * A node's limits on the size of values. This class also holds the thresholds below which a
+ * collection uses a compact encoding, such as {@code hash-max-listpack-entries}. The defaults are
+ * the same as in Redis 7.0. Changing a limit affects only subsequent writes.
  */
 public final class ValueLimits {
 
-  /** The hard limit on string length, even if the setting is higher. */
+  /** The hard limit on string length. It applies even if {@code proto-max-bulk-len} is higher. */
   private static final long MAX_STRING_BYTES = 512L << 20;
 
-  /** Growth up to this size is not checked. */
+  /** The string length up to which {@link #checkGrowth} skips its check. */
   private static final long LARGE_BYTES = 256 << 10;
 
   private long stringBytes = MAX_STRING_BYTES;
@@ -42,9 +41,10 @@ public final class ValueLimits {
   }
 
   /**
-   * Returns the maximum size in bytes of the requests that a client may queue for {@code EXEC}.
-   * This is {@code client-query-buffer-limit}, because the requests have been read but not
-   * executed, or the per-client memory share if that is lower.
+   * Returns the maximum total size in bytes of the requests that a client may queue for {@code
+   * EXEC}. The limit is the lower of {@code client-query-buffer-limit} and the amount of memory
+   * that one client may use. The query buffer limit applies because queued requests have been read
+   * but not yet executed.
    */
   public long queuedBytes() {
     return Math.min(queryBytes, shareBytes);
@@ -55,8 +55,9 @@ public final class ValueLimits {
   }
 
   /**
-   * Throws an error if a string would grow beyond the per-client memory share or the free memory.
-   * This check is needed because a request of a few bytes can ask for gigabytes of zeros.
+   * Throws an error if a string would grow larger than the free memory or the amount of memory that
+   * one client may use. This check is needed because a tiny request, such as {@code SETRANGE} with
+   * a large offset, can create a huge string.
    */
   public void checkGrowth(long before, long wanted) {
     boolean isLarge = wanted > before && wanted > LARGE_BYTES;
@@ -71,7 +72,7 @@ public final class ValueLimits {
   }
 
   /**
-   * Sets the share of memory that one client may use. Initially there is no limit.
+   * Sets the amount of memory that one client may use. Initially there is no limit.
    *
    * @param hasRoom tests whether there is enough memory for an array of the given size
    */

@@ -5,8 +5,8 @@ import dev.trimaran.cache.core.text.Numbers;
 import java.util.Arrays;
 
 /**
- * A reusable reference to a range of a byte array. The view does not copy the bytes, so they are
- * valid only until the array's owner modifies them.
+ * A reusable reference to a range of a byte array. The view does not copy the bytes, so its
+ * contents are valid only until the array's owner modifies the array.
  */
 public final class View {
 
@@ -18,7 +18,9 @@ public final class View {
   private int length;
 
   public View of(byte[] array, int offset, int length) {
-    if (this.array != array) { // Under G1 each store of a reference costs a memory fence.
+    // Skip an unnecessary assignment, because with the G1 garbage collector each write to a
+    // reference field costs a memory fence.
+    if (this.array != array) {
       this.array = array;
     }
     this.offset = offset;

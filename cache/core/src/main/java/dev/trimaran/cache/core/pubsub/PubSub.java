@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the subscriptions, and writes messages to the subscribers in the order in which they are
- * published.
+ * The registry of pub/sub subscriptions. Messages are written to the subscribers in the order in
+ * which they are published.
  */
 public final class PubSub {
 
@@ -28,8 +28,9 @@ public final class PubSub {
     /** The subscribers of the channel and of matching patterns. */
     CHANNEL,
     /**
-     * The subscribers of a keyspace event's channel and of matching patterns. An event from another
-     * node is delivered only if {@link Subscriber#receivesRemoteEvents} is true.
+     * For a keyspace event, the subscribers of the event's channel and of matching patterns. An
+     * event from another node is delivered only to subscribers for which {@link
+     * Subscriber#receivesRemoteEvents} is true.
      */
     EVENT,
     /** The subscribers of the shard channel. */
@@ -124,8 +125,8 @@ public final class PubSub {
   }
 
   /**
-   * Cancels all of a client's subscriptions without replying, after it has disconnected or reset
-   * its connection.
+   * Cancels all of a client's subscriptions without sending replies. Called after the client has
+   * disconnected or reset its connection.
    */
   public void removeSubscriber(Subscriber listener) {
     for (SubscriptionKind kind : SubscriptionKind.values()) {
@@ -219,8 +220,8 @@ public final class PubSub {
   }
 
   /**
-   * Returns the subscribed names of one kind that match the pattern argument, or all of them if
-   * there is no pattern.
+   * Returns the subscribed channel names of one kind that match the pattern at argument {@code
+   * patternIndex}. Returns all of the names if the request has no pattern.
    */
   List<Name> names(SubscriptionKind kind, Arguments all, int patternIndex) {
     List<Name> names = new ArrayList<>(of(kind).keySet());

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * The three kinds of subscription, each with the words used in its confirmations and the
- * subscription count that they report.
+ * The three kinds of subscription. Each kind defines the message types of its subscribe and
+ * unsubscribe confirmations, and which subscriptions are counted in those confirmations.
  */
 enum SubscriptionKind {
   CHANNEL("subscribe", "unsubscribe", s -> s.channels, s -> s.channels() + s.patterns()),

@@ -27,8 +27,8 @@ public final class Subscriptions {
   }
 
   /**
-   * Returns whether {@code allowed} accepts every subscription. The predicate receives each name
-   * and whether it is a pattern.
+   * Returns whether {@code allowed} accepts every subscription. The predicate receives the channel
+   * name or pattern, and a flag that is true for a pattern.
    */
   public boolean areAllowed(BiPredicate<byte[], Boolean> allowed) {
     return Stream.concat(channels.stream(), shards.stream())

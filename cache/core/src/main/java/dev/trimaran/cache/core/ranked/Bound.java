@@ -4,9 +4,10 @@ import dev.trimaran.cache.core.packed.Bytes;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * A reusable position between two adjacent elements of an ordered collection. It is defined by a
- * score, by a score and a member, or by a member alone. The last form is meaningful only if all
- * elements have the same score.
+ * A position between two adjacent elements of a sorted set. Each element has a score and a member.
+ * A bound is defined by a score, by a score and a member, or by a member alone. A bound defined by
+ * a member alone is meaningful only if all elements have the same score. Instances are mutable so
+ * that they can be reused.
  */
 public final class Bound {
 
@@ -87,8 +88,8 @@ public final class Bound {
   }
 
   /**
-   * Returns whether this bound has a {@link #score}, so that all elements with a lower score
-   * precede it.
+   * Returns whether this bound has a {@link #score}. If so, all elements with a lower score precede
+   * the bound.
    */
   boolean hasScore() {
     return kind == Kind.SCORE || kind == Kind.AFTER_SCORE || kind == Kind.ELEMENT;

@@ -6,9 +6,10 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 
 /**
- * An inner node of the tree. For each child, in order, it stores the number of elements and a lower
- * bound, which was the child's first element when the child was split off. The lower bound of the
- * first child is never used.
+ * An inner node of the B+ tree of a sorted set. For each child, the node stores the number of
+ * elements in that child and a lower bound for those elements. The lower bound is the score and
+ * member that the child's first element had when the child was created by a split. The lower bound
+ * of the first child is never used.
  */
 final class Inner extends Node {
 
@@ -103,7 +104,7 @@ final class Inner extends Node {
     int index = childOf(bound);
     Node child = children[index];
     if (!child.remove(bound)) {
-      // If the element is itself a lower bound, it is the first element of the next child.
+      // If the element equals the next child's lower bound, it is the first element of that child.
       if (index + 1 == count || !children[index + 1].remove(bound)) {
         return false;
       }
@@ -133,7 +134,10 @@ final class Inner extends Node {
     return before + children[index].countBefore(bound);
   }
 
-  /** Returns the last child that may contain elements before the bound, or else the first child. */
+  /**
+   * Returns the index of the last child that may contain elements before the bound. Returns 0 if
+   * there is no such child.
+   */
   private int childOf(Bound bound) {
     int low = 0;
     int high = count - 1;
@@ -149,8 +153,8 @@ final class Inner extends Node {
   }
 
   /**
-   * Returns whether a child's lower bound precedes {@code bound}. Reads the member only if the
-   * scores do not decide.
+   * Returns whether a child's lower bound precedes {@code bound}. The members are compared only if
+   * comparing the scores does not settle the order.
    */
   private boolean isBefore(int index, Bound bound) {
     double low = lowScores[index];
@@ -209,7 +213,7 @@ final class Inner extends Node {
     treeBytes.bytes -= OWN_BYTES;
   }
 
-  /** Removes and returns the only child, which replaces this node. */
+  /** Removes and returns this node's only child. The caller replaces this node with the child. */
   Node only() {
     Node child = children[0];
     drop(0);

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leaf of the tree, with its sorted elements in two arrays: one for the scores and one for the
- * members.
+ * A leaf of the B+ tree of a sorted set. The leaf stores its elements in sorted order in two
+ * arrays: one for the scores and one for the members.
  */
 final class Leaf extends Node {
 
@@ -117,7 +117,9 @@ final class Leaf extends Node {
     return low;
   }
 
-  /** Returns the index of a member using a linear search, or -1. */
+  /**
+   * Finds a member by linear search. Returns its index, or -1 if the member is not in this leaf.
+   */
   int find(View member) {
     int at = 0;
     for (int index = 0; index < size(); index++) {

@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.ranked;
 
 import dev.trimaran.cache.core.packed.View;
 
-/** A node of the B+ tree. */
+/** A node of the B+ tree of a sorted set. Each element of the tree is a score and a member. */
 abstract sealed class Node permits Leaf, Inner {
 
   final TreeBytes treeBytes;
@@ -20,7 +20,10 @@ abstract sealed class Node permits Leaf, Inner {
   /** Inserts an element that is not present yet. Returns whether it became the last element. */
   abstract boolean insert(double score, View member);
 
-  /** Removes the element that defines the bound. Returns whether it was present. */
+  /**
+   * Removes the element with the score and member of {@code bound}. Returns whether the element was
+   * present.
+   */
   abstract boolean remove(Bound bound);
 
   /** Returns the number of elements before a bound. */
@@ -35,12 +38,12 @@ abstract sealed class Node permits Leaf, Inner {
   /**
    * Moves the second half of the elements to a new sibling, and returns that sibling.
    *
-   * @param atEnd true if elements are being inserted in ascending order, in which case only the
-   *     last one moves
+   * @param atEnd true if elements are being inserted in ascending order; only the last element or
+   *     child is then moved, so that this node stays full
    */
   abstract Node split(boolean atEnd);
 
-  /** Takes over all elements of the next sibling, which must then be discarded. */
+  /** Moves all elements of the next sibling into this node. The sibling must then be discarded. */
   abstract void absorb(Node next);
 
   /** Removes this node from the memory accounting after it has been emptied or merged. */

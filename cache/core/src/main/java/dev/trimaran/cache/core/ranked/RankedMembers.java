@@ -10,11 +10,12 @@ import dev.trimaran.cache.core.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of distinct members with scores, ordered by score and then by bytes. Scores must not be
- * NaN, and ranks start at 0. The hash table is created only when the members no longer fit in one
- * leaf.
+ * A set of distinct members with scores, ordered by score and then by the members' bytes. Scores
+ * must not be NaN, and ranks start at 0. The members are stored in a B+ tree. Once they no longer
+ * fit in one leaf, a hash table from member to score is created as well.
  *
- * <p>Views filled by a method are valid until the next modification.
+ * <p>Methods return members by pointing a {@link View} at the internal storage. Such a view is
+ * valid until the set is next modified.
  */
 public final class RankedMembers {
 
@@ -86,8 +87,9 @@ public final class RankedMembers {
   }
 
   /**
-   * Sets the score of a member whose current {@link #score} is known to be {@code before}, which is
-   * NaN for a new member. Returns whether the member is new.
+   * Sets the score of a member without looking up its current score. The caller passes the current
+   * {@link #score} as {@code before}, or NaN if the member does not exist. Returns whether the
+   * member is new.
    */
   public boolean put(View member, double before, double score) {
     Checks.that(!Double.isNaN(score), "a score must not be NaN");
@@ -150,7 +152,8 @@ public final class RankedMembers {
   // Order.
 
   /**
-   * Returns the number of members before a bound, which is the rank of the first member after it.
+   * Returns the number of members before a bound. The result is also the rank of the first member
+   * after the bound.
    */
   public int countBefore(Bound position) {
     return root.countBefore(position);

@@ -1,6 +1,9 @@
 package dev.trimaran.cache.core.ranked;
 
-/** The bytes of all nodes of a tree; each node adds and subtracts its own. */
+/**
+ * The total memory used by the nodes of a tree. Each node updates the total when its own size
+ * changes.
+ */
 final class TreeBytes {
   long bytes;
 }

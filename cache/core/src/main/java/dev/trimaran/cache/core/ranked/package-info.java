@@ -1,6 +1,7 @@
 /**
- * Byte strings ordered by score, with ties ordered by their bytes. The implementation is a counted
- * B+ tree with packed leaves, plus a hash table from member to score.
+ * A set of byte strings (members) ordered by score. Members with equal scores are ordered by their
+ * bytes. The implementation is a B+ tree whose inner nodes count the elements below them, so that
+ * members can be found by rank. An additional hash table maps each member to its score.
  *
  * <pre>
  *   RankedMembers -- PackedTable: member to score

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * Thrown while reading a malformed payload, and caught by the command that supplied the payload. It
- * has no stack trace.
+ * Thrown when a serialized value (a {@code DUMP} payload) is malformed. The command that is
+ * decoding the payload catches this exception. The exception has no stack trace.
  */
 public final class BadPayloadException extends RuntimeException {
 

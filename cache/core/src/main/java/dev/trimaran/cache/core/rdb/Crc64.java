@@ -1,8 +1,8 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * The checksum of a payload: CRC-64/Jones with polynomial {@code ad93d23594c935a9}, reflected, and
- * an initial value of 0.
+ * The checksum of a {@code DUMP} payload: CRC-64/Jones with the reflected polynomial {@code
+ * ad93d23594c935a9} and an initial value of 0.
  */
 public final class Crc64 {
 

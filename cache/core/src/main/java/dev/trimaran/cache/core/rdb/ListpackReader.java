@@ -3,8 +3,9 @@ package dev.trimaran.cache.core.rdb;
 import dev.trimaran.cache.core.packed.View;
 
 /**
- * Reads the elements of a listpack in place. Each element is an integer or a string, followed by
- * its encoded length. Malformed input throws {@link BadPayloadException}.
+ * Reads the elements of a listpack, Redis's compact encoding for a sequence of values, without
+ * copying them. Each element is an integer or a string, followed by its encoded length. Malformed
+ * input causes a {@link BadPayloadException}.
  */
 public final class ListpackReader {
 

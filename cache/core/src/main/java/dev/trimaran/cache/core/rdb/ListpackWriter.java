@@ -5,8 +5,9 @@ import dev.trimaran.cache.core.packed.View;
 import java.util.Arrays;
 
 /**
- * A growable buffer of listpack elements, without the header and terminator. As in Redis, each
- * element uses its shortest encoding, so the same elements take the same number of bytes in both.
+ * A growable buffer of elements in Redis's listpack encoding, without the listpack's header and
+ * terminator. Each element uses its shortest encoding, so a sequence of elements takes the same
+ * number of bytes here as in Redis.
  */
 public final class ListpackWriter {
 
@@ -14,8 +15,8 @@ public final class ListpackWriter {
   private static final int MAX_OVERHEAD = 10;
 
   /**
-   * Spare capacity, so that appending short elements after a long one does not copy the array
-   * again.
+   * The spare capacity added when the array grows, so that appending short elements after a long
+   * element does not copy the array again.
    */
   private static final int SPARE_BYTES = 32;
 
@@ -30,7 +31,10 @@ public final class ListpackWriter {
     this(new byte[0], 0);
   }
 
-  /** Creates a writer that appends to an array completely filled with {@code elements} elements. */
+  /**
+   * Creates a writer that appends to existing elements. The array must contain exactly {@code
+   * elements} elements and no unused space.
+   */
   public ListpackWriter(byte[] array, int elements) {
     this.array = array;
     this.length = array.length;
@@ -38,8 +42,8 @@ public final class ListpackWriter {
   }
 
   /**
-   * Returns the array with the elements in the first {@link #length} bytes. It is valid until the
-   * next write.
+   * Returns the backing array. Its first {@link #length} bytes are the elements. The array is valid
+   * until the next write.
    */
   public byte[] array() {
     return array;
@@ -121,8 +125,9 @@ public final class ListpackWriter {
   }
 
   /**
-   * Returns the size of the length field after an element, at 7 bits per byte. Like Redis, this
-   * uses one byte more than necessary for 2^14 - 1, 2^21 - 1 and 2^28 - 1.
+   * Returns the size of the length field that follows an element. The field stores 7 bits per byte.
+   * To match Redis, the field is one byte longer than necessary for the lengths 2^14 - 1, 2^21 - 1
+   * and 2^28 - 1.
    */
   static int backLengthBytes(int size) {
     return size < 1 << 7 ? 1 : (Integer.SIZE - Integer.numberOfLeadingZeros(size + 1) + 6) / 7;

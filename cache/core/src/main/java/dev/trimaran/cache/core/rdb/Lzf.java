@@ -1,9 +1,10 @@
 package dev.trimaran.cache.core.rdb;
 
 /**
- * Decompresses LZF, which Redis uses for strings. A control byte {@code n} below 32 is followed by
- * {@code n + 1} literal bytes. Any other control byte starts a back-reference, and holds its length
- * and the high bits of its distance.
+ * Decompresses LZF, the format in which Redis compresses strings. A control byte {@code n} below 32
+ * is followed by {@code n + 1} literal bytes. Any other control byte starts a back-reference to
+ * earlier output. That control byte contains the length of the back-reference and the high bits of
+ * its distance.
  */
 public final class Lzf {
 

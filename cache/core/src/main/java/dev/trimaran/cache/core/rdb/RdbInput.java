@@ -3,7 +3,10 @@ package dev.trimaran.cache.core.rdb;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads a payload. Malformed input throws {@link BadPayloadException}. */
+/**
+ * Reads a {@code DUMP} payload, which is a value serialized in Redis's RDB format. Malformed input
+ * causes a {@link BadPayloadException}.
+ */
 public final class RdbInput {
 
   private static final int FOOTER = 10;

@@ -3,8 +3,9 @@ package dev.trimaran.cache.core.rdb;
 import java.util.Arrays;
 
 /**
- * Writes a payload: a type, then lengths, strings and doubles, and finally a footer with the
- * version and checksum.
+ * Writes a {@code DUMP} payload, which is a value serialized in Redis's RDB format. A payload
+ * starts with the value type, continues with lengths, strings and doubles, and ends with a footer
+ * that contains the format version and a checksum.
  */
 public final class RdbOutput {
 
@@ -25,7 +26,10 @@ public final class RdbOutput {
     return this;
   }
 
-  /** Writes a length in 6, 14 or 32 bits. The top two bits of the first byte indicate which. */
+  /**
+   * Writes a length in 6, 14 or 32 bits. The top two bits of the first byte indicate which width is
+   * used.
+   */
   public RdbOutput length(int value) {
     if (value < SIX_BITS) {
       one(value);

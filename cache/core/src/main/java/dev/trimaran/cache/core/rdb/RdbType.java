@@ -1,6 +1,9 @@
 package dev.trimaran.cache.core.rdb;
 
-/** The RDB value types. The first byte of a payload is one of these. */
+/**
+ * The value type codes of Redis's RDB format. A {@code DUMP} payload starts with one of these
+ * codes.
+ */
 public final class RdbType {
 
   public static final int STRING = 0;

@@ -8,13 +8,14 @@ import java.util.function.LongPredicate;
 
 /**
  * The output buffer of one connection: a growable byte array of replies in the connection's
- * protocol, RESP2 or RESP3 (redis.io/docs/reference/protocol-spec). Types that RESP2 does not have
- * fall back as in Redis: a map becomes a flat array, a set an array, a double a bulk string, and
- * null a null bulk string.
+ * protocol, RESP2 or RESP3 (redis.io/docs/reference/protocol-spec). RESP3 types that do not exist
+ * in RESP2 are converted as in Redis. A map is written as a flat array, a set as an array, a double
+ * as a bulk string, and null as a null bulk string.
  *
- * <p>A command that has modified data must not fail while writing its reply. If the output exceeds
- * the limit, the buffer therefore does not throw, but discards its contents and all further output.
- * The code that sends the replies detects this overflow with {@link #hasOverflowed}.
+ * <p>A command that has modified data must not fail while writing its reply, so the buffer does not
+ * throw an exception when the output exceeds the size limit. Instead, the buffer <i>overflows</i>:
+ * it discards its contents and all further output. The code that sends the replies detects an
+ * overflow with {@link #hasOverflowed}.
  */
 public final class Reply {
 
@@ -74,7 +75,8 @@ public final class Reply {
   }
 
   /**
-   * Returns the array whose first {@link #length} bytes were written since the last {@link #clear}.
+   * Returns the backing array. Its first {@link #length} bytes are the output written since the
+   * last {@link #clear}.
    */
   public byte[] array() {
     return array;
@@ -101,7 +103,7 @@ public final class Reply {
     }
   }
 
-  /** Frees memory that was not needed since the last call. */
+  /** Shrinks the array if most of it has been unused since the previous call to this method. */
   public void trim() {
     if (array.length > FIRST_BYTES && Math.max(longest, length) < array.length / 8) {
       array = Arrays.copyOf(array, Math.max(FIRST_BYTES, 2 * length));
@@ -109,7 +111,10 @@ public final class Reply {
     longest = 0;
   }
 
-  /** Discards everything written after {@code mark}, an earlier value of {@link #length}. */
+  /**
+   * Discards everything written after {@code mark}, which must be a value previously returned by
+   * {@link #length}.
+   */
   public void rewind(int mark) {
     length = overflowed ? 0 : mark;
   }
@@ -300,7 +305,10 @@ public final class Reply {
     array[length++] = '\n';
   }
 
-  /** Makes room for a few bytes. After an overflow, they overwrite the start of the array. */
+  /**
+   * Makes room for a few bytes. After an overflow, the write position is reset to 0, so that the
+   * caller can write those bytes without a check; they are never sent.
+   */
   private void reserve(int more) {
     if (!fits(more)) {
       length = 0;

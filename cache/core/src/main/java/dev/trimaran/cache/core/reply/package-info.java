@@ -1,4 +1,4 @@
-/** Replies in RESP2 and RESP3, written into bytes. */
+/** Encoding of replies in RESP2 and RESP3, the two versions of the Redis protocol. */
 @NullMarked
 package dev.trimaran.cache.core.reply;
 

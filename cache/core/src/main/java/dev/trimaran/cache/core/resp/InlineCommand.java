@@ -23,9 +23,9 @@ public final class InlineCommand {
   }
 
   /**
-   * Adds the words in {@code array[start, end)} to {@code words}. Escapes are decoded in place,
-   * which works because decoding never makes a word longer. Returns false if the quotes are
-   * unbalanced.
+   * Adds the words in {@code array[start, end)} to {@code words}. Escape sequences are decoded in
+   * place, which is safe because decoding never makes a word longer. Returns false if the quotes
+   * are unbalanced.
    */
   public static boolean split(byte[] array, int start, int end, Arguments words) {
     return new InlineCommand(array, start, end).all(words);

@@ -4,8 +4,9 @@ import dev.trimaran.base.Checks;
 
 /**
  * The input buffer of one connection. The unconsumed bytes are {@code array[start, end)}. Bytes are
- * appended at the end and consumed from the start. To make room, they are moved to the front or to
- * an array twice as large, so each byte is moved a constant number of times on average.
+ * appended at the end and consumed from the start. When the array runs out of room, the unconsumed
+ * bytes are moved to the front or copied to an array twice as large. Each byte is therefore moved
+ * only a constant number of times on average.
  */
 public final class Input {
 
@@ -57,8 +58,8 @@ public final class Input {
    * Makes room to append {@code bytes} bytes of a request that consists mostly of one long
    * argument.
    *
-   * @param whole the total size needed to complete that argument, which caps the doubling of the
-   *     array
+   * @param whole the buffer size needed to complete that argument; the array is not doubled beyond
+   *     this size
    */
   public void reserve(int bytes, int whole) {
     if (array.length - end >= bytes) {

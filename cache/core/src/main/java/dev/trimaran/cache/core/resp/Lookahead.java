@@ -4,10 +4,13 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
 
 /**
- * Finds the keys of the pipelined requests in an input buffer, so that the store can prefetch them
- * together. If all requests use the same key, it finds their members instead. It parses requests
- * only partially and stops at anything unusual. A wrong guess affects only speed, because the
- * requests that actually run come from {@link RequestParser}.
+ * Finds the keys of the pipelined requests in an input buffer, so that the store can prefetch those
+ * keys into the CPU cache together. If all requests use the same key, this class instead finds the
+ * members (hash fields or set elements) that the requests access.
+ *
+ * <p>Requests are parsed only partially, and scanning stops at anything unusual. A wrong guess
+ * affects only speed, because the requests that actually run are parsed separately by {@link
+ * RequestParser}.
  */
 public final class Lookahead {
 
@@ -30,8 +33,8 @@ public final class Lookahead {
   }
 
   /**
-   * Returns the likely members if all requests use the same key. In that case {@link #keys}
-   * contains only that key.
+   * Returns the arguments that are probably members of a collection. The result is empty unless all
+   * requests use the same key; {@link #keys} then contains only that key.
    */
   public Arguments members() {
     return members;
@@ -64,8 +67,8 @@ public final class Lookahead {
   }
 
   /**
-   * Guesses from the first letter of the last command whether it operates on a hash, set or sorted
-   * set.
+   * Guesses whether the most recently scanned command operates on a hash, set or sorted set. The
+   * guess is based on the first letter of the command name.
    */
   private boolean namesMembers() {
     return kind == 'h' || kind == 's' || kind == SORTED_SET;
@@ -79,7 +82,10 @@ public final class Lookahead {
     keys.add(offset, length);
   }
 
-  /** Adds the key and member of the next request. Returns false if there is no suitable request. */
+  /**
+   * Scans the next request and records its key and member. Returns false if the request is
+   * incomplete or unusual.
+   */
   private boolean request() {
     int count = number('*');
     int name = number('$');
@@ -123,7 +129,8 @@ public final class Lookahead {
   }
 
   /**
-   * Parses the short number on a line that starts with {@code kind}. Returns -1 if there is none.
+   * Parses a header line that consists of the character {@code kind} and a number of up to six
+   * digits. Returns the number, or -1 if the line has a different form.
    */
   private int number(char kind) {
     if (at >= end || array[at] != kind) {
@@ -143,8 +150,8 @@ public final class Lookahead {
   }
 
   /**
-   * Returns whether a key equals the previous key, which suggests repeated access to one
-   * collection.
+   * Returns whether the key at {@code index} equals the previous key. Equal keys suggest repeated
+   * access to one collection.
    */
   private boolean repeats(int index) {
     if (index >= keys.count()) {

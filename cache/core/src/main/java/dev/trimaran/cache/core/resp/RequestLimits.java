@@ -1,15 +1,16 @@
 package dev.trimaran.cache.core.resp;
 
 /**
- * The size limits for a request. Exceeding one is a protocol error, which is detected before any
- * memory is allocated.
+ * The size limits for a request. Exceeding a limit is a protocol error, which is detected before
+ * any memory is allocated for the request.
  *
  * @param bulkBytes the maximum size of one argument ({@code proto-max-bulk-len}); Redis's default
  *     is 512 MiB
  * @param arguments the maximum number of arguments, including the command name
- * @param lineBytes the maximum size of an inline command, and of a line that declares a length
- * @param unauthenticatedArguments the maximum number of arguments from a client that must still
- *     authenticate
+ * @param lineBytes the maximum size of an inline command, and of a header line that declares a
+ *     length
+ * @param unauthenticatedArguments the maximum number of arguments from a client that has not yet
+ *     authenticated
  * @param unauthenticatedBulkBytes the maximum size of one argument from such a client
  */
 public record RequestLimits(

@@ -69,8 +69,9 @@ public final class RequestParser {
   }
 
   /**
-   * Returns the input length needed to complete the current argument, if that argument makes up
-   * most of its request. Otherwise returns {@link Integer#MAX_VALUE}.
+   * Returns the input length needed to complete the current argument, so that the caller can size
+   * the input buffer exactly. This applies only if the argument makes up most of the request;
+   * otherwise returns {@link Integer#MAX_VALUE}.
    */
   public int expected() {
     boolean isLong = missing > 0 && bulk != UNKNOWN && bulk > position;
@@ -99,7 +100,10 @@ public final class RequestParser {
     }
   }
 
-  /** Reads the line with the number of arguments, which becomes {@link #missing}. */
+  /**
+   * Reads the header line that gives the number of arguments, and stores that number in {@link
+   * #missing}.
+   */
   private Outcome head(Input input) {
     int few = shortNumber(input.array(), input.start(), input.end(), '*');
     if (few > 0 && !unauthenticated && few <= limits.arguments()) {
@@ -149,7 +153,7 @@ public final class RequestParser {
     arguments.begin(array);
   }
 
-  /** Rebases the arguments if the input was moved since the last step. */
+  /** Updates the offsets of the parsed arguments if the input was moved since the last call. */
   private void resume(Input input) {
     if (arguments.array() != input.array() || origin != input.start()) {
       arguments.moved(input.array(), input.start() - origin);
@@ -193,8 +197,8 @@ public final class RequestParser {
   }
 
   /**
-   * The fast path for the header line of a bulk string of up to 9,999 bytes. If the line is
-   * complete, consumes it and returns the length.
+   * Parses the header line of a bulk string of up to 9,999 bytes. This is the fast path. If the
+   * line is complete, consumes it and returns the length; otherwise returns {@code UNKNOWN}.
    */
   private int shortBulkLength(byte[] array, int at, int end) {
     int length = shortNumber(array, at, end, '$');
@@ -211,8 +215,8 @@ public final class RequestParser {
   }
 
   /**
-   * Parses a complete, canonical line such as {@code $64} with up to four digits. Returns {@code
-   * UNKNOWN} for anything else, which the general path then validates.
+   * Parses a complete header line with up to four digits and no leading zero, such as {@code $64}.
+   * Returns {@code UNKNOWN} for any other line, which the caller then parses on the slow path.
    */
   private static int shortNumber(byte[] array, int at, int end, char kind) {
     if (end - at < SHORT_LINE || array[at] != kind) {
@@ -255,8 +259,8 @@ public final class RequestParser {
   }
 
   /**
-   * Returns the offset of the {@code \r} that ends the line starting at {@code from}, or -1 until
-   * the byte after it has also arrived.
+   * Returns the offset of the {@code \r} that ends the line starting at {@code from}. Returns -1 if
+   * the {@code \r} or the byte after it has not arrived yet.
    */
   private int lineEnd(Input input, int from) {
     byte[] array = input.array();

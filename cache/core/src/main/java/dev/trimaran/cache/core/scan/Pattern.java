@@ -5,8 +5,9 @@ import dev.trimaran.cache.core.packed.View;
 /**
  * Glob-style matching on bytes, as used by {@code KEYS} and {@code SCAN}. Supports {@code *},
  * {@code ?}, {@code [a-z]}, {@code [^a]}, and backslash escapes. A star first matches as few bytes
- * as possible and is extended when the rest of the pattern fails. Only the most recent star is
- * extended, so the time is bounded by the product of the pattern and text lengths.
+ * as possible. If the rest of the pattern then fails to match, the matcher backtracks and lets the
+ * star match one more byte. It backtracks only to the most recent star, so the running time is
+ * bounded by the product of the pattern length and the text length.
  */
 public final class Pattern {
 
@@ -57,8 +58,8 @@ public final class Pattern {
   }
 
   /**
-   * Consumes the next pattern element, which must not be a star, and returns whether it matches the
-   * byte.
+   * Consumes the next pattern element, which must not be a star. Returns whether that element
+   * matches the byte.
    */
   private boolean accepts(byte letter) {
     byte first = pattern[at];

@@ -42,8 +42,8 @@ public final class Sample {
   }
 
   /**
-   * Converts a negative count to the number of samples. Throws the error reply if the reply would
-   * be too large.
+   * Converts a negative count to the number of samples. Throws a {@link CommandException} if a
+   * reply with that many samples would be too large.
    */
   public static int draws(long count, CollectionValue collection) {
     long each = collection.bytes() / collection.size() + 1;
@@ -54,8 +54,8 @@ public final class Sample {
   }
 
   /**
-   * Visits {@code wanted} distinct random elements, or all elements if the collection is not larger
-   * than that.
+   * Visits {@code wanted} distinct random elements. If the collection has {@code wanted} elements
+   * or fewer, visits all of them.
    */
   public static void distinct(
       Sampleable from, long wanted, Randomness randomness, PackedTable.Visitor visitor) {

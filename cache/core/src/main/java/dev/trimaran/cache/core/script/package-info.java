@@ -3,15 +3,15 @@
  * FUNCTION}, and the code that they store.
  *
  * <pre>{@code
- * EVAL, FCALL -> Script -> ScriptRunner -> Interpreter.Routine      in the shell
+ * EVAL, FCALL -> Script -> ScriptRunner -> Interpreter.Routine      outside the core
  *                               ^                 |
  *                               +-- ScriptHost <--+   redis.call, and periodic kill checks
  * }</pre>
  *
- * <p>The core does not depend on a scripting language. The shell implements the port {@link
- * dev.trimaran.cache.core.script.Interpreter}, and the engine runs each request from a script like
- * a request in a transaction. The journal therefore records the effects of a script, never the
- * script itself.
+ * <p>The cache's core module does not depend on a scripting language. The language is provided from
+ * outside, through the {@link dev.trimaran.cache.core.script.Interpreter} interface. The engine
+ * runs each request from a script like a request in a transaction. The append-only log and the
+ * replicas therefore receive the individual writes of a script, never the script itself.
  *
  * <p>See docs/internals/cache.md.
  */
