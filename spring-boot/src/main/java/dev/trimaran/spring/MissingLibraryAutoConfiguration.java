@@ -52,7 +52,8 @@ class MissingLibraryAutoConfiguration {
   }
 
   /**
-   * Runs before any bean is created, so that the user sees this error instead of a missing bean.
+   * Checks the properties before any bean is created, so that the user is told about the missing
+   * library instead of a missing bean.
    */
   @Bean
   static BeanFactoryPostProcessor trimaranLibraryCheck(Environment environment) {

@@ -74,7 +74,7 @@ class CacheManagerAutoConfiguration {
           .ifBound(names -> names.forEach(manager::getCache));
       return manager;
     } catch (RuntimeException e) {
-      manager.close(); // Spring does not close a bean that it never received
+      manager.close(); // Spring will not close the manager, because it never becomes a bean
       throw e;
     }
   }

@@ -21,13 +21,18 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Encodes cache keys as bytes. Two keys have the same encoding only if they are equal, since a
- * collision would make a method return a result cached for different arguments. {@code toString} is
- * not sufficient, because {@code ("a, b", "c")} and {@code ("a", "b, c")} produce the same string.
+ * Encodes cache keys as bytes. Two keys have the same encoding only if they are equal, because a
+ * collision would make a method return a result that was cached for different arguments. {@code
+ * toString} is not sufficient: {@code ("a, b", "c")} and {@code ("a", "b, c")} produce the same
+ * string.
+ *
+ * <p>Simple values are encoded with their type and length. An object of any other class is looked
+ * up in a map with {@code equals}, and is encoded as the number that the map has assigned to it.
  *
  * <pre>
+ *   method call         encoded key
  *   find("eu", 42)      (2 String2:eu Integer2:42
- *   find(PageRequest)   #7     (other classes are compared with equals and given a number)
+ *   find(PageRequest)   #7
  * </pre>
  */
 final class KeyCodec implements Codec<Object> {
@@ -39,8 +44,8 @@ final class KeyCodec implements Codec<Object> {
   static final int MAX_NUMBERED = 10_000;
 
   /**
-   * Types whose values are equal exactly when their strings are equal. The same holds for {@code
-   * java.time}.
+   * Types whose values are equal exactly when their {@code toString} results are equal. The classes
+   * in {@code java.time} also have this property, but are not listed.
    */
   private static final Set<Class<?>> PLAIN =
       Set.of(
@@ -86,7 +91,10 @@ final class KeyCodec implements Codec<Object> {
     return text.toString().getBytes(UTF_8);
   }
 
-  /** Returns the encoded form. Only a change listener would need the original key. */
+  /**
+   * Returns the encoded key as a string, because the original key cannot be recovered. Only change
+   * listeners call this method.
+   */
   @Override
   public Object decode(byte[] bytes) {
     return new String(bytes, UTF_8);

@@ -144,7 +144,10 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
     }
   }
 
-  /** A result that is too large for the cache must not fail the method that returned it. */
+  /**
+   * Logs that a value could not be stored. The exception is not rethrown, because a full cache must
+   * not make the {@code @Cacheable} method fail.
+   */
   private void notCached(CacheFullException cause) {
     LOG.warn("cannot store a value in the cache '{}': {}", getName(), cause.getMessage());
   }

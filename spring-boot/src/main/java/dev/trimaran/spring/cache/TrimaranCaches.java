@@ -82,7 +82,7 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
     return List.copyOf(caches.keySet());
   }
 
-  /** Returns the combined statistics of all caches, at most one second old. */
+  /** Returns the combined statistics of all caches. The values are at most one second old. */
   public CacheStats stats() {
     return node.stats();
   }

@@ -27,8 +27,9 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Java serialization that also supports simple values that are not {@link Serializable}: records,
- * optionals, paths, and the JDK's collection views. Each is replaced by a serializable proxy that
- * resolves to an equal value when it is read. The bytes never leave the process.
+ * optionals, paths, and the JDK's collection views. Each such value is replaced by a serializable
+ * proxy that resolves to an equal value when it is read. The format does not have to be stable,
+ * because the bytes never leave the process.
  */
 final class ValueOutput extends ObjectOutputStream {
 

@@ -1,7 +1,7 @@
 /**
- * Implements Spring's cache abstraction on one embedded cache, configured by the {@code
- * trimaran.cache.*} properties. Each Spring cache is a separate database, so it can be cleared
- * independently. All caches share one memory limit.
+ * Implements Spring's cache abstraction on one embedded Trimaran cache, configured by the {@code
+ * trimaran.cache.*} properties. Each Spring cache uses its own numbered database within the
+ * embedded cache, so it can be cleared independently. All Spring caches share one memory limit.
  */
 @NullMarked
 package dev.trimaran.spring.cache;

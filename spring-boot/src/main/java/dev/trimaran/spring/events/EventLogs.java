@@ -19,7 +19,10 @@ final class EventLogs {
 
   private EventLogs() {}
 
-  /** A separate class, so that the remote client library is loaded only when it is used. */
+  /**
+   * Connects to a cluster. This is a separate class so that the remote client library is loaded
+   * only when it is used.
+   */
   static final class Remote {
 
     private Remote() {}
@@ -55,7 +58,10 @@ final class EventLogs {
     }
   }
 
-  /** A separate class, so that the embedded store library is loaded only when it is used. */
+  /**
+   * Starts an embedded store. This is a separate class so that the embedded store library is loaded
+   * only when it is used.
+   */
   static final class Embedded {
 
     private Embedded() {}
@@ -70,7 +76,8 @@ final class EventLogs {
   }
 
   private static RuntimeException invalid(String property, Object value, Exception reason) {
-    // The message of a FileSystemException may be the path alone.
+    // The message of a FileSystemException may contain only the path, so include the exception's
+    // class name.
     String text =
         String.valueOf(reason instanceof FileSystemException ? reason : reason.getMessage());
     return new InvalidConfigurationPropertyValueException(PREFIX + property, value, text, reason);

@@ -27,9 +27,9 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * Auto-configures the event store beans. The {@link EventLog} is created from the properties. The
- * {@link EventStore} combines it with the application's {@link EventSerializer}, and the {@link
- * Projector} combines the store with the application's database. Projection and process definition
- * beans are started and stopped with the application.
+ * {@link EventStore} combines the log with the application's {@link EventSerializer}. The {@link
+ * Projector} combines the store with the application's database. {@link Projection} and {@link
+ * ProcessDefinition} beans are started and stopped with the application.
  */
 @AutoConfiguration(
     afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
@@ -59,8 +59,8 @@ class EventStoreAutoConfiguration {
   }
 
   /**
-   * Falls back to an in-memory log if the application defines events, like Spring Boot's embedded
-   * database.
+   * Creates an in-memory log if the application defines events but configures no event store. This
+   * mirrors Spring Boot's fallback to an embedded database.
    */
   @Bean
   @ConditionalOnMissingBean
@@ -75,7 +75,10 @@ class EventStoreAutoConfiguration {
     return new MemoryEventLog();
   }
 
-  /** Has no destroy method, because the log is a separate bean that Spring closes. */
+  /**
+   * Creates the store. It has no destroy method, because closing it would only close the log, which
+   * is a separate bean that Spring closes.
+   */
   @Bean(destroyMethod = "")
   @ConditionalOnMissingBean
   @ConditionalOnSingleCandidate(EventLog.class)

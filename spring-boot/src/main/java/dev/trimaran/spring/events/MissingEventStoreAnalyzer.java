@@ -24,7 +24,10 @@ import org.springframework.core.annotation.Order;
 final class MissingEventStoreAnalyzer
     extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-  /** Class names instead of classes, because the toolkit may not be on the class path. */
+  /**
+   * The bean types that this analyzer handles. They are given as names because the toolkit may not
+   * be on the class path.
+   */
   private static final Set<String> TYPES =
       Set.of(
           "dev.trimaran.events.toolkit.log.EventLog",

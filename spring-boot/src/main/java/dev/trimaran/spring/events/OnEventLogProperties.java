@@ -29,8 +29,9 @@ final class OnEventLogProperties extends SpringBootCondition {
   }
 
   /**
-   * Matches if no property suggests a durable store. Credentials without endpoints are a mistake
-   * that an in-memory store would hide, and so is {@code in-memory=false} on its own.
+   * Matches if no property suggests that the user wants a durable store, so that falling back to an
+   * in-memory store is safe. If credentials, TLS or {@code in-memory=false} are set without
+   * endpoints, the configuration is incomplete, and the fallback would hide that mistake.
    */
   static final class None extends SpringBootCondition {
     @Override

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The meters for projections or process managers. The gauges {@code behind} and {@code stuck} are
- * {@code NaN} while another instance is the active one, so that a standby does not trigger alerts.
+ * The meters for projections or process managers. Only one application instance at a time runs each
+ * projection or process manager. On the other instances, the gauges {@code behind} and {@code
+ * stuck} are {@code NaN}, so that they do not trigger alerts.
  */
 final class ProgressMeters {
 

@@ -10,11 +10,11 @@ import org.springframework.util.StringUtils;
 /**
  * Makes every {@link Projector} bean depend on Flyway, Liquibase and {@code schema.sql}. Flyway
  * rejects a database that has tables but no migration history, so projections must not create their
- * tables first.
+ * tables before the migrations have run.
  *
- * <p>This has the same effect as {@code @DependsOnDatabaseInitialization}, but also covers
- * projectors that the application defines. The post-processor has no order, so it runs after Spring
- * Boot has marked the initializers.
+ * <p>This class has the same effect as {@code @DependsOnDatabaseInitialization}, but also covers
+ * projectors that the application defines. It does not implement {@code Ordered}, so it runs after
+ * Spring Boot has marked the beans that initialize the database.
  */
 final class ProjectorsAfterMigrations implements BeanFactoryPostProcessor {
 

@@ -8,9 +8,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs a worker for every {@link ProcessDefinition} bean for the lifetime of the application,
- * unless the definition already has a {@link ProcessWorker} bean. Inject this bean to inspect or
- * retry stuck processes.
+ * Runs a worker for every {@link ProcessDefinition} bean for the lifetime of the application. A
+ * definition is skipped if the application has its own {@link ProcessWorker} bean for it. Inject
+ * this bean to inspect or retry processes that have failed ({@link ProcessWorker#stuck}).
  */
 public final class RunningProcesses implements SmartLifecycle {
 

@@ -10,16 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The running projections or process workers of an application context, by name. They can be
- * restarted after a stop, because Spring pauses the cached contexts of a test suite.
+ * The running projections or process workers of an application context, by name. They must be
+ * restartable after a stop, because Spring's test framework stops cached application contexts and
+ * later starts them again.
  *
  * @param <R> the type of a running projection or worker
  */
 final class Runs<R> {
 
   /**
-   * The lifecycle phase, which starts before the web server accepts requests and stops after the
-   * web server.
+   * The lifecycle phase. Beans in this phase start before the web server accepts requests, and stop
+   * after the web server has stopped.
    */
   static final int PHASE = 0;
 
@@ -38,7 +39,7 @@ final class Runs<R> {
     this.close = close;
   }
 
-  /** Starts all definitions, or none if one of them fails. */
+  /** Starts all definitions. If one fails to start, those that have already started are stopped. */
   synchronized <D> void start(List<D> definitions, Function<D, String> name, Function<D, R> start) {
     if (running) {
       return;

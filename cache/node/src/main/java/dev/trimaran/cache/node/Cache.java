@@ -73,7 +73,7 @@ public final class Cache<K, V> implements AutoCloseable {
   private final SingleFlight<V> singleFlight;
   private final EventDelivery<K, V> delivery;
 
-  /** The event deliveries of all databases. */
+  /** The objects that deliver change events to listeners, one for each open database. */
   private final List<EventDelivery<?, ?>> deliveries;
 
   private Cache(
@@ -153,11 +153,11 @@ public final class Cache<K, V> implements AutoCloseable {
    * Returns the value of a key, calling {@code loader} if the key does not exist. The loader must
    * not return null, and its result is stored without a TTL.
    *
-   * <p>If several threads, or Redis clients that use {@code GETLEASE}, miss the same key
-   * concurrently, only one of them loads it and the others wait. If the loader throws an exception,
-   * all waiting threads in this process receive it and nothing is stored. The loaded value is
-   * returned but not stored if the key was changed or removed during the load, or if the cache has
-   * no room for it.
+   * <p>If several callers miss the same key concurrently, only one of them loads it and the others
+   * wait. This includes Redis clients that use {@code GETLEASE}. If the loader throws an exception,
+   * all waiting threads in this process receive the exception and nothing is stored. The loaded
+   * value is returned but not stored if the key was changed or removed during the load, or if the
+   * cache has no room for the value.
    *
    * @throws IllegalStateException if the load would deadlock because the loader requests its own
    *     key, directly or through other loaders
@@ -227,8 +227,8 @@ public final class Cache<K, V> implements AutoCloseable {
   /**
    * Atomically replaces the value of a key with the result of a function, and returns the new
    * value. The function receives an empty optional if the key does not exist, and can return an
-   * empty optional to remove the key. It is called again if another thread or client modifies the
-   * key concurrently. The new value has no TTL.
+   * empty optional to remove the key. The function is called again if another thread or client
+   * modifies the key concurrently. The new value has no TTL.
    */
   public Optional<V> compute(K key, UnaryOperator<Optional<V>> change) {
     return compute(key, Optional.empty(), change);
@@ -367,8 +367,8 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /**
-   * Returns hits, misses, memory usage and other statistics for all databases, at most one second
-   * old.
+   * Returns hits, misses, memory usage and other statistics for all databases combined. The values
+   * are at most one second old.
    */
   public CacheStats stats() {
     return node.stats();
@@ -396,8 +396,11 @@ public final class Cache<K, V> implements AutoCloseable {
 
   /**
    * Stops the node, makes its changes durable, and waits up to 5 seconds for listeners to receive
-   * the queued events. Threads that are blocked in a call get an exception. The JVM can exit even
-   * if the cache is not closed, but changes that have not reached the cache's files are then lost.
+   * the queued events. Threads that are blocked in a call get an exception. If this object was
+   * returned by {@link #database}, only its listeners are stopped.
+   *
+   * <p>An open cache does not prevent the JVM from exiting. If the JVM exits without closing the
+   * cache, changes that have not been written to the cache's files are lost.
    */
   @Override
   public void close() {

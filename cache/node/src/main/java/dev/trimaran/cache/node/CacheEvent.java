@@ -27,8 +27,10 @@ public sealed interface CacheEvent<K, V> {
   record Cleared<K, V>() implements CacheEvent<K, V> {}
 
   /**
-   * The given number of events were dropped at this point because the listeners were too slow. Any
-   * state derived from events must be rebuilt.
+   * Reports that events were dropped at this point in the sequence because the listeners were too
+   * slow. Any state that a listener derives from events must be rebuilt.
+   *
+   * @param events the number of dropped events
    */
   record Lost<K, V>(long events) implements CacheEvent<K, V> {}
 }

@@ -179,8 +179,8 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Waits until a newly started append-only log has its base snapshot. No client is served until
-   * then.
+   * Waits until a new append-only log has its base snapshot, which holds the data that existed
+   * before the log was started. No client is served until that snapshot is written.
    */
   private void awaitLog() throws IOException {
     AtomicBoolean begins = new AtomicBoolean(true);
@@ -260,8 +260,8 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when the node has stopped, exceptionally if it stopped because
-   * of a failure.
+   * Returns a future that completes when the node has stopped. The future completes exceptionally
+   * if a failure stopped the node.
    */
   public CompletableFuture<Void> stopped() {
     return stopped;
@@ -285,10 +285,10 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Stops the node and blocks until it has finished. In a cluster, the node first hands its virtual
-   * nodes over to other nodes. It then closes all connections and makes all changes durable, either
-   * by syncing the append-only log or, if there are save points and no log, by writing a final
-   * snapshot.
+   * Stops the node and blocks until it has stopped. In a cluster, the node first hands its virtual
+   * nodes (shards) over to other nodes. The node then closes all connections and makes all changes
+   * durable. If the append-only log is enabled, the log is synced to disk. Otherwise, if periodic
+   * snapshots (save points) are configured, a final snapshot is written.
    */
   @Override
   public void close() {

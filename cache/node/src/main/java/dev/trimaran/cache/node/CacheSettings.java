@@ -16,8 +16,9 @@ import java.util.Optional;
  * @param values the codec for values
  * @param config the configuration of the underlying node
  * @param disk the disk for persistence, if any
- * @param loading the load timeout, from 1 ms to 1 hour (default 1 minute); after it elapses,
- *     another thread may load the same key, and the first loader's value is not stored
+ * @param loading how long a loader passed to {@link Cache#getOrLoad} may run, from 1 ms to 1 hour
+ *     (default 1 minute). After this time, another thread may load the same key, and the first
+ *     loader's value is not stored
  * @param eventQueue the number of events that can be queued for listeners before events are dropped
  *     (default 65,536)
  */
@@ -108,7 +109,10 @@ public record CacheSettings<K, V>(
         eventQueue);
   }
 
-  /** Returns a copy with the given load timeout. */
+  /**
+   * Returns a copy with the given load timeout, which limits how long other callers wait for a
+   * loader. See {@link #loading}.
+   */
   public CacheSettings<K, V> withLoading(Duration timeout) {
     return new CacheSettings<>(keys, values, config, disk, timeout, eventQueue);
   }

@@ -17,13 +17,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Delivers changes to listeners, in order, on a dedicated thread. A bounded queue connects the
  * event loop to that thread, so the event loop never waits for a listener. While the queue is full,
- * changes are only counted, and the count is delivered in their place once there is room.
+ * changes are dropped and counted. Once there is room again, the listeners receive the count as a
+ * {@link CacheEvent.Lost} event.
  */
 final class EventDelivery<K, V> implements KeyListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventDelivery.class);
 
-  /** The queue also counts as full when its keys and values occupy an eighth of the heap. */
+  /**
+   * The maximum total size of the queued keys and values: an eighth of the heap. At this size the
+   * queue counts as full, regardless of its length.
+   */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   /** An undecoded change, as reported by the event loop. */

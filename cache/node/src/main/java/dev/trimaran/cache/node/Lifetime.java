@@ -11,8 +11,8 @@ import java.util.Optional;
  * The expiry settings for a loaded value.
  *
  * @param ttl the time until the value expires, if any
- * @param fresh the soft TTL, if any; after it, reads still return the value, and one read starts a
- *     reload
+ * @param fresh the soft TTL, if any. Once it has elapsed, reads still return the value, but one
+ *     read starts a reload
  */
 record Lifetime(Optional<Duration> ttl, Optional<Duration> fresh) {
 

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 /**
  * Detects deadlocks between loaders by tracking which thread loads which key and which thread waits
  * for which key. A loader that requests its own key, directly or through other loaders, would wait
- * forever and block every thread that needs those keys. It gets an exception instead.
+ * forever and block every thread that needs the keys involved. Such a loader gets an exception
+ * instead.
  */
 final class LoaderThreads {
 
@@ -59,8 +60,9 @@ final class LoaderThreads {
   }
 
   /**
-   * Returns whether the key's loader is this thread, or waits directly or transitively for a key
-   * that this thread is loading.
+   * Returns whether waiting for the key would deadlock. That is the case if this thread is loading
+   * the key, or if the key's loader waits, directly or transitively, for a key that this thread is
+   * loading.
    */
   private boolean leadsTo(ByteBuffer key, Thread me) {
     ByteBuffer next = key;

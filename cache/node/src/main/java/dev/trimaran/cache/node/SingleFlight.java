@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Coalesces concurrent loads of a missing key: one thread runs the loader, and the others wait for
- * its result. The loading thread holds the key's lease, so Redis clients that use {@code GETLEASE}
- * wait too.
+ * its result. The loading thread obtains the key's <em>lease</em>, a time-limited exclusive right
+ * to load the key, with the {@code GETLEASE} command. Redis clients that use {@code GETLEASE}
+ * therefore wait too.
  *
  * <p>If the key is changed or removed during the load, the value is not stored. The loading thread
  * still returns the value, because its call started before the change. The waiting threads may have
@@ -35,7 +36,10 @@ final class SingleFlight<V> {
   private static final byte[] WAIT = "WAIT".getBytes(US_ASCII);
   private static final byte[] NO_TIMEOUT = "0".getBytes(US_ASCII);
 
-  /** The reply to {@code GETLEASE}. The thread that receives a token must load the value. */
+  /**
+   * The reply to {@code GETLEASE}. A non-null token means that the caller has been granted the
+   * lease and must load the value.
+   */
   private record Ticket(byte @Nullable [] value, byte @Nullable [] token) {}
 
   /** A loaded value, and whether the cache has stored it. */
@@ -117,8 +121,8 @@ final class SingleFlight<V> {
       Arguments ask = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
       Ticket ticket = loading.await(key, () -> ticket(ask, client));
       if (ticket.token() == null) {
-        // The key already has a value. It may have changed since, so the waiting threads look it up
-        // again.
+        // Another client has stored a value. The value may have changed before the waiting threads
+        // started, so they look it up again.
         V value = codec.decode(Objects.requireNonNull(ticket.value()));
         endFlight(key, flight);
         flight.complete(Optional.empty());

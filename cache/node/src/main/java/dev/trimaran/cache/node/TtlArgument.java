@@ -9,7 +9,10 @@ import java.time.temporal.ChronoUnit;
 /** Formats TTLs as command arguments. */
 final class TtlArgument {
 
-  /** Longer durations, such as {@code ChronoUnit.FOREVER}, would overflow the expiry time. */
+  /**
+   * The maximum TTL, one million years. Longer durations, such as {@code ChronoUnit.FOREVER}, would
+   * overflow the expiry time.
+   */
   private static final Duration MAX_TTL = ChronoUnit.MILLENNIA.getDuration().multipliedBy(1000);
 
   private TtlArgument() {}

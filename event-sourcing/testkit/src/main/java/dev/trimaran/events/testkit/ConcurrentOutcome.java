@@ -25,8 +25,8 @@ public final class ConcurrentOutcome<S, E> {
   }
 
   /**
-   * Sorts the expected events into the order in which they occurred, followed by any that did not
-   * occur.
+   * Returns the expected events in the order in which they occurred. Expected events that did not
+   * occur come last.
    */
   private static <E> List<E> inOrderOf(List<E> happened, List<E> expected) {
     List<E> left = new ArrayList<>(expected);

@@ -45,7 +45,8 @@ public final class DeciderFixture<C, S, E> {
   /**
    * Simulates two concurrent commands that start from the same state. One command commits first.
    * The other gets a conflict and is retried on the new state, as it would be in {@code
-   * EventStore}. Both orders are run, and the assertions must hold for both.
+   * EventStore}. The simulation runs twice, once with each command committing first, and the
+   * assertions must hold for both runs.
    */
   public ConcurrentOutcome<S, E> whenConcurrently(C one, C other) {
     return new ConcurrentOutcome<>(

@@ -61,8 +61,8 @@ final class Difference {
   }
 
   /**
-   * Describes two different values at the same index. For two instances of the same record, it also
-   * lists the components that differ.
+   * Describes two different values at the same index. If both are instances of the same record
+   * class, also lists the components that differ.
    */
   private static String changed(Object expected, Object actual) {
     var text = new StringBuilder("\n  - " + expected + "\n  + " + actual);

@@ -20,10 +20,10 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reconstructs an application's mapper as it behaved under earlier toolkit releases, so that golden
- * files from those releases can be compared in their original notation. The application's own
- * modules and settings are preserved. A release that changes the notation must add the previous
- * behavior here.
+ * Reconstructs an application's JSON mapper as it behaved under earlier toolkit releases. {@link
+ * GoldenEvents} uses these mappers to check files that those releases wrote in a different JSON
+ * notation. The application's own modules and settings are preserved. When a release changes the
+ * notation, add the previous behavior here.
  */
 final class EarlierMappers {
 
@@ -51,7 +51,8 @@ final class EarlierMappers {
       first.accessorNaming(new DefaultAccessorNamingStrategy.Provider());
       second.accessorNaming(new OtherGetters());
     }
-    // 0.1.0 had Jackson's defaults for dates, unless the application had changed them.
+    // Release 0.1.0 used Jackson's defaults for dates unless the application had changed them, so
+    // both variants are returned.
     JsonMapper firstWithOwnDates = first.build();
     JsonMapper firstWithDefaults =
         firstWithOwnDates
@@ -68,7 +69,10 @@ final class EarlierMappers {
     return part.getClass().getPackageName().equals(PlainJson.class.getPackageName());
   }
 
-  /** 0.1.0 wrote the class name of every sealed type, and 0.2.0 still did for time zones. */
+  /**
+   * Writes the class name of sealed types. Release 0.1.0 did so for every sealed type, and 0.2.0
+   * only for time zones.
+   */
   private static final class SealedKinds extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1;
 
@@ -94,7 +98,10 @@ final class EarlierMappers {
     }
   }
 
-  /** 0.2.0 wrote the getters of a record, except those named after a component. */
+  /**
+   * Writes a field for each getter of a record, except for getters that are named after a
+   * component, as release 0.2.0 did.
+   */
   private static final class OtherGetters extends DefaultAccessorNamingStrategy.Provider {
     private static final long serialVersionUID = 1;
 

@@ -23,9 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A golden-file test that verifies that every version of every event can still be read. The
  * application keeps one file per type and version, such as {@code Opened.2.json}. Each file
- * contains an event as that version wrote it, and the result of upcasting it to the current
- * version. The written JSON must never change. The upcast result may change, and the change then
- * shows up in code review.
+ * contains two things: the event's JSON as that version wrote it, and the result of upcasting
+ * (converting) the event to the current version. The original JSON must never change. The upcast
+ * result may change, and the change then shows up in code review.
  *
  * <pre>{@code
  * GoldenEvents.in(Path.of("src/test/resources/events"), events)
@@ -151,14 +151,15 @@ public final class GoldenEvents {
     if (!name.matches()) {
       throw new IllegalArgumentException("a golden file must be named TYPE.VERSION.json");
     }
-    // Parsed again, because a step may change the data.
+    // Parse a fresh copy, because an upcaster may modify the data in place.
     var data = (ObjectNode) json.readTree(mapper.writeValueAsBytes(golden.path("written")));
     var written = new VersionedEvent(name.group(1), Integer.parseInt(name.group(2)), data);
     var upcast = json.createArrayNode();
     for (Object value : events.with(json).fromJson(written)) {
       upcast.addObject().set(value.getClass().getSimpleName(), json.valueToTree(value));
     }
-    // Converted to bytes and back like the file, because the nodes of 1 and 1L are not equal.
+    // Convert to bytes and back, as the file was. Otherwise equal numbers such as 1 and 1L would
+    // have unequal JSON nodes.
     return json.readTree(json.writeValueAsBytes(upcast));
   }
 
@@ -185,7 +186,9 @@ public final class GoldenEvents {
   }
 
   /**
-   * Compares for equality, except that the file may omit fields for getters that were added later.
+   * Returns whether the file's JSON equals the JSON that an earlier release would write for the
+   * same value. The file may lack the fields of getters, because a getter may have been added to
+   * the record after the file was written.
    */
   private static boolean matches(JsonNode golden, JsonNode earlier, JsonNode now) {
     if (golden.isArray() && earlier.isArray() && golden.size() == earlier.size()) {
@@ -195,7 +198,8 @@ public final class GoldenEvents {
     if (!golden.isObject() || !earlier.isObject()) {
       return golden.equals(earlier);
     }
-    // Map keys may have had a different notation, in which case no key is optional.
+    // If the field names differ between the releases, they are map keys in different notations
+    // rather than getters, so the file must have all of them.
     boolean sameNames = now.isObject() && earlier.propertyNames().containsAll(now.propertyNames());
     return earlier.propertyNames().containsAll(golden.propertyNames())
         && earlier.propertyNames().stream()

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timer that wakes the event loop at the earliest requested time. It is rescheduled only for an
- * earlier time, so for most commands it costs a single comparison.
+ * A timer that wakes the event loop at the earliest requested time. The timer is rescheduled only
+ * if a request is earlier than the pending wakeup, so most requests cost a single comparison.
  */
 final class Alarm {
 

@@ -8,8 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code CONFIG SET appendonly}, which turns the append-only log on or off. The reply is
- * sent once the new log's base snapshot, or the whole old log, is durable.
+ * Implements {@code CONFIG SET appendonly}, which turns the append-only log on or off. When the log
+ * is turned on, the reply is sent once a snapshot of the existing data is durable. When the log is
+ * turned off, the reply is sent once everything in the log is durable.
  */
 final class AppendOnlySwitch {
 
@@ -23,8 +24,9 @@ final class AppendOnlySwitch {
   }
 
   /**
-   * Turns the log on or off and holds the client's reply. The connection is null for an in-process
-   * request.
+   * Turns the log on or off, and delays the client's reply until the switch is complete.
+   *
+   * @param asking the client's connection, or null for an in-process request
    */
   void appendOnly(boolean on, @Nullable Connection asking) {
     persistence.appendOnly(on);

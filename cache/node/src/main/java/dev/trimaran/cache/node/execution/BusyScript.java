@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the event loop responsive while a script exceeds its time limit. The script is still on the
- * event loop's stack and may have applied only some of its writes. The event loop therefore only
- * replies to clients. All other work that needs the engine or the log goes through this executor,
- * which defers it until the script ends.
+ * Keeps the event loop responsive while a script is <em>busy</em>, that is, has exceeded its time
+ * limit. The script is still on the event loop's stack and may have applied only some of its
+ * writes, so nothing else may use the engine or the append-only log. The event loop only replies to
+ * clients, mostly with a {@code BUSY} error. All other work goes through this executor, which
+ * defers the work until the script ends.
  */
 final class BusyScript implements Executor {
 
@@ -97,8 +98,8 @@ final class BusyScript implements Executor {
   }
 
   /**
-   * Called when the script ends. Its request may still be running, so deferred work is scheduled as
-   * new tasks.
+   * Called when the script ends. The command that ran the script may not have returned yet, so the
+   * deferred work is scheduled as new tasks instead of being run directly.
    */
   void ended() {
     busy = false;

@@ -9,10 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shuts down the cache after {@code SHUTDOWN} or a signal. Changes that are in neither the last
- * snapshot nor the log are saved in a new snapshot. {@code SHUTDOWN} writes that snapshot while
- * clients are still being served, so that the command can report a disk failure. Changes made
- * during that time go into a final snapshot after all connections are closed.
+ * Shuts down the cache after {@code SHUTDOWN} or a signal. If there are changes that are in neither
+ * the last snapshot nor the append-only log, a new snapshot is written. {@code SHUTDOWN} writes
+ * that snapshot while clients are still being served, so that the command can report a disk
+ * failure. If clients make further changes while it is being written, a final snapshot is written
+ * after all connections are closed.
  */
 final class CacheShutdown {
 

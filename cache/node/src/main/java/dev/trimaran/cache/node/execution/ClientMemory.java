@@ -21,7 +21,7 @@ final class ClientMemory {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientMemory.class);
 
-  /** The minimum limit, as in Redis. With less, no client could be served. */
+  /** The minimum limit, as in Redis. With a lower limit, no client could be served. */
   private static final long MIN_BYTES = 128 << 10;
 
   private final Settings settings;
@@ -86,8 +86,8 @@ final class ClientMemory {
   }
 
   /**
-   * Returns the limit in bytes. The default is twice the clients' share of the heap, because the
-   * memory of closed clients may not have been freed yet.
+   * Returns the limit in bytes. The default is twice the part of the heap that a client may use.
+   * The factor leaves room for the memory of closed clients, which may not have been freed yet.
    */
   private long limit() {
     String text = settings.text("maxmemory-clients");

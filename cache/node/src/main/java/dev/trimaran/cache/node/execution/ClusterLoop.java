@@ -44,9 +44,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link ClusterNode} on the cache's event loop and implements its ports. Incoming frames
- * are queued for a single task, which passes them to the node, flushes the node, and sends the
- * resulting frames.
+ * Runs a {@link ClusterNode}, the state machine for cluster membership and replication, on the
+ * cache's event loop, and provides it with I/O. Incoming frames (messages from other nodes) are
+ * queued. A single <em>flush</em> task passes the queued frames to the node, lets the node produce
+ * its output, and sends the resulting frames.
  */
 public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
 
@@ -57,10 +58,11 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   private static final long TICK_MS = 20;
 
   /**
-   * The dependencies on the engine's event loop.
+   * The services that the cache's event loop provides to this class.
    *
-   * @param safe runs a task once the append-only log is as durable as the sync policy requires
-   * @param flushed called after each flush
+   * @param safe an executor that runs a task once the append-only log is as durable as the fsync
+   *     policy requires
+   * @param flushed a callback that runs after each flush
    */
   record Context(
       EventLoop loop,
@@ -145,8 +147,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Returns a replayer that yields to the event loop periodically, so that the node can join while
-   * it loads.
+   * Returns a replayer for stored requests. It periodically lets the event loop run other tasks, so
+   * that the node can join the cluster while its data is still loading.
    */
   Replayer replayer(Runnable check, Runnable turn) {
     long[] turnedMs = {monotonicMs()};
@@ -183,7 +185,9 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   boolean request(Client client, Arguments request) {
     if (client != lastAsking && !context.script().isBusy()) {
       lastAsking = client;
-      node.wake(); // Refresh the clock, so that no reply uses a time before its request.
+      // Refresh the node's clock, so that the request does not run with a time from before it
+      // arrived.
+      node.wake();
     }
     flushSoon();
     return routed(client).request(request);
@@ -270,7 +274,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Hands the virtual nodes over to other nodes and waits. Must not be called on the event loop.
+   * Hands this node's virtual nodes (shards) over to other nodes, and waits until the handover is
+   * complete or times out. Must not be called on the event loop.
    */
   public void leave() {
     actLater(node::leave);
@@ -286,8 +291,8 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Queues a frame. Frames are dropped while a script is busy; the links resend them unless this
-   * node has been replaced by then.
+   * Queues a frame. Frames are dropped while a script is over its time limit. The sender resends
+   * them later, unless the cluster has replaced this node by then.
    */
   @Override
   public void received(String from, byte[] frame) {
@@ -315,7 +320,7 @@ public final class ClusterLoop implements ClusterHost, TcpBus.Receiver {
     }
   }
 
-  // The ports of the node.
+  // The I/O methods that the node calls.
 
   @Override
   public void send(String address, Channel channel, byte[] frame) {

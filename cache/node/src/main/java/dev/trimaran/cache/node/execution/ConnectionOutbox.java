@@ -8,7 +8,7 @@ import java.net.SocketAddress;
 import java.util.function.Predicate;
 
 /**
- * The outbox of a client with a network connection.
+ * The outbox through which the engine sends replies to a client that has a network connection.
  *
  * @param waits tests whether a connection is waiting for something outside the engine, such as
  *     {@code SAVE}

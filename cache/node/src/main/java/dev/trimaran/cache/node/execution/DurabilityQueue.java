@@ -17,7 +17,10 @@ final class DurabilityQueue {
     waiting.add(new Waiter(then, until));
   }
 
-  /** Runs the tasks that are waiting for at most {@code safe} requests. */
+  /**
+   * Runs the tasks that were waiting for the first {@code safe} logged requests, or fewer, to
+   * become durable.
+   */
   void release(long safe) {
     while (!waiting.isEmpty() && waiting.getFirst().until() <= safe) {
       waiting.removeFirst().then().run();

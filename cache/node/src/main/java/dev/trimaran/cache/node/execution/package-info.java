@@ -1,6 +1,7 @@
 /**
- * Runs the core's engine on the event loop, which also owns the sockets. No other thread accesses
- * the engine, so this package needs no locks.
+ * Runs the {@code CacheEngine}, which holds the data and executes commands, on the event loop. The
+ * event loop also owns the sockets. No other thread accesses the engine, so this package needs no
+ * locks.
  *
  * <pre>{@code
  * connections --request--> EngineLoop --> CacheEngine --changes--> PersistenceJournal
@@ -10,14 +11,17 @@
  * replies <--- sent now, or once durable: DurabilityQueue <----------- durable
  * }</pre>
  *
- * <p>The event loop works in <em>bursts</em>. It executes all requests from one socket read, writes
- * their changes to the append-only log, and then sends the replies. With {@code appendfsync
- * always}, the replies wait in the {@link dev.trimaran.cache.node.execution.DurabilityQueue} until
- * the changes are on disk, and the event loop serves other clients in the meantime.
+ * <p>In the diagram, {@code Inside} is an in-process client and {@code Alarm} is a timer.
+ *
+ * <p>The event loop works in <em>bursts</em>. In one burst, it executes all requests from one
+ * socket read, writes their changes to the append-only log, and then sends the replies. With {@code
+ * appendfsync always}, the replies wait in the {@link
+ * dev.trimaran.cache.node.execution.DurabilityQueue} until the changes are on disk. The event loop
+ * serves other clients while those replies wait.
  *
  * <p>{@code SAVE}, {@code SHUTDOWN} and {@code CONFIG SET appendonly} also wait for the disk, but
- * they block only the client that sent them. {@link dev.trimaran.cache.node.execution.Saves}
- * replies to that client later.
+ * each blocks only the client that sent it. {@link dev.trimaran.cache.node.execution.Saves} replies
+ * to that client when the disk operation has finished.
  *
  * <p>See {@code docs/internals/cache.md} for details.
  */

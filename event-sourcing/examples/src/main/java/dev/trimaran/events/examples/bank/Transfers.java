@@ -17,9 +17,9 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import java.util.List;
 
 /**
- * A process manager that transfers money between accounts. The two accounts are updated in separate
- * steps, and the process guarantees that money debited from one account is either credited to the
- * other or refunded.
+ * A process manager that transfers money between accounts. The two accounts are updated by separate
+ * commands. The process manager guarantees that money debited from the sender is either credited to
+ * the recipient or refunded to the sender.
  */
 public final class Transfers {
 

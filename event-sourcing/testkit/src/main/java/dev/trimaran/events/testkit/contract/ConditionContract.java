@@ -30,8 +30,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests dynamic consistency boundaries: an append is rejected if the log has matching events that
- * the decision did not see.
+ * Tests append conditions (dynamic consistency boundaries). An append must be rejected if an event
+ * that matches the condition's query was written after the writer's read.
  */
 interface ConditionContract extends LogUnderTest {
 
@@ -73,7 +73,7 @@ interface ConditionContract extends LogUnderTest {
   default void ofTwoDecisionsOnTheSameEventsOneIsWritten() {
     String course = fresh("course");
     String student = fresh("student");
-    // One query is for the course, the other for the student: they overlap.
+    // One query selects the course and the other the student. Each new event matches both.
     Page ofCourse = log().read(Read.matching(tagged(course)).upToDate());
     Page ofStudent = log().read(Read.matching(tagged(student)).upToDate());
     assertThat(ofCourse.end() && ofStudent.end()).isTrue();

@@ -16,12 +16,13 @@ import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 /**
- * The JSON fields of a record, used to detect an event that has the same type name but belongs to
- * another application.
+ * The JSON fields of a record. They are used to detect an event that has the record's type name but
+ * was written by another application.
  *
- * @param all all fields, including the fields that earlier releases wrote for getters
- * @param primitives the fields of primitive type, which are always written
- * @param values the reference fields that are not marked as nullable, and would be null if missing
+ * @param all the names of all fields, including the fields that earlier releases wrote for getters
+ * @param primitives the names of the fields of primitive type, which are always written
+ * @param values the names of the fields of reference type that are neither nullable nor optional.
+ *     If such a field is missing from the JSON, the record gets an unexpected null
  */
 record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
 
@@ -82,11 +83,11 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> values) {
 
   /**
    * Returns the names of the missing fields if the JSON appears to come from another application.
-   * Returns null if it could be this application's own event, written before components were added
-   * to the record.
+   * Returns null if the JSON could be one of this application's own events that was written before
+   * the record gained more components.
    *
    * @param present the fields that the JSON contains
-   * @param foreign whether the event is known to have been written from a different class
+   * @param foreign whether the event's metadata names a different Java class
    */
   @Nullable String missing(Set<String> present, boolean foreign) {
     if (all.isEmpty()) {

@@ -111,13 +111,13 @@ public final class JsonEvents implements EventSerializer {
   // ---- schema evolution
 
   /**
-   * Declares a new version of an event type by adding an upcaster. Events of version {@code from}
-   * or older are upcast when they are read, and new events are written with version {@code from +
-   * 1}.
+   * Declares a new version of an event type by adding an upcaster, which is a function that
+   * converts an old event to the next version. Events of version {@code from} or older are upcast
+   * when they are read. New events are written with version {@code from + 1}.
    *
    * @param from the last version with the old structure; versions start at 1 and must be declared
    *     in order
-   * @param how modifies the JSON of an event in place, converting it to the next version
+   * @param how a function that converts an event's JSON to the next version, in place
    */
   public JsonEvents changed(String type, int from, Consumer<ObjectNode> how) {
     String name = upcasters.currentName(type);
@@ -133,12 +133,14 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Declares an upcaster that replaces each event of a type with any number of events, including
-   * none.
+   * Declares that events of an old version of a type are replaced with zero or more other events
+   * when they are read.
    *
-   * @param into the types of the resulting events, so that queries for those types also find the
-   *     old events
-   * @param how converts an old event to its replacements, which may then be upcast further
+   * @param from the last version that is replaced; versions start at 1
+   * @param into the type names of the replacement events, so that queries for those types also find
+   *     the old events
+   * @param how a function that converts an old event to its replacements, which may then be upcast
+   *     further
    */
   public JsonEvents split(
       String type,
@@ -163,10 +165,10 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Sets the replacement for events of a class whose data subject has been erased. By default, such
-   * events are skipped.
+   * Sets the replacement for erased events of a class. An event is erased when the personal data of
+   * its {@linkplain Subject data subject} is erased. By default, such events are skipped.
    *
-   * @param as creates the replacement from the recorded event, whose data is empty
+   * @param as a function that creates the replacement from the recorded event, whose data is empty
    */
   public <E> JsonEvents forgotten(Class<E> event, Function<RecordedEvent, ? extends E> as) {
     Upcasters since = upcasters;
@@ -286,9 +288,9 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /**
-   * Rejects an event that another application wrote to the same store from a record with the same
+   * Rejects an event that another application wrote to the same store using a record with the same
    * simple name. This application's own events are accepted even if the record has gained
-   * components since.
+   * components since they were written.
    *
    * @param present the event's fields after upcasting, or null to use the fields of the stored data
    */

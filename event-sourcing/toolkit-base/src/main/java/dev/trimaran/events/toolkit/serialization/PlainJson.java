@@ -34,17 +34,18 @@ public final class PlainJson {
           .build();
 
   /**
-   * The version of {@link #MAPPER}, which is part of the snapshot key. It is incremented when
-   * snapshots written by the previous version may contain wrong values, but not for a mere change
-   * of notation.
+   * The version of {@link #MAPPER}'s settings, which is part of the names of snapshot streams.
+   * Increment it if snapshots written by the previous version may contain wrong values. Do not
+   * increment it if only the notation changes.
    */
   public static final int VERSION = 2;
 
   private PlainJson() {}
 
   /**
-   * Returns whether version 1 of the mapper also preserved every value of the class exactly.
-   * Version 1 converted decimal numbers to doubles when reading from a tree.
+   * Returns whether version 1 of the mapper, which earlier releases used, preserved every value of
+   * the class exactly. For example, it did not preserve decimal numbers, because it converted them
+   * to doubles when reading from a JSON tree.
    */
   public static boolean wasExact(Class<?> type) {
     try {

@@ -26,15 +26,18 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   static final String KIND = "kind";
 
   /**
-   * The field name used in a tree for a record component called {@code kind}, which would otherwise
-   * clash with the type discriminator.
+   * The field name that a JSON tree uses for a record component called {@code kind}. Without the
+   * suffix, the component would clash with the {@link #KIND} field that names the record.
    */
   static final String OWN_KIND = "kind_";
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = KIND)
   private interface ByKind {}
 
-  /** Taken from an annotation, because the factory methods differ between versions of Jackson. */
+  /**
+   * The type information is read from an annotation, because the factory methods that could create
+   * it differ between versions of Jackson.
+   */
   private static final JsonTypeInfo.Value BY_KIND =
       JsonTypeInfo.Value.from(ByKind.class.getAnnotation(JsonTypeInfo.class));
 
@@ -48,8 +51,9 @@ final class PlainTypes extends JacksonAnnotationIntrospector {
   }
 
   /**
-   * Returns whether values of the type get a {@code kind} field. Enums with constant bodies and JDK
-   * classes such as {@code ZoneId} are also sealed, but they are written as strings.
+   * Returns whether values of the type get a {@code kind} field, which is the case for most sealed
+   * types. Enums with constant bodies and JDK classes such as {@code ZoneId} are sealed too, but
+   * they are written as strings and get no such field.
    */
   static boolean hasKindField(Class<?> type) {
     return type.isSealed() && !type.isEnum() && !type.getName().startsWith("java.");

@@ -27,12 +27,12 @@ import tools.jackson.databind.ser.std.StdSerializer;
 import tools.jackson.databind.type.TypeFactory;
 
 /**
- * Supports maps whose keys are records. JSON keys must be strings, so such a key is written as the
- * record's JSON.
+ * Supports maps whose keys are records. JSON keys must be strings, so such a key is written as a
+ * string that contains the record's JSON.
  *
- * <p>If a record overrides {@code toString} and can be recreated from that string, the string is
- * used instead. Earlier releases always wrote {@code toString}, as in {@code Sku[code=tea]}, and
- * that form can still be read.
+ * <p>If a record overrides {@code toString} and can be recreated from the result, that result is
+ * used as the key instead. Earlier releases always used {@code toString}, as in {@code
+ * Sku[code=tea]}, and such keys can still be read.
  */
 final class RecordKeys {
 
@@ -125,7 +125,7 @@ final class RecordKeys {
         try {
           return PlainJson.MAPPER.readerFor(type).readValue(key);
         } catch (JacksonException _) {
-          // not JSON after all, but a toString value that starts like JSON
+          // The key only looks like JSON. Parse it as the output of toString() below.
         }
       }
       Object former = RecordText.read(type.getRawClass(), key, context);

@@ -5,8 +5,9 @@ import java.nio.charset.StandardCharsets;
 import tools.jackson.core.JacksonException;
 
 /**
- * Detects events whose data subject has been erased (crypto-shredded). The store keeps these
- * events, but their data is unrecoverable.
+ * Detects crypto-shredded events, which are events whose {@linkplain Subject data subject} has been
+ * erased. The store keeps these events, but their data cannot be recovered because its encryption
+ * key has been destroyed.
  */
 public final class Shredded {
 
@@ -25,7 +26,7 @@ public final class Shredded {
     try {
       return PlainJson.MAPPER.readTree(metadata).path(WORD).asBoolean(false);
     } catch (JacksonException _) {
-      return false; // metadata from another writer, which need not be JSON
+      return false; // another client wrote metadata that is not JSON
     }
   }
 }

@@ -8,8 +8,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Reads and writes an event's data subject, which is the person that the event's data is about. The
- * store encrypts the data with the subject's encryption key, so it can erase all of a subject's
- * events in one operation.
+ * store encrypts the data with a separate key for each subject. Destroying that key erases the data
+ * of all of the subject's events in one operation.
  */
 public final class Subject {
 
@@ -27,7 +27,7 @@ public final class Subject {
       JsonNode subject = PlainJson.MAPPER.readTree(metadata).path(WORD);
       return subject.isString() ? subject.stringValue() : null;
     } catch (JacksonException _) {
-      return null; // metadata from another writer, which need not be JSON
+      return null; // another client wrote metadata that is not JSON
     }
   }
 

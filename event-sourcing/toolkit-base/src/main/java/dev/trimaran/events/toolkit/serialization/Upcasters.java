@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The upcasters that convert old events to their current version. Every version of a type except
- * the last has one step that leads to the next version. The steps are applied when an event is
- * read, so the log itself never changes.
+ * The upcasters that convert old events to their current version. For every version of a type
+ * except the latest, one {@link Step} converts that version to the next. The steps are applied when
+ * an event is read, so the log itself never changes.
  */
 final class Upcasters {
 
@@ -92,14 +92,19 @@ final class Upcasters {
     return new Upcasters(steps, renamed, more, forgotten);
   }
 
-  /** Returns a copy with a replacement for erased events of a class. */
+  /**
+   * Returns a copy with a replacement for events of a class whose personal data has been erased.
+   */
   Upcasters forgotten(Class<?> event, Function<RecordedEvent, ?> as) {
     var more = new HashMap<>(forgotten);
     more.put(event, as);
     return new Upcasters(steps, renamed, removed, more);
   }
 
-  /** Returns the replacement for an event whose data subject has been erased, if there is one. */
+  /**
+   * Returns the replacement for an event whose personal data has been erased, or an empty list if
+   * no replacement is declared.
+   */
   List<Object> replacement(RecordedEvent event, @Nullable Class<?> known) {
     Function<RecordedEvent, ?> as = known == null ? null : forgotten.get(known);
     return as == null ? List.of() : List.of(as.apply(event));

@@ -3,7 +3,8 @@ package dev.trimaran.events.toolkit.serialization;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An event's JSON together with its type and version, as seen by an upcaster.
+ * An event's JSON together with its type and version. An upcaster, which converts old events to a
+ * newer version, receives and returns events in this form.
  *
  * @param type the event type name
  * @param version the schema version of the type, starting at 1; it is incremented when old data no

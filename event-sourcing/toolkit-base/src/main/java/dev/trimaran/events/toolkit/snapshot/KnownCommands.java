@@ -7,15 +7,19 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The commands that have been executed on a stream, identified by the ids of their events. Only
- * commands that can be resent are tracked. Their event ids are derived from the command id and are
- * recognizable as version 3 UUIDs.
+ * The set of commands that have been executed on a stream, which a snapshot stores in order to
+ * recognize a resent command. A command is identified by the ids of its events.
  *
- * <p>Only the low 62 bits of each id are significant.
+ * <p>Only commands that have an id can be resent, so only those commands are tracked. Their event
+ * ids are derived from the command id, and can be recognized because they are version 3 UUIDs. Only
+ * the low 64 bits of each event id are stored, of which 62 bits vary.
  */
 public final class KnownCommands {
 
-  /** The maximum number of ids, which occupy 128 KiB. The oldest id is evicted first. */
+  /**
+   * The maximum number of ids. This many ids occupy 128 KiB. Beyond the limit, the oldest id is
+   * evicted.
+   */
   public static final int MAX_IDS = 16_384;
 
   private final Set<Long> ids = new LinkedHashSet<>();
@@ -50,8 +54,8 @@ public final class KnownCommands {
   }
 
   /**
-   * Returns whether no id has been evicted, in which case an absent id has never been in the
-   * stream.
+   * Returns whether the set is complete, that is, no id has been evicted. Only a complete set
+   * proves that an id that it does not contain has never been in the stream.
    */
   public boolean isComplete() {
     return complete;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *     snapshot is invalid
  * @param position the log position of that event
  * @param commands the commands whose events are included in the state
- * @param subject the data subject whose data is in the state, or null; erasing the subject also
- *     erases the snapshot
+ * @param subject the data subject (the person) whose personal data is in the state, or null if
+ *     there is none. Erasing the subject's data also erases the snapshot
  */
 public record Snapshot<S>(
     S state,

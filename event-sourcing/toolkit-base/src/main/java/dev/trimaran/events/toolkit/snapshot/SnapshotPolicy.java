@@ -24,8 +24,9 @@ public interface SnapshotPolicy {
   }
 
   /**
-   * Returns a policy that saves a snapshot after the given number of bytes of event data. This
-   * measures the cost better when events vary in size.
+   * Returns a policy that saves a snapshot after the given number of bytes of event data. When
+   * events vary in size, this policy reflects the cost of reading them better than {@link
+   * #everyEvents} does.
    */
   static SnapshotPolicy everyBytes(long number) {
     Checks.argument(number > 0, "the number of bytes between snapshots must be at least 1");

@@ -79,9 +79,9 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns the latest snapshot written by version 1 of the mapper, or null if there is none. That
-   * version may have altered some values, so the snapshot is used only if the events before it have
-   * been truncated.
+   * Returns the latest snapshot in the legacy format (version 1 of the JSON mapper), or null if
+   * there is none. The legacy format may have altered some values. Use such a snapshot only if the
+   * stream has been truncated, so that the state cannot be rebuilt from the events.
    */
   public <S> @Nullable Snapshot<S> loadFormer(String stream, S initial) {
     Snapshots.Kind kind = snapshots.of(initial);
@@ -120,7 +120,10 @@ public final class SnapshotStore {
     }
   }
 
-  /** Logs a snapshot failure. Reading the events yields the same state, only more slowly. */
+  /**
+   * Logs a snapshot failure and returns null. The failure is not fatal, because reading the events
+   * yields the same state, only more slowly.
+   */
   private <S> @Nullable Snapshot<S> failed(String reason) {
     var level =
         failures.getAndIncrement() == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
@@ -171,8 +174,9 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns whether to set {@code $maxCount} on the snapshot stream. It is set with the first
-   * snapshot and again at doubling intervals, in case an earlier write was lost.
+   * Returns whether to set {@code $maxCount}, which makes the snapshot stream keep only its newest
+   * snapshot. The limit is set with the first snapshot and again at doubling intervals, in case an
+   * earlier attempt was lost.
    */
   private static boolean isLimitDue(AppendResult.Written written) {
     return Long.bitCount(written.revisions().getFirst() + 1) == 1;

@@ -18,11 +18,13 @@ public final class Snapshots {
   public static final Snapshots NONE = new Snapshots(List.of());
 
   /**
-   * The snapshot settings for one state type.
+   * The snapshot settings for one state type. A key is the part of a snapshot stream's name that
+   * identifies the state type and its schema.
    *
-   * @param key the key of snapshots written with the current schema and mapper
+   * @param key the key of snapshots written with the current schema and JSON mapper
    * @param formerKey the key of snapshots written by version 1 of the mapper, which may have
-   *     altered values; null if version 1 wrote identical values under the same key
+   *     altered values. Null if version 1 preserved this type exactly, in which case both versions
+   *     use the same key
    */
   record Kind(Class<?> type, String key, @Nullable String formerKey, SnapshotPolicy policy) {}
 
@@ -40,8 +42,9 @@ public final class Snapshots {
   /**
    * Returns a copy that also enables snapshots for another state type.
    *
-   * @param version increment this to invalidate old snapshots when {@code evolve} changes; a change
-   *     to the state's components invalidates them automatically
+   * @param version a number to increment whenever the decider's {@code evolve} function changes, so
+   *     that old snapshots are ignored. A change to the state's components invalidates old
+   *     snapshots automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
     List<Kind> more = new ArrayList<>(kinds);

@@ -62,7 +62,8 @@ public final class Subscription {
   }
 
   /**
-   * Waits until the log has new events, and returns the matching events, which may be none.
+   * Waits until the log has new events, and returns those that match the query. The page is empty
+   * if none of the new events match, or if the timeout elapses.
    *
    * @return a page whose {@code next} is the checkpoint to save after processing its events. After
    *     a timeout, {@code next} is unchanged
@@ -96,8 +97,9 @@ public final class Subscription {
   }
 
   /**
-   * Advances the cursor as far as possible. At the end of the log, everything up to {@code last}
-   * has been read. A node that lags behind the checkpoint must not move the cursor backward.
+   * Returns the page with its {@code next} position advanced as far as possible. If the page
+   * reaches the end of the log, everything up to {@code last} has been read. The position never
+   * moves backward, even if the page came from a node that lags behind the cursor.
    */
   private Page advance(Page page) {
     long next = Math.max(page.next(), page.end() ? page.last() + 1 : 0);

@@ -26,8 +26,8 @@ final class Deletions {
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), UNKNOWN_OUTCOME_ADVICE, Duration.ZERO);
 
   /**
-   * A request that expects the stream not to exist, and therefore never changes anything. If the
-   * stream does exist, the rejection contains its revision.
+   * A deletion that expects the stream not to exist, and therefore never changes anything. It is
+   * used to find a stream's revision: if the stream does exist, the rejection reports its revision.
    */
   private static final Method<DeleteStreamRequest, AppendEventsResponse> PROBE =
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), "", Duration.ZERO);

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The classification of a failed attempt, derived from its gRPC status.
  *
  * @param kind the kind of exception to throw if no other node is tried
- * @param permanent whether the failure is permanent, because any other node would respond in the
- *     same way
+ * @param permanent whether retrying is pointless because every node would respond in the same way
  * @param certain whether the request definitely had no effect and never will
  */
 record Failure(Kind kind, boolean permanent, boolean certain) {
@@ -28,7 +27,8 @@ record Failure(Kind kind, boolean permanent, boolean certain) {
   static Failure of(StatusRuntimeException thrown, boolean sent) {
     Status status = thrown.getStatus();
     return switch (status.getCode()) {
-      // RESOURCE_EXHAUSTED means that a message is too large; a busy node has another status.
+      // RESOURCE_EXHAUSTED is permanent because it means that a message is too large. A busy node
+      // reports a different status.
       case INVALID_ARGUMENT,
           NOT_FOUND,
           ALREADY_EXISTS,

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Converts between the types of {@code log} and gRPC messages. */
+/** Converts between the types of the toolkit's {@code log} package and gRPC messages. */
 final class LogMessages {
 
   private static final int ID_BYTES = 16;

@@ -30,9 +30,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A client for the event log of a cluster. Calls go to the node that last responded, and fail over
- * to the next node if that node fails. Retries after a lost response are safe: an append is resent
- * with the same event ids, which the store deduplicates, and a deletion is resent with the same
- * revision. A read waits until its node has applied everything that this client has already seen.
+ * to the next node if that node fails.
+ *
+ * <p>Retries after a lost response are safe. An append is resent with the same event ids, which the
+ * store deduplicates, and a deletion is resent with the same revision. Reads never go back in time
+ * after a failover, because the node that serves a read first waits until it has every event that
+ * this client has already seen.
  *
  * <pre>{@code
  * try (var log = RemoteEventLog.connect("10.0.0.1:2113,10.0.0.2:2113,10.0.0.3:2113")) { ... }
@@ -67,8 +70,8 @@ public final class RemoteEventLog implements EventLog {
   private final Duration timeout;
 
   /**
-   * The highest count of applied events that any node has reported. Later reads must be at least
-   * this recent.
+   * The length of the longest log that any node has reported to this client, in events. A node must
+   * have applied at least this many events before it serves a read.
    */
   private final AtomicLong applied = new AtomicLong();
 

@@ -122,7 +122,10 @@ final class RetryingCalls {
         channels.size() > 1 ? Math.min(left, attemptNanos) : left, TimeUnit.NANOSECONDS);
   }
 
-  /** Waits between rounds. There is no pause until each node was tried once. */
+  /**
+   * Waits before the next attempt, but only after each full round in which every node has been
+   * tried once.
+   */
   private void pause(int attempts, long deadline) {
     if (attempts % channels.size() == 0) {
       int doublings = Math.min(5, attempts / channels.size() - 1);
