@@ -229,7 +229,7 @@ public final class SetValue implements CollectionValue, Sampleable {
 
   @Override
   public void random(Randomness randomness, View member, View value) {
-    Checks.that(size() > 0, "a random member is requested only from a non-empty set");
+    Checks.that(size() > 0, "cannot pick a random member from an empty set");
     if (integers != null) {
       member.ofInteger(integers.get(randomness.nextInt(integers.size())));
     } else if (list != null) {
