@@ -92,8 +92,8 @@ final class FunctionCommands {
       }
     }
     byte[] code = call.arguments().copy(last);
-    // Redis Cluster clients load a library on every node, but the first load already reached all
-    // nodes.
+    // Redis Cluster clients send FUNCTION LOAD to every node. Here, the first load already installs
+    // the library on all nodes, so loading identical code again must not fail.
     boolean isRepeated =
         call.session().port() == Session.Port.CLUSTER
             && libraries.all().stream().anyMatch(library -> Arrays.equals(library.code(), code));

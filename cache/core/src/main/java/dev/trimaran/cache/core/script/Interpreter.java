@@ -6,7 +6,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** The port to the scripting language. Invalid code causes a {@link CommandException}. */
+/**
+ * The interface to the implementation of the scripting language. Invalid code causes a {@link
+ * CommandException}.
+ */
 public interface Interpreter {
 
   /** An interpreter that rejects all code. */
@@ -39,7 +42,10 @@ public interface Interpreter {
     void close();
   }
 
-  /** Compiles the body of a script, without its shebang. The name appears in error messages. */
+  /**
+   * Compiles a script. {@code body} is the code without its shebang ({@code #!}) line, and {@code
+   * name} appears in error messages.
+   */
   Routine compile(String name, byte[] body);
 
   /**

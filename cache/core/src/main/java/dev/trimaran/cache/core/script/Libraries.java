@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The function libraries. They are part of the data set, so they are journaled and stored in
- * snapshots. Function names are unique across all libraries, ignoring case.
+ * The function libraries. Libraries are part of the data set, so they are written to the
+ * append-only log and to snapshots. Function names are unique across all libraries, ignoring case.
  */
 public final class Libraries {
 
@@ -75,8 +75,8 @@ public final class Libraries {
   }
 
   /**
-   * Indexes the functions by name. New libraries are processed last, so that a conflict error uses
-   * their spelling.
+   * Indexes the functions by name. The new libraries are processed last, so that the error for a
+   * name conflict quotes the name as the new library spells it.
    */
   private static Map<String, Script> functionsOf(Collection<Library> all, List<Library> made) {
     Map<String, Script> found = new HashMap<>();
@@ -91,8 +91,8 @@ public final class Libraries {
   }
 
   /**
-   * Removes the named libraries and loads code that another node has already accepted. No time
-   * limit applies.
+   * Removes the named libraries and loads libraries that another node has already accepted. The
+   * usual timeout for loading a library does not apply.
    */
   public void replace(List<String> names, List<byte[]> codes) {
     names.stream().filter(byName::containsKey).forEach(this::remove);

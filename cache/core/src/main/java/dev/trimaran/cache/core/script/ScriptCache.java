@@ -14,9 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compiled scripts, by SHA-1 digest. Scripts that were added only by {@code EVAL} are evicted
- * in least recently used order when there are too many. Otherwise, applications that embed values
- * in the script text would fill the memory.
+ * The compiled scripts, by SHA-1 digest. Scripts added by {@code SCRIPT LOAD} are kept until they
+ * are flushed. Scripts that were added only by {@code EVAL} are limited in number, and the least
+ * recently used script is evicted first. Without this limit, an application that embeds values in
+ * its script text would fill the memory.
  */
 public final class ScriptCache {
 

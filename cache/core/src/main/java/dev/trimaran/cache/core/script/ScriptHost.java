@@ -6,7 +6,10 @@ import dev.trimaran.cache.core.reply.Reply;
 /** The cache operations available to a running script. */
 public interface ScriptHost {
 
-  /** Runs a request and returns its reply or error, which is valid until the next call. */
+  /**
+   * Runs a request and returns its reply, which may be an error. The returned buffer is valid until
+   * the next call.
+   */
   Reply call(Arguments request);
 
   /** Selects the protocol for the replies of {@link #call}. The default is RESP2. */
@@ -22,9 +25,9 @@ public interface ScriptHost {
   boolean permits(Arguments request);
 
   /**
-   * Returns whether the script may continue, or false once it has been killed. The interpreter
-   * calls this about once per millisecond. If the script has run too long, this call also serves
-   * other clients.
+   * Returns true if the script may continue, and false once it has been killed. The interpreter
+   * calls this method about once per millisecond. If the script has run longer than {@code
+   * busy-reply-threshold}, the call also processes requests from other clients.
    */
   boolean mayContinue();
 }

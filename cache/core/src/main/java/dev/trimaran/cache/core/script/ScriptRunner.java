@@ -20,7 +20,10 @@ public interface ScriptRunner {
 
   @Nullable Running running();
 
-  /** Kills the running function or script. Throws the error reply if it has already written. */
+  /**
+   * Kills the running function or script. Throws the error reply if the script has already executed
+   * a write.
+   */
   void kill(boolean function);
 
   /**

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The shebang: a first line of code that starts with {@code #!}.
+ * The shebang of a script: a first line that starts with {@code #!}, such as {@code #!lua
+ * flags=no-writes}.
  *
  * @param words the engine name including {@code #!}, followed by the options
  * @param rest the remaining code, starting with the line break so that line numbers are preserved

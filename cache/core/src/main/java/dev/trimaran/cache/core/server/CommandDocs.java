@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes one command for {@code COMMAND INFO} and {@code COMMAND DOCS}. */
+/** Writes the description of a command for {@code COMMAND INFO} and {@code COMMAND DOCS}. */
 final class CommandDocs {
 
   private CommandDocs() {}
@@ -77,8 +77,8 @@ final class CommandDocs {
   }
 
   /**
-   * Writes the header of a key search step. The caller then writes {@code entries} name-value
-   * pairs.
+   * Writes the header of the {@code begin_search} or {@code find_keys} part of a key specification.
+   * The caller then writes {@code entries} name-value pairs.
    */
   private static void search(String type, int entries, Reply reply) {
     reply.map(2);

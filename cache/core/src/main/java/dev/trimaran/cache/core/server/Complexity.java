@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code c}: the number of connected or subscribed clients
  * </ul>
  *
- * <p>Within the limits of the compact encodings, {@code n} is bounded and counts as 1.
+ * <p>Small collections use compact encodings that are searched linearly. Because their size is
+ * bounded, such a search counts as O(1).
  */
 final class Complexity {
 
@@ -103,7 +104,9 @@ final class Complexity {
     return all;
   }
 
-  /** Returns the complexity of a command, or null for a container command. */
+  /**
+   * Returns the complexity of a command, or null for a command that consists only of subcommands.
+   */
   static @Nullable String of(String command) {
     return command.endsWith("|help") ? "O(1)" : OF.get(command);
   }

@@ -25,7 +25,7 @@ public final class Counters {
     commands++;
   }
 
-  /** Counts an error reply by its first word. */
+  /** Counts an error reply under its error code, which is the first word of the text. */
   public void error(String text) {
     errorCount++;
     int end = text.indexOf(' ');
@@ -40,7 +40,10 @@ public final class Counters {
     lags.add(lateMs);
   }
 
-  /** Returns the given percentile of the expiry lag, in milliseconds. */
+  /**
+   * Returns the given percentile of the expiry lag, in milliseconds. The lag is the time between a
+   * key's expiry and its removal.
+   */
   public long expiryLag(double percent) {
     return lags.percentile(percent);
   }

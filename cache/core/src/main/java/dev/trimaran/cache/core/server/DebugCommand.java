@@ -120,8 +120,8 @@ final class DebugCommand {
   }
 
   /**
-   * Runs {@code DEBUG LOADAOF}. It is not allowed in a transaction, because part of the transaction
-   * would be written to disk.
+   * Runs {@code DEBUG LOADAOF}. The command is rejected inside a transaction, because it syncs the
+   * append-only log and would therefore write an incomplete transaction to disk.
    */
   private void load(Call call) {
     if (!call.mayBlock()) {

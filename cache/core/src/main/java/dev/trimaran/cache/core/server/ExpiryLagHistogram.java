@@ -3,9 +3,9 @@ package dev.trimaran.cache.core.server;
 import java.util.Arrays;
 
 /**
- * A histogram of expiry lag: the milliseconds between a key's expiry time and its removal. Buckets
- * are exact below 16 ms. Above that, a bucket's width is at most an eighth of its value. The
- * maximum is tracked exactly.
+ * A histogram of expiry lag: the milliseconds between a key's expiry time and its removal. Below 16
+ * ms, each bucket is 1 ms wide. Above 16 ms, a bucket's width is at most an eighth of its lower
+ * bound. The maximum lag is tracked exactly.
  */
 final class ExpiryLagHistogram {
 

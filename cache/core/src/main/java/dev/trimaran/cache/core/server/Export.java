@@ -38,16 +38,16 @@ final class Export {
   private static final int END = 0xFF;
 
   /**
-   * The size of a payload's version and checksum, which are stripped because a file stores them
-   * only once.
+   * The size of the footer (version and checksum) of a serialized value. The footer is stripped
+   * from each value, because an RDB file stores the version and checksum only once.
    */
   private static final int FOOTER = 10;
 
   private static final int SCAN_BATCH = 1024;
 
   /**
-   * The file may use at most 1/{@value} of the memory for entries, because two copies of it exist
-   * briefly.
+   * The divisor that limits the size of the file: the file may be at most 1/{@value} of the heap
+   * budget for entries. The limit is needed because two copies of the file briefly exist in memory.
    */
   private static final int PARTS = 6;
 

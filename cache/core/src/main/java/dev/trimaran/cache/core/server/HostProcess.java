@@ -14,8 +14,8 @@ public interface HostProcess {
   HostProcess NONE = new HostProcess() {};
 
   /**
-   * Returns the value of an {@code INFO} field such as {@code process_id}, or null to use the
-   * engine's value.
+   * Returns the value of an {@code INFO} field such as {@code process_id}. Returns null if the host
+   * process has no value for the field; the engine then uses its own value, if it has one.
    */
   default @Nullable String info(String field) {
     return null;
@@ -27,7 +27,7 @@ public interface HostProcess {
   }
 
   /**
-   * Returns the time in microseconds since the epoch.
+   * Returns the current time in microseconds since the Unix epoch.
    *
    * @param nowMs the time of the current command, in milliseconds
    */
@@ -54,9 +54,9 @@ public interface HostProcess {
   }
 
   /**
-   * Called while a script is running too long. Passes the waiting requests to the engine, but must
-   * not use the engine in any other way. Returns false if the script must be killed because the
-   * process is shutting down.
+   * Lets other clients make progress while a script runs longer than {@code busy-reply-threshold}.
+   * The implementation passes waiting requests to the engine, and must not use the engine in any
+   * other way. Returns false if the script must be killed because the process is shutting down.
    */
   default boolean serveOthers() {
     return true;
@@ -71,8 +71,8 @@ public interface HostProcess {
   }
 
   /**
-   * Returns whether requests are being replayed from disk. Time limits do not apply to them,
-   * because they were already accepted once.
+   * Returns whether requests are being replayed from disk. Timeouts do not apply to replayed
+   * requests, because those requests have already been accepted once.
    */
   default boolean isReplaying() {
     return false;
@@ -83,7 +83,7 @@ public interface HostProcess {
 
   /**
    * Replays the append-only log, including all changes so far, into a separate set of databases.
-   * All clients are blocked in the meantime.
+   * All clients are blocked until the replay has finished.
    *
    * @throws CommandException if the log is disabled or cannot be read
    */
@@ -94,8 +94,8 @@ public interface HostProcess {
   }
 
   /**
-   * Shuts the process down, after writing a final snapshot if necessary. Returns the error that
-   * prevented the shutdown, or an empty string.
+   * Shuts the process down, after writing a final snapshot if necessary. Returns an empty string on
+   * success, or the text of the error that prevented the shutdown.
    */
   default String shutdown(Shutdown how) {
     return "ERR Errors trying to SHUTDOWN. Check logs.";

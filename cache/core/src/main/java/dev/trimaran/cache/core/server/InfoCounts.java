@@ -90,7 +90,9 @@ final class InfoCounts {
         .known("client_output_buffer_limit_disconnections");
   }
 
-  /** Visits the commands that clients have sent. */
+  /**
+   * Visits each command that clients have sent at least once since the statistics were last reset.
+   */
   static void commands(ServerContext server, Consumer<CommandSpec> action) {
     for (CommandSpec spec : server.table().all()) {
       seen(spec, action);

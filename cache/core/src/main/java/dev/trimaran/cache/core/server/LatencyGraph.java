@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Draws latency spikes as an ASCII bar chart for {@code LATENCY GRAPH}. Each column is labeled with
- * its age, and the newest is on the right.
+ * Draws latency spikes as an ASCII bar chart for {@code LATENCY GRAPH}. Each column is one spike
+ * and is labeled with the spike's age. The newest spike is on the right.
  */
 final class LatencyGraph {
 

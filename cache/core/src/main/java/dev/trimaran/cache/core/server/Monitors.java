@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The clients that get a line for every request ({@code MONITOR}). */
+/**
+ * The clients in {@code MONITOR} mode. Each of them receives a line for every request that the
+ * server processes.
+ */
 public final class Monitors {
 
   private final LongUnaryOperator micros;
@@ -46,8 +49,8 @@ public final class Monitors {
   }
 
   /**
-   * Sends a request to the monitors, unless it is an administrative command. Its {@link Secrets}
-   * must already be redacted.
+   * Sends a request to the monitors, unless the request is an administrative command. The caller
+   * must already have redacted any passwords with {@link Secrets}.
    */
   public void send(Session from, CommandSpec spec, Arguments request) {
     if (!spec.is(Flag.ADMIN) && !spec.is(Flag.SKIP_MONITOR)) {
@@ -75,7 +78,7 @@ public final class Monitors {
     }
     for (Session session : sessions) {
       if (session.closing()) {
-        continue; // The client has received its final reply.
+        continue; // The connection is closing, so it must not receive more output.
       }
       if (session == from) {
         requester = from;
@@ -92,8 +95,8 @@ public final class Monitors {
   }
 
   /**
-   * Completes a request. If its client is itself a monitor, sends the request's line now, after the
-   * reply.
+   * Called after a request has been answered. If the client that sent the request is itself a
+   * monitor, its monitor line was held back until after the reply, and is sent now.
    */
   public void answered() {
     Session session = requester;

@@ -5,9 +5,9 @@ import dev.trimaran.cache.core.settings.Settings;
 import java.util.List;
 
 /**
- * Redis parameters that tools and clients set but that have no effect in Trimaran. None of them
- * could change a reply or cause data loss. Their values are validated and stored, and {@code CONFIG
- * GET} returns them.
+ * Redis parameters that tools and clients set but that have no effect in Trimaran. Ignoring these
+ * parameters cannot change a reply or cause data loss. Their values are still validated and stored,
+ * so that {@code CONFIG GET} can return them.
  */
 final class NoEffectParameters {
 

@@ -13,8 +13,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Registers configuration parameters under their Redis 7.0 names, both those that have an effect in
- * Trimaran and those that clients only read. The shell adds further parameters.
+ * Registers configuration parameters under their Redis 7.0 names. Some of the parameters have an
+ * effect in Trimaran; others exist only because clients read them. The server that embeds the
+ * engine registers additional parameters.
  */
 public final class Parameters {
 

@@ -25,9 +25,9 @@ import java.util.Set;
 
 /**
  * {@code DEBUG RELOAD} and {@code DEBUG LOADAOF}. {@code RELOAD} serializes each value in the
- * snapshot format and replaces it with the deserialized copy. It does not use the disk, and needs
- * extra memory for only one value at a time. {@code LOADAOF} uses the same method to replace all
- * keys with those from the append-only log.
+ * snapshot format and replaces the value with the deserialized copy. {@code RELOAD} does not use
+ * the disk, and needs extra memory for only one value at a time. {@code LOADAOF} copies values in
+ * the same way to replace all keys with the keys from the append-only log.
  */
 final class Reload {
 
@@ -53,8 +53,8 @@ final class Reload {
   }
 
   /**
-   * Runs {@code DEBUG RELOAD}. It is reported as a flush, so transactions that watch a key fail and
-   * tracking clients drop their cached values.
+   * Runs {@code DEBUG RELOAD}. The reload is reported as a database flush, so transactions that
+   * watch a key fail and tracking clients drop their cached values.
    */
   static void run(Call call, CommandTable table) {
     for (int i = 2; i < call.count(); i++) {
@@ -66,8 +66,8 @@ final class Reload {
   }
 
   /**
-   * Replaces all entries with copies of the entries in {@code others}, which may be the same
-   * databases.
+   * Replaces all entries with copies of the entries in {@code others}. For {@code DEBUG RELOAD},
+   * {@code others} is the live databases themselves.
    */
   static void from(Databases others, Call call, CommandTable table) {
     Reload reload = new Reload(call, table);
@@ -120,8 +120,8 @@ final class Reload {
   }
 
   /**
-   * Suppresses the events for restored values, except that periodic tasks such as field expiry
-   * still receive them.
+   * Discards the change reports for restored values. Keyspace events are passed only to periodic
+   * tasks, such as hash field expiry, which need them to stay up to date.
    */
   private record Silence(CommandTable table) implements Effects {
     @Override

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Redacts the user names and passwords in a request before {@code MONITOR} or the slow log shows
- * it.
+ * Redacts the user names and passwords in a request before the request appears in the output of
+ * {@code MONITOR} or in the slow log.
  */
 public final class Secrets {
 

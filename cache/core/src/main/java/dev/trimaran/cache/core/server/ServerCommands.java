@@ -22,8 +22,8 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.reply.Reply;
 
 /**
- * The commands for whole databases, the server time and shutdown, and stubs for Redis replication,
- * which the cache does not support.
+ * The commands that act on whole databases, return the server time, or shut down the server. Also
+ * contains stubs for the commands of Redis replication, which the cache does not support.
  */
 public final class ServerCommands {
 

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A snapshot of the {@code INFO} statistics that monitoring needs, for use by other threads.
- * Monitoring does not run {@code INFO} itself, because that would count as a client and a command,
- * and in a cluster it would query all nodes.
+ * A snapshot of the {@code INFO} statistics that metrics monitoring needs. Other threads may read
+ * the snapshot. Monitoring does not run the {@code INFO} command, because doing so would inflate
+ * the client and command counts, and in a cluster would query all nodes.
  *
- * @param fields the values by {@code INFO} field name; a status field is 1 for {@code ok}
- * @param commands the commands that clients have sent
- * @param databases database 0, and every other database that has keys
+ * @param fields the values by {@code INFO} field name; a status field is 1 for {@code ok} and 0 for
+ *     {@code err}
+ * @param commands the statistics of the commands that clients have sent
+ * @param databases the statistics of database 0 and of every other database that has keys
  */
 public record ServerFigures(
     Map<String, Long> fields, List<OfCommand> commands, List<OfDatabase> databases) {

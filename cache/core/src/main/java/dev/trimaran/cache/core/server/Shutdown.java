@@ -14,7 +14,8 @@ public record Shutdown(Save save, boolean force) {
   /** When to write a final snapshot. */
   public enum Save {
     /**
-     * Only if changes that the save points or the log are meant to persist would otherwise be lost.
+     * Only if changes would otherwise be lost even though save points or the append-only log are
+     * configured.
      */
     IF_DUE,
     /** Whenever there are unsaved changes. */

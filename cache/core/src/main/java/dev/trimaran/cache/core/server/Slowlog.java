@@ -42,7 +42,10 @@ public final class Slowlog {
     return thresholdMicros >= 0 && micros >= thresholdMicros && max > 0;
   }
 
-  /** Adds a request, whose {@link Secrets} must already be redacted. */
+  /**
+   * Adds a request to the log. The caller must already have redacted any passwords with {@link
+   * Secrets}.
+   */
   public void add(Session session, Arguments request, long micros) {
     int count = Math.min(request.count(), MAX_ARGUMENTS);
     byte[][] arguments = new byte[count][];

@@ -6,15 +6,17 @@ import java.util.Locale;
 
 /**
  * One argument of a command, parsed from a syntax string such as {@code key [EX seconds|PX
- * milliseconds] [key ...]}. Brackets mark optional parts, a bar separates alternatives, uppercase
- * words are literal tokens, and {@code ...} marks the preceding part as repeatable.
+ * milliseconds] [key ...]}. Brackets mark optional parts, a vertical bar separates alternatives,
+ * uppercase words are literal tokens, and {@code ...} marks the preceding part as repeatable.
  *
  * @param name the name of the argument
  * @param type the argument type in {@code COMMAND DOCS}
- * @param token the literal token that precedes or constitutes the argument; empty if there is none
+ * @param token the literal token that precedes the argument or is the whole argument; empty if
+ *     there is none
  * @param optional whether the argument may be omitted
  * @param multiple whether the argument may be repeated
- * @param parts the arguments of a block, or the alternatives of a choice
+ * @param parts the nested arguments if this argument is a group, or the alternatives if it is a
+ *     choice
  */
 record Syntax(
     String name,

@@ -50,8 +50,8 @@ public interface ClientState {
   }
 
   /**
-   * Returns the ID of the client that receives this client's invalidation messages: 0 if they are
-   * not redirected, or -1 if tracking is off.
+   * Returns the ID of the client to which this client's invalidation messages are redirected.
+   * Returns 0 if the messages are not redirected, and -1 if tracking is off.
    */
   default long redirection() {
     return -1;

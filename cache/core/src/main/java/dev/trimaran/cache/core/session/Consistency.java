@@ -10,7 +10,10 @@ import dev.trimaran.base.Checks;
  */
 public record Consistency(Level write, Level read) {
 
-  /** How many of a virtual node's in-sync replicas must respond. */
+  /**
+   * How many in-sync replicas of the key's virtual node (its shard) must respond. The primary
+   * counts as one of the replicas.
+   */
   public enum Level {
     /** Only the primary. */
     ONE,
@@ -21,8 +24,8 @@ public record Consistency(Level write, Level read) {
   }
 
   /**
-   * The default levels. An acknowledged write survives the failure of one node, and the primary
-   * serves reads without contacting replicas.
+   * The default levels: {@code QUORUM} for writes and {@code ONE} for reads. An acknowledged write
+   * survives the failure of one node, and the primary serves reads without contacting replicas.
    */
   public static final Consistency DEFAULT = new Consistency(Level.QUORUM, Level.ONE);
 

@@ -1,6 +1,6 @@
 package dev.trimaran.cache.core.session;
 
-/** The user that a connection acts as. */
+/** The user whose permissions apply to a connection. */
 public interface Identity {
 
   /** The default user of a server without passwords, who has all permissions. */
@@ -29,8 +29,8 @@ public interface Identity {
   boolean unlimited();
 
   /**
-   * Returns whether the user may read every key with the given command. This is required when
-   * stored values determine the keys to read, as in {@code SORT BY}.
+   * Returns whether the user may read every key with the given command. This permission is required
+   * when the keys to read depend on stored values, as in {@code SORT BY}.
    */
   boolean readsAllKeys(String command);
 }

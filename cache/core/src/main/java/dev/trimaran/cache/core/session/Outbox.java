@@ -3,16 +3,17 @@ package dev.trimaran.cache.core.session;
 import dev.trimaran.cache.core.reply.Reply;
 
 /**
- * The channel for writing to a client outside its requests, used for pushed messages and deferred
- * replies. The shell implements it, and also uses it to report the connection's addresses and
- * buffer sizes.
+ * The engine's interface to a client connection. The engine uses it to write output that is not the
+ * immediate reply to a request, such as pushed messages and the replies to blocked requests. The
+ * networking code implements this interface, and also reports the connection's addresses and buffer
+ * sizes through it.
  */
 public interface Outbox {
 
   /** Returns the buffer to write to. {@link #wrote} must be called after writing. */
   Reply reply();
 
-  /** Signals that output was written outside a request of this client. */
+  /** Signals that output was written to {@link #reply} while this client had no request running. */
   void wrote();
 
   /** Signals that the blocked request has been answered, so the client's next request may run. */
@@ -22,8 +23,8 @@ public interface Outbox {
   void close();
 
   /**
-   * Applies {@code CLIENT UNBLOCK} to a request that is blocked on another node. Returns false if
-   * there is none.
+   * Applies {@code CLIENT UNBLOCK} to this client's request if the request is blocked on another
+   * node. Returns false if there is no such request.
    */
   default boolean unblockElsewhere(boolean asError) {
     return false;

@@ -13,7 +13,9 @@ public final class Session {
   public enum Port {
     /** The port of a standalone node. */
     STANDALONE,
-    /** The port on which a cluster behaves like a single server. */
+    /**
+     * The cluster's port for ordinary clients, on which the cluster behaves like a single server.
+     */
     PLAIN,
     /** The port for Redis Cluster clients. */
     CLUSTER
@@ -117,7 +119,10 @@ public final class Session {
     libraryVersion = version;
   }
 
-  /** Returns the user that the session acts as once it is {@link #authenticated}. */
+  /**
+   * Returns the session's user. The user's permissions apply once the session is {@link
+   * #authenticated}.
+   */
   public Identity identity() {
     return identity;
   }

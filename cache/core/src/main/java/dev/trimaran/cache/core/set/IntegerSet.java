@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.packed.Bytes;
 import java.util.Arrays;
 
 /**
- * A sorted array of distinct integers. All elements have the same width of 2, 4 or 8 bytes, which
- * is the largest width that any element has needed so far.
+ * A sorted array of distinct integers. All elements are stored with the same width of 2, 4 or 8
+ * bytes. The width is the largest that any element has needed so far.
  */
 final class IntegerSet {
 

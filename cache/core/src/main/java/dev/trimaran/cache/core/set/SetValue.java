@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a set. A small set that contains only integers is stored as a sorted integer array.
- * Any other set is a packed list while it is small, and a hash table after that.
+ * Any other small set is stored as a packed list, and a large set as a hash table.
  *
- * <p>Views filled by a method are valid until the next modification.
+ * <p>Methods return members by pointing a {@link View} at the internal storage. Such a view is
+ * valid until the set is next modified.
  */
 public final class SetValue implements CollectionValue, Sampleable {
 

@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses {@code client-output-buffer-limit}. For each client class, it gives a hard limit and a
- * soft limit in bytes, and the number of seconds for which the soft limit may be exceeded.
+ * Parses {@code client-output-buffer-limit}. For each client class, the parameter specifies a hard
+ * limit in bytes, a soft limit in bytes, and the number of seconds for which the soft limit may be
+ * exceeded.
  */
 public final class OutputLimits {
 

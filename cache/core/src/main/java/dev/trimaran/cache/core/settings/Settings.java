@@ -17,9 +17,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a running cache by name ({@code CONFIG GET}, {@code CONFIG SET}). Some values
- * are stored here, and others are read from the component that they configure. Changing a parameter
- * calls its listeners. A request that changes several parameters is applied atomically.
+ * The registry of a running cache's configuration parameters ({@code CONFIG GET}, {@code CONFIG
+ * SET}). Some values are stored here, and others are read from the component that they configure.
+ * Changing a parameter calls its listeners. A request that changes several parameters is applied
+ * atomically.
  */
 public final class Settings {
 
@@ -63,12 +64,14 @@ public final class Settings {
     put(name, new Parameter(kind, "", onChange, source));
   }
 
-  /** Adds a parameter that clients can read, and only the shell can change. */
+  /**
+   * Adds a read-only parameter. Clients cannot change it, but the server can, with {@link #set}.
+   */
   public void fixed(String name, String value) {
     fixed(name, () -> value);
   }
 
-  /** Adds a parameter that clients can read but not change, and whose value may vary. */
+  /** Adds a read-only parameter whose current value is read from a supplier. */
   public void fixed(String name, Supplier<String> value) {
     Parameter parameter = new Parameter(ParameterType.text(), "", _ -> {}, value);
     parameter.fixed = true;
@@ -115,7 +118,8 @@ public final class Settings {
   }
 
   /**
-   * Sets a parameter from the shell's configuration, even if clients may not change it.
+   * Sets a parameter from the server's own configuration. This method can also set parameters that
+   * are read-only for clients.
    *
    * @throws IllegalArgumentException if the value is invalid
    */
@@ -155,8 +159,8 @@ public final class Settings {
   }
 
   /**
-   * Returns the parameters that clients have changed, one per line, as the name followed by the
-   * quoted value.
+   * Returns the parameters that clients have changed, one per line. Each line contains the name
+   * followed by the quoted value.
    */
   public String changes() {
     StringBuilder lines = new StringBuilder();

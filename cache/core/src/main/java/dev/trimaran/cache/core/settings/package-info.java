@@ -1,5 +1,6 @@
 /**
- * The parameters of a running cache: their types, their values, and the code that acts on a change.
+ * The configuration parameters of a running cache: their types, their values, and the listeners
+ * that are called when a value changes.
  */
 @NullMarked
 package dev.trimaran.cache.core.settings;

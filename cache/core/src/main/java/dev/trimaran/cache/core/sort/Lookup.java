@@ -9,9 +9,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a {@code BY} or {@code GET} pattern for an element. {@code #} yields the element itself.
- * {@code w_*} yields the string at the key formed by replacing the star with the element. {@code
- * w_*->field} yields a field of the hash at that key.
+ * Resolves a {@code BY} or {@code GET} pattern of {@code SORT} for an element. The pattern {@code
+ * #} yields the element itself. A pattern such as {@code w_*} yields the string stored at the key
+ * that results from replacing the star with the element. A pattern such as {@code w_*->field}
+ * yields a field of the hash stored at that key.
  */
 final class Lookup {
 
@@ -43,8 +44,8 @@ final class Lookup {
   }
 
   /**
-   * Returns the index of the {@code ->} before a field name, or -1. A trailing arrow is part of the
-   * key.
+   * Returns the index of the {@code ->} that precedes a field name, or -1 if there is none. An
+   * arrow at the very end of the pattern counts as part of the key.
    */
   private static int arrowAfter(byte[] pattern, int star) {
     for (int i = star + 1; i + 2 < pattern.length; i++) {

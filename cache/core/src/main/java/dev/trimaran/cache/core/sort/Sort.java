@@ -20,8 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts the elements of a list, a set or a sorted set, and returns them or the values that they
- * point to.
+ * Runs {@code SORT} on a list, set or sorted set. The result consists of the sorted elements or,
+ * with {@code GET} patterns, of the values that are looked up for each element.
  */
 final class Sort {
 
@@ -47,7 +47,8 @@ final class Sort {
     long handle = call.find(1, Access.READ);
     ValueType type = handle == Keyspace.ABSENT ? ValueType.LIST : call.keys().type(handle);
     List<byte[]> elements = handle == Keyspace.ABSENT ? new ArrayList<>() : elements(handle, type);
-    // Sets are unordered, so sort before storing to get the same list on every replica.
+    // A set has no defined order. Sort it before storing the result, even if the request asks for
+    // no sorting, so that every replica stores the same list.
     boolean bytesOfSet = request.unsorted() && type == ValueType.SET && request.storeArgument() > 0;
     if (bytesOfSet) {
       elements = sorted(elements, true, null);
@@ -146,7 +147,10 @@ final class Sort {
     call.reply().integer(results.size());
   }
 
-  /** Journals the resulting list, because an effect must not read keys that it does not name. */
+  /**
+   * Writes the resulting list to the append-only log instead of the {@code SORT} request. A logged
+   * request must not read keys that it does not name, but {@code BY} and {@code GET} patterns do.
+   */
   private void journal(List<byte @Nullable []> results, byte[] key) {
     List<byte[]> words = new ArrayList<>(List.of(RPUSH, key));
     results.forEach(each -> words.add(each == null ? NOTHING : each));

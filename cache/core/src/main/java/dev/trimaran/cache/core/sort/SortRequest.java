@@ -102,7 +102,10 @@ record SortRequest(
       throw CommandErrors.SYNTAX;
     }
 
-    /** A pattern can read any key, so it requires permission to read all keys. */
+    /**
+     * Checks that the user may read all keys. This permission is required because a pattern can
+     * refer to any key.
+     */
     private void checkPatternAllowed(boolean pattern, String option) {
       if (pattern && !call.session().identity().readsAllKeys(mayStore ? "sort" : "sort_ro")) {
         throw new CommandException(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * An element with its sort weight.
  *
  * @param number the weight for a numeric sort
- * @param text the weight for a lexicographic sort; null, which sorts first, if the pattern found
- *     nothing
+ * @param text the weight for a lexicographic sort, or null if the {@code BY} pattern found no
+ *     value; null sorts first
  */
 record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
 

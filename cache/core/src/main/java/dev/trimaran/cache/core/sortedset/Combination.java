@@ -3,8 +3,9 @@ package dev.trimaran.cache.core.sortedset;
 import dev.trimaran.cache.core.packed.ValueLimits;
 
 /**
- * Combines sources into one sorted set. As in Redis, sources are processed from smallest to
- * largest, because the order of floating-point additions affects the result.
+ * Computes the union, intersection or difference of several input sets (the sources). As in Redis,
+ * sources are processed from smallest to largest. The order must match Redis's, because the order
+ * of floating-point additions affects the result.
  */
 record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limits) {
 

@@ -8,9 +8,10 @@ import dev.trimaran.cache.core.ranked.Bound;
 import dev.trimaran.cache.core.ranked.RankedMembers;
 
 /**
- * A lexicographic range of members. It is meaningful only if all scores are equal. To match Redis's
- * replies even when they are not, a small sorted set is scanned linearly up to the first member
- * that is out of range.
+ * A lexicographic range of members. Such a range is meaningful only if all members have the same
+ * score. If the scores differ, the result depends on the search algorithm. To return the same
+ * result as Redis in that case, a small sorted set is scanned linearly, and the scan stops at the
+ * first member that is out of range.
  *
  * @param min the bound before the first member in the range
  * @param max the bound after the last member in the range

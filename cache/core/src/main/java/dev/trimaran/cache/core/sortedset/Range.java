@@ -2,7 +2,10 @@ package dev.trimaran.cache.core.sortedset;
 
 import dev.trimaran.cache.core.ranked.RankedMembers;
 
-/** A range of members, specified independently of any sorted set. */
+/**
+ * A range of members as given in a request: by rank, by score, or lexicographically. A range is not
+ * tied to a particular sorted set.
+ */
 sealed interface Range permits RankRange, ScoreRange, LexRange {
 
   /**

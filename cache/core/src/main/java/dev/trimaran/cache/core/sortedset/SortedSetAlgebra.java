@@ -11,8 +11,8 @@ import dev.trimaran.cache.core.ranked.RankedMembers;
 import dev.trimaran.cache.core.reply.Reply;
 
 /**
- * The commands for unions, intersections and differences of sorted sets. Plain sets are accepted as
- * sources too.
+ * The commands for unions, intersections and differences of sorted sets. Plain sets are also
+ * accepted as inputs.
  */
 final class SortedSetAlgebra {
 

@@ -164,8 +164,8 @@ final class SortedSetPops {
   }
 
   /**
-   * Returns the index of the first key that exists, or 0. Throws the error reply if that key has
-   * the wrong type.
+   * Returns the argument index of the first key that exists, or 0 if none exists. Throws the error
+   * reply if that key has the wrong type.
    */
   private static int firstPresent(Call call, int first, int end) {
     for (int key = first; key < end; key++) {

@@ -16,7 +16,10 @@ import dev.trimaran.cache.core.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands on ranges by rank, by score or by member. */
+/**
+ * The sorted set commands that read, store or remove a range of members. The range is given by
+ * rank, by score, or lexicographically.
+ */
 final class SortedSetRanges {
 
   /** The kind of range. {@code ZRANGE} and {@code ZRANGESTORE} select it with an option. */
@@ -166,8 +169,8 @@ final class SortedSetRanges {
   }
 
   /**
-   * Parses a range from two arguments. In a reverse query by score or member, the upper bound comes
-   * first.
+   * Parses a range from two arguments. In a reverse query by score or in lexicographic order, the
+   * upper bound comes first.
    */
   private Range range(Call call, int first) {
     int min = reverse ? first + 1 : first;

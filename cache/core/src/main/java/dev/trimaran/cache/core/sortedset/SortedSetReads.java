@@ -101,8 +101,8 @@ final class SortedSetReads {
   }
 
   /**
-   * Formats a score for {@code ZSCAN}. As in Redis, an integral score has no exponent if the
-   * reported encoding is listpack.
+   * Formats a score for {@code ZSCAN}. As in Redis, a whole-number score is written without an
+   * exponent if {@code OBJECT ENCODING} reports the set as {@code listpack}.
    */
   private View scanned(SortedSetValue set, double score) {
     boolean whole = score == (long) score && Math.abs(score) < MAX_PLAIN_INTEGER;

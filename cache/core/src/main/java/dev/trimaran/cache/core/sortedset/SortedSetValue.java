@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The value of a sorted set. The encoding reported by {@code OBJECT ENCODING} follows Redis's
- * limits.
+ * The value of a sorted set. The members are always stored in a {@link RankedMembers}. For
+ * compatibility, {@code OBJECT ENCODING} reports {@code listpack} or {@code skiplist} according to
+ * the size limits that Redis uses.
  */
 public final class SortedSetValue implements CollectionValue, Sampleable {
 
@@ -68,7 +69,7 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return made;
   }
 
-  /** Returns the members with their ranks. The caller must not modify them. */
+  /** Returns the underlying ordered collection. The caller must not modify it. */
   public RankedMembers members() {
     return members;
   }
@@ -80,15 +81,15 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
 
   /**
    * Sets the score of a member, and returns whether the member is new. As in Redis, negative zero
-   * is stored as zero while the reported encoding is listpack.
+   * is stored as positive zero while the reported encoding is {@code listpack}.
    */
   public boolean put(View member, double score, ValueLimits limits) {
     return put(member, members.score(member), score, limits);
   }
 
   /**
-   * Sets the score of a member whose current {@link #score} is known to be {@code before}, which is
-   * NaN for a new member.
+   * Sets the score of a member without looking up its current score. The caller passes the current
+   * {@link #score} as {@code before}, or NaN if the member does not exist.
    */
   boolean put(View member, double before, double score, ValueLimits limits) {
     if (listed
@@ -109,12 +110,12 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return listed;
   }
 
-  /** Reports the encoding as a skiplist from now on, until {@link #fit}. */
+  /** Sets the reported encoding to {@code skiplist}. Only {@link #fit} changes it back. */
   void unlist() {
     listed = false;
   }
 
-  /** Reports the encoding as a listpack again if the limits allow it. */
+  /** Sets the reported encoding back to {@code listpack} if the set is within the size limits. */
   void fit(ValueLimits limits) {
     if (members.size() > limits.sortedSetEntries()) {
       return;

@@ -14,8 +14,9 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An input of a union, intersection or difference: a sorted set, a set whose scores are all 1, or a
- * missing key.
+ * An input of a union, intersection or difference. The input is a sorted set, a plain set, or a
+ * missing key. Each member of a plain set has a score of 1, and a missing key counts as an empty
+ * set.
  */
 final class Source {
 

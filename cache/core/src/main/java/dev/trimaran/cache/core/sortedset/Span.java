@@ -15,9 +15,9 @@ record Span(int first, int end) {
   }
 
   /**
-   * Skips {@code offset} ranks and keeps the next {@code limit}, starting from the highest rank if
-   * {@code reverse} is true. A negative offset gives an empty span, and a negative limit keeps all
-   * remaining ranks.
+   * Applies {@code LIMIT}: skips {@code offset} ranks and keeps the next {@code limit} ranks. If
+   * {@code reverse} is true, counting starts from the highest rank. A negative offset gives an
+   * empty span, and a negative limit keeps all remaining ranks.
    */
   Span limited(long offset, long limit, boolean reverse) {
     if (offset < 0 || offset >= size()) {
