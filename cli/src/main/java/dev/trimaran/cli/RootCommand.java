@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "trimaran",
     description =
-        "Runs and manages Trimaran: a key-value store, a cache and an event store for clients of"
-            + " etcd, Redis and KurrentDB.",
+        "Runs and manages Trimaran: an etcd-compatible key-value store, a Redis-compatible cache"
+            + " and a KurrentDB-compatible event store.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {

@@ -70,7 +70,7 @@ abstract sealed class TopKeysCommand implements Runnable {
   /** {@code trimaran cache hotkeys}. */
   @Command(
       name = "hotkeys",
-      description = "Lists the most requested keys of the last one to two minutes.",
+      description = "Lists the keys that were requested most often in the last one to two minutes.",
       footer = {"", "Example:", "  trimaran cache hotkeys --count 5"},
       mixinStandardHelpOptions = true)
   static final class Hot extends TopKeysCommand {
@@ -99,7 +99,7 @@ abstract sealed class TopKeysCommand implements Runnable {
     @Option(
         names = "--by",
         paramLabel = "WHAT",
-        description = "Measure by which keys are ranked: bytes or elements (default: bytes).")
+        description = "How to measure the size of a key: bytes or elements (default: bytes).")
     String by = "bytes";
 
     Big(Console console) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "  pause     Suspends the node with SIGSTOP.",
       "  resume    Ends a kill or pause fault immediately.",
       "  restart   Kills the node with SIGKILL and restarts it immediately.",
-      "  cut       Partitions the node from its peers. Clients can still reach it.",
+      "  cut       Cuts the node off from its peers. Clients can still reach it.",
       "  oneway    Drops the messages that the node sends to its peers.",
       "  slow      Delays all messages between the node and its peers.",
       "  lossy     Drops some of the messages between the node and its peers.",
@@ -97,8 +97,8 @@ public final class FaultCommand implements Callable<Integer> {
       names = "--to",
       paramLabel = "NODE",
       description =
-          "Apply a network fault only to the link to this node (default: the links to all other"
-              + " nodes).")
+          "Apply a network fault (cut, oneway, slow or lossy) only to the link between the target"
+              + " node and this node (default: the links to all other nodes).")
   String to = "";
 
   @Option(

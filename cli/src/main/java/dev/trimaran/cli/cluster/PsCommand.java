@@ -20,7 +20,8 @@ import picocli.CommandLine.Mixin;
     name = "ps",
     description = {
       "Lists the nodes of a local cluster and their addresses.",
-      "The state of a node is running, stopped, or dead (it exited without trimaran down)."
+      "A node is running, stopped or dead. Dead means that its process exited although it was not"
+          + " stopped with trimaran down."
     },
     footer = {"", "Example:", "  trimaran ps"},
     mixinStandardHelpOptions = true)

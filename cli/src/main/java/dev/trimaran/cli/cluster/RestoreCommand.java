@@ -21,10 +21,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Creates a local cluster from a backup.",
-      "The source can also be the directory of a closed embedded event store. Afterwards, start the"
-          + " cluster with trimaran up. To restore a server that is not part of a local cluster,"
-          + " use trimaran server --restore-events BACKUP."
+      "Creates a local cluster from a backup of the event store.",
+      "Instead of a backup, you can specify the directory of an embedded event store that is not in"
+          + " use. After the restore, start the cluster with trimaran up. To restore a server that"
+          + " is not part of a local cluster, use trimaran server --restore-events BACKUP."
     },
     footer = {"", "Example:", "  trimaran stream restore ./backup --dir ./restored"},
     mixinStandardHelpOptions = true)
@@ -53,7 +53,9 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--port-base",
       paramLabel = "P",
       defaultValue = "2379",
-      description = "Client port of node 1, as for trimaran up (default: 2379).")
+      description =
+          "Port on which node 1 serves the key-value store. All other ports are derived from it"
+              + " (default: 2379).")
   int portBase = Layout.DEFAULT_PORT_BASE;
 
   public RestoreCommand(Console console) {

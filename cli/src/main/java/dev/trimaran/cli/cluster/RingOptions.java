@@ -25,8 +25,8 @@ final class RingOptions {
       names = "--cache-cluster-port",
       paramLabel = "P",
       description =
-          "Port of node 1 for Redis Cluster clients. The bus between cache nodes uses port P+1"
-              + " (default: --port-base + 4622, normally 7001).")
+          "Port of node 1 for Redis Cluster clients. The cache nodes communicate with each other on"
+              + " port P+1 (default: --port-base + 4622, normally 7001).")
   @Nullable Integer clusterPort;
 
   /** Rejects options that are invalid regardless of the existing cluster. */

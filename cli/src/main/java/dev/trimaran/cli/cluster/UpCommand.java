@@ -60,8 +60,9 @@ public final class UpCommand implements Callable<Integer> {
       names = "--port-base",
       paramLabel = "P",
       description =
-          "Client port of node 1 (default: 2379). Its peer port is P+1. Each further node adds 10"
-              + " to every port of the previous node.")
+          "Port on which node 1 serves the key-value store (default: 2379). Node 1 uses P+1 to"
+              + " communicate with its peers. The ports of each further node are 10 higher than"
+              + " those of the previous node.")
   @Nullable Integer portBase;
 
   @Option(
@@ -99,8 +100,8 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--insecure",
       description =
-          "Allow a --host address that other machines can reach, although connections are neither"
-              + " encrypted nor authenticated.")
+          "Allow a --host address that other machines can reach. Connections are neither encrypted"
+              + " nor authenticated, so use this only on a trusted network.")
   boolean insecure;
 
   @Option(

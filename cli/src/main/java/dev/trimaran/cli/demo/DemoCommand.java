@@ -82,8 +82,8 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--port-base",
       paramLabel = "P",
       description =
-          "Client port of node 1, from which the other ports are derived as in trimaran up"
-              + " (default: 2379). Ports that are in use are replaced by free ones.")
+          "Port on which node 1 serves the key-value store (default: 2379). All other ports are"
+              + " derived from it. Ports that are in use are replaced by free ones.")
   int portBase = 2379;
 
   /**

@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran kv compact}. */
 @Command(
     name = "compact",
-    description = "Discards the history of all keys before a revision.",
+    description =
+        "Discards old versions of all keys, so that revisions before REV can no longer be read.",
     footer = {"", "Example:", "  trimaran kv compact 1000"},
     mixinStandardHelpOptions = true)
 public final class CompactCommand implements Runnable {

@@ -25,7 +25,7 @@ final class KeyRange {
       index = "1",
       arity = "0..1",
       paramLabel = "RANGE_END",
-      description = "End of the key range. This key itself is excluded.")
+      description = "End of the key range. RANGE_END itself is not included in the range.")
   @Nullable String rangeEnd;
 
   @Option(names = "--prefix", description = "Select all keys that start with KEY.")

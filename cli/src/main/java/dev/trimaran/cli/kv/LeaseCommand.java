@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code trimaran kv lease}, the parent of the lease subcommands. */
 @Command(
     name = "lease",
-    description = "Manages leases, which delete their keys when they expire.",
+    description = "Manages leases. When a lease expires, the keys attached to it are deleted.",
     footer = {
       "",
       "Examples:",

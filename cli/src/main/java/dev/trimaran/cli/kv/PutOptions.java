@@ -34,10 +34,12 @@ final class PutOptions {
   @Option(names = "--prev-kv", description = "Also print the previous value of the key.")
   boolean previous;
 
-  @Option(names = "--ignore-value", description = "Keep the key's current value.")
+  @Option(
+      names = "--ignore-value",
+      description = "Keep the key's current value and change only its lease.")
   boolean ignoreValue;
 
-  @Option(names = "--ignore-lease", description = "Keep the key's current lease.")
+  @Option(names = "--ignore-lease", description = "Keep the key attached to its current lease.")
   boolean ignoreLease;
 
   /**

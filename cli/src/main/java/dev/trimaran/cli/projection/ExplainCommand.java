@@ -15,7 +15,10 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran proj explain}. */
 @Command(
     name = "explain",
-    description = "Shows a projection's tables, position and quarantined streams.",
+    description = {
+      "Shows a projection's tables, position and quarantined streams.",
+      "A stream is quarantined (set aside) when the projection fails to process one of its events."
+    },
     footer = {"", "Example:", "  trimaran proj explain balances --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class ExplainCommand implements Runnable {

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "proj",
     description = {
-      "Manages projections, which build SQL read models from events.",
+      "Manages projections, which build SQL tables (read models) from events.",
       "The read models can be stored in SQLite, H2 or PostgreSQL."
     },
     mixinStandardHelpOptions = true,

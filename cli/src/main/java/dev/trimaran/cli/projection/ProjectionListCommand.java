@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 /** {@code trimaran proj list}. */
 @Command(
     name = "list",
-    description = "Lists the projections in a database and their positions.",
+    description =
+        "Lists the projections in a database and how far each has processed the event log.",
     footer = {"", "Example:", "  trimaran proj list --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)
 final class ProjectionListCommand implements Runnable {

@@ -15,8 +15,9 @@ import picocli.CommandLine.Mixin;
     name = "rebuild",
     description = {
       "Rebuilds a read model from all events, without downtime.",
-      "New tables are filled while readers keep using the current tables, and are then swapped in."
-          + " If the rebuild fails, the current tables are unchanged."
+      "The command fills new tables while readers keep using the current tables, and then replaces"
+          + " the current tables with the new ones. If the rebuild fails, the current tables are"
+          + " unchanged."
     },
     footer = {"", "Example:", "  trimaran proj rebuild balances.sql --db jdbc:sqlite:bank.db"},
     mixinStandardHelpOptions = true)

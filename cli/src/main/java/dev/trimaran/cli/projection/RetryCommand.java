@@ -16,7 +16,10 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran proj retry}. */
 @Command(
     name = "retry",
-    description = "Reprocesses the events of a quarantined stream in order.",
+    description = {
+      "Reprocesses the events of a quarantined stream in order.",
+      "A stream is quarantined (set aside) when the projection fails to process one of its events."
+    },
     footer = {
       "",
       "Example:",

@@ -13,8 +13,7 @@ final class WorkersOption {
       paramLabel = "N",
       defaultValue = "1",
       description =
-          "Number of parallel workers among which the streams are divided, from 1 to 64 (default:"
-              + " 1).")
+          "Number of workers that process streams in parallel, from 1 to 64 (default: 1).")
   int count = 1;
 
   /** Rejects a count outside the range before a database is created. */

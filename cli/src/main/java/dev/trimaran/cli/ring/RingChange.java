@@ -50,8 +50,8 @@ abstract sealed class RingChange implements Callable<Integer> {
       name = "add",
       description = {
         "Adds a cache-only node to a local cluster.",
-        "Waits until the node has received its share of the data. If NODE is given, that previously"
-            + " removed node rejoins the ring instead."
+        "Waits until the node has received its share of the data. To bring back a node that was"
+            + " removed earlier, specify its name as NODE."
       },
       footer = {"", "Examples:", "  trimaran ring add", "  trimaran ring add n4 --no-wait"},
       mixinStandardHelpOptions = true)
@@ -62,8 +62,8 @@ abstract sealed class RingChange implements Callable<Integer> {
         arity = "0..*",
         hideParamSyntax = true,
         description =
-            "Name of a previously removed node, if any. Arguments after -- are passed as server"
-                + " flags to the node that is started.")
+            "Name of a previously removed node to add again (default: create a new node). Arguments"
+                + " after -- are passed as server flags to the node that is started.")
     List<String> words = List.of();
 
     Add(Console console) {
@@ -162,9 +162,10 @@ abstract sealed class RingChange implements Callable<Integer> {
   @Command(
       name = "remove",
       description = {
-        "Removes a node from the ring after moving its data.",
+        "Removes a node from the cache cluster after moving its data.",
         "Waits until the data has moved to the other nodes. The node then exits, unless it is a"
-            + " voter (a member of the Raft group that stores the ring's ownership table)."
+            + " voter. A voter is a member of the Raft group that records which nodes store which"
+            + " keys, so it must keep running."
       },
       footer = {"", "Example:", "  trimaran ring remove n4"},
       mixinStandardHelpOptions = true)
@@ -176,7 +177,7 @@ abstract sealed class RingChange implements Callable<Integer> {
     @Option(
         names = "--lost",
         description =
-            "Declare the node permanently lost, and give up any data that has no other replica.")
+            "Declare that the node will never return. Any data that only this node stored is lost.")
     boolean lost;
 
     Remove(Console console) {
