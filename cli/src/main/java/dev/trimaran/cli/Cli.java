@@ -131,7 +131,10 @@ final class Cli {
     return args.toArray(String[]::new);
   }
 
-  /** Turns {@code help bench kv} into {@code bench kv --help}, which only the launcher can run. */
+  /**
+   * Turns {@code help bench kv} into {@code bench kv --help} and passes that command to the
+   * launcher (the {@code trimaran} shell script), because {@code bench} is a separate program.
+   */
   private int helpOfLauncher(String... words) {
     List<String> command = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
     command.add("--help");
@@ -165,8 +168,8 @@ final class Cli {
   }
 
   /**
-   * Builds a command with only the subcommands that appear on the command line. If none appears,
-   * all are added, so that help and suggestions are complete.
+   * Builds a command with only the subcommands that appear on the command line. If no subcommand
+   * appears there, all subcommands are added, so that help and suggestions are complete.
    */
   private static CommandLine command(
       Supplier<Object> object, List<Subcommand> subcommands, Set<String> words) {

@@ -17,10 +17,11 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * Builds the jar from which the launcher runs the CLI. Its manifest lists the other jars, because a
- * long class path slows down every start. The jar contains picocli's classes converted to a newer
- * class file version: picocli is compiled for Java 5, and the JVM does not add classes older than
- * Java 6 to a class data sharing archive.
+ * Builds the jar from which the {@code trimaran} launcher script runs the CLI. The jar's manifest
+ * lists the other jars, because a long class path on the command line slows down every start. The
+ * jar also contains picocli's classes, converted to a newer class file version. The conversion is
+ * needed because picocli is compiled for Java 5, and the JVM does not add classes older than Java 6
+ * to a class data sharing archive.
  */
 final class CommandJar {
 

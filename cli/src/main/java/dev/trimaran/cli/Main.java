@@ -22,8 +22,9 @@ public final class Main {
 
   public static void main(String[] args) {
     int exit = run(args);
-    // System.exit loads a logger, which takes longer than a request. Shutdown hooks are needed only
-    // by the databases of projections and by debugging tools.
+    // Avoid System.exit where possible: it loads a logger, which takes longer than a typical
+    // request. It is used only if shutdown hooks must run, which is the case for the databases of
+    // projections and for debugging tools.
     if (System.getenv("TRIMARAN_DEBUG") != null || List.of(args).contains("proj")) {
       System.exit(exit);
     }
@@ -32,7 +33,7 @@ public final class Main {
 
   /** Runs one command line on the standard streams of this process and returns its exit code. */
   static int run(String... args) {
-    // Otherwise picocli searches every jar for Groovy.
+    // Without this property, picocli searches every jar for Groovy.
     System.setProperty("picocli.disable.closures", "true");
     PrintStream out = stream(FileDescriptor.out);
     PrintStream err = stream(FileDescriptor.err);
@@ -53,8 +54,8 @@ public final class Main {
   }
 
   /**
-   * Returns whether standard output is a file. A write error on a pipe is harmless, because it only
-   * means that a reader such as {@code head} has read all it needs.
+   * Returns whether standard output is a file. Write errors matter only for a file. On a pipe, a
+   * write error only means that a reader such as {@code head} has read all it needs.
    */
   private static boolean isOutputAFile() {
     try {

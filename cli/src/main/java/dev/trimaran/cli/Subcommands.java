@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Suggests a subcommand when a word is misspelled or belongs to another tool. */
 final class Subcommands {
 
-  /** The subcommands that the launcher runs as separate programs. */
+  /** The subcommands that the {@code trimaran} launcher script runs as separate programs. */
   static final List<String> LAUNCHER_COMMANDS =
       List.of("server", "etcd", "trace", "learn", "bench", "chaos", "package");
 
@@ -118,7 +118,7 @@ final class Subcommands {
         advice + command + " --help");
   }
 
-  /** Returns the subcommands on the next level whose names match. */
+  /** Returns the children of the given subcommands whose names match, each as "parent child". */
   private static List<String> nested(List<Subcommand> subcommands, Predicate<String> matches) {
     return subcommands.stream()
         .flatMap(subcommand ->

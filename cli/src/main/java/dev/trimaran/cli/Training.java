@@ -4,8 +4,9 @@ import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 
 /**
- * Runs the command lines on standard input, one per line, in a single process. The launcher does
- * this once after each build and archives the loaded classes, so that later processes start faster.
+ * Creates the workload for the class data sharing archive. It runs the command lines on standard
+ * input, one per line, in a single process. The {@code trimaran} launcher script runs this class
+ * once after each build and archives the loaded classes, so that later processes start faster.
  */
 final class Training {
 

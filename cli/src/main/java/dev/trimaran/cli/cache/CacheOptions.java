@@ -26,10 +26,11 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Options for connecting to the cache. The address is taken from {@code --endpoint}, the variable
- * {@code TRIMARAN_CACHE_ENDPOINT} or the cluster in {@code --dir}, and defaults to 127.0.0.1:6379.
- * The password is read from {@code TRIMARAN_CACHE_PASSWORD}. With several nodes, the request goes
- * to the first node that accepts a connection. A request is never sent twice.
+ * Options for connecting to the cache. The address is taken from {@code --endpoint}, the
+ * environment variable {@code TRIMARAN_CACHE_ENDPOINT} or the local cluster in {@code --dir}. The
+ * default address is 127.0.0.1:6379. The password is read from {@code TRIMARAN_CACHE_PASSWORD}. If
+ * there are several addresses, the request is sent to the first node that accepts a connection. A
+ * request is never sent twice.
  */
 public final class CacheOptions {
 
@@ -216,8 +217,8 @@ public final class CacheOptions {
   }
 
   /**
-   * Returns the error for a connection lost after the request was sent, when the cache may have
-   * executed it.
+   * Returns the error for a connection that was lost after the request was sent. In that case, the
+   * cache may have executed the request.
    */
   private static CliError lost(String address, JedisConnectionException failure) {
     return new CliError(

@@ -34,12 +34,13 @@ public record CacheStatus(
     Optional<InRing> inRing) {
 
   /**
-   * The state of a node in its cache cluster.
+   * The state of a node in its cache cluster. A virtual node is a shard of the keys.
    *
    * @param heldKeys the number of keys that the node stores as primary or replica
    * @param primaryOf the number of virtual nodes for which the node is the primary
    * @param holds the number of virtual nodes that the node stores as primary or replica
-   * @param tableVersion the version of the ownership table on which {@code health} is based
+   * @param tableVersion the version of the ownership table (which assigns virtual nodes to nodes)
+   *     from which {@code health} was computed
    */
   public record InRing(
       String name,

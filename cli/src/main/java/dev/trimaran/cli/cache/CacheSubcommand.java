@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import redis.clients.jedis.Protocol;
 
-/** The cache subcommands that send a single request. */
+/** Base class of the cache subcommands that send a single request. */
 abstract sealed class CacheSubcommand implements Runnable {
 
   private final Console console;

@@ -4,11 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The health of a cache cluster, as seen by one of its nodes.
+ * The health of a cache cluster, as seen by one of its nodes. A virtual node is a shard of the
+ * keys.
  *
  * @param unavailable the number of virtual nodes without a primary
  * @param degraded the number of virtual nodes with fewer replicas than configured
- * @param moving the number of virtual nodes that are not yet on their planned nodes
+ * @param moving the number of virtual nodes whose data has not yet moved to the nodes that should
+ *     store it
  */
 public record RingHealth(
     long nodes, long alive, long vnodes, long unavailable, long degraded, long moving) {

@@ -48,7 +48,8 @@ final class ScanCommand implements Runnable {
   @Override
   public void run() {
     List<String> keys = List.copyOf(connection.execute(this::scan));
-    // Redis modules can add types, so an unknown type is an error only if no key has it.
+    // Redis modules can define new types, so an unknown type is an error only if the scan found no
+    // key of that type.
     if (keys.isEmpty() && type != null && !type.matches("(?i)string|hash|list|set|zset|stream")) {
       throw new CliError(
           ExitCode.USAGE,

@@ -30,10 +30,10 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * The directory of a local cluster.
+ * The directory of a local cluster, shown below as D.
  *
  * <pre>
- *   D/cluster.properties   the layout
+ *   D/cluster.properties   the layout: number of nodes, address and TCP ports
  *   D/cache-secret         secret that authenticates cache nodes; readable only by its owner
  *   D/unfinished-restore   path of the backup; exists until all nodes are restored
  *   D/chaos                exists if faults are allowed; holds the server flags, one per line
@@ -46,12 +46,12 @@ import java.util.stream.Stream;
  */
 final class ClusterDirectory {
 
-  /** Format version of cluster.properties. Older files without a version have the same format. */
+  /** Format version of cluster.properties. A file without a version is read as this version. */
   private static final int FORMAT_VERSION = 1;
 
   /**
-   * Format version for a layout with a ring. Older releases must reject it, because they would
-   * start the cache of node 1 standalone.
+   * Format version for a layout with a cache cluster (a ring). The higher number makes older
+   * releases reject the file. They would otherwise start node 1 with a standalone cache.
    */
   private static final int RING_VERSION = 2;
 
@@ -175,8 +175,9 @@ final class ClusterDirectory {
   }
 
   /**
-   * Returns whether a removed node has exited. A node that {@code down} stopped while its data was
-   * moving does not count, because it may hold the only replica.
+   * Returns whether a node that is leaving the ring has exited on its own. Returns false if {@code
+   * down} stopped the node while its data was still moving, because such a node may hold the only
+   * replica of some keys.
    */
   private boolean isGone(Member member) {
     return isLeaving(member) && process(member).state() == NodeProcess.State.DEAD;
@@ -233,8 +234,9 @@ final class ClusterDirectory {
   }
 
   /**
-   * Waits until no other command is injecting or ending a fault. Ending a kill fault restarts a
-   * node, which must not happen while the cluster is being stopped.
+   * Acquires the fault lock, waiting until no other command is injecting or ending a fault. The
+   * lock is needed because ending a kill fault restarts a node, which must not happen while the
+   * cluster is being stopped.
    */
   FileChannel lockFaults() throws IOException {
     FileChannel lock =
@@ -318,7 +320,8 @@ final class ClusterDirectory {
   }
 
   /**
-   * Fails if a restore has not finished, because starting an empty cluster would hide that failure.
+   * Throws an error if a restore has not finished. Starting an empty cluster instead would hide the
+   * failed restore.
    */
   void requireRestored() {
     if (isRestoreUnfinished()) {
@@ -345,7 +348,10 @@ final class ClusterDirectory {
     clear(data(member));
   }
 
-  /** Deletes a directory tree, and retries if an exiting process adds or removes a file in it. */
+  /**
+   * Deletes a directory tree. Retries if a process that is still shutting down adds or removes a
+   * file in the tree.
+   */
   static void clear(Path data) throws IOException {
     for (int attempt = 1; Files.exists(data); attempt++) {
       try (Stream<Path> files = Files.walk(data)) {

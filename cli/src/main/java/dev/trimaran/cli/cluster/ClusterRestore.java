@@ -12,8 +12,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Restores the nodes of a new cluster concurrently, with one process per node. If one process
- * fails, the others are stopped, because the cluster needs all of its nodes.
+ * Restores the nodes of a new cluster from a backup. Each node is restored by its own process, and
+ * the processes run concurrently. If one process fails, the others are stopped, because the cluster
+ * needs all of its nodes.
  */
 final class ClusterRestore {
 
@@ -51,7 +52,8 @@ final class ClusterRestore {
         }
       }
     } finally {
-      // After a failure their data is useless, so they do not need a graceful shutdown.
+      // Processes are still running only after a failure. Their data is then useless, so they do
+      // not need a graceful shutdown.
       processes.values().forEach(Process::destroyForcibly);
       processes.values().forEach(process -> process.onExit().join());
     }

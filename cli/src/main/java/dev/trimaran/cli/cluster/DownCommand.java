@@ -30,7 +30,7 @@ public final class DownCommand implements Callable<Integer> {
   /** Interval between checks of whether the processes have exited. */
   private static final long POLL_MILLIS = 20;
 
-  /** How long a killed process may take to exit, however short {@code --timeout} is. */
+  /** How long to wait for a killed process to exit. This does not depend on {@code --timeout}. */
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
   private final Console console;

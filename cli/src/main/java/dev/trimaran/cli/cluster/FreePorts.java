@@ -12,8 +12,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The TCP ports for a new local cluster. Each service gets its default port if that port is free
- * for all nodes, and otherwise the next free port in steps of 100.
+ * The TCP ports for a new local cluster. Each service uses its default ports if they are free for
+ * all nodes. Otherwise, the ports of that service are increased in steps of 100 until they are
+ * free.
  *
  * @param options the port options for {@code trimaran up}
  * @param taken the default ports that are already in use
@@ -46,8 +47,8 @@ public record FreePorts(List<String> options, List<Integer> taken) {
   private record Search(int nodes, IntPredicate isFree, Set<Integer> chosen, List<Integer> taken) {
 
     /**
-     * Returns the first candidate for which the ports of node 1, and the corresponding ports of all
-     * other nodes, are free.
+     * Returns the first base port, starting at {@code usual}, for which the ports of all nodes are
+     * free.
      */
     int first(int usual, IntFunction<List<Integer>> portsOfFirstNode) {
       for (int candidate = usual; candidate <= Layout.LAST_PORT; candidate += STEP) {

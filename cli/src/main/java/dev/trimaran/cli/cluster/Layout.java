@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The layout of a local cluster: its nodes, their address and their TCP ports. Node {@code i} adds
- * {@code 10 (i - 1)} to each port of node 1.
+ * The layout of a local cluster: its nodes, their address and their TCP ports. Each port of node
+ * {@code i} is the corresponding port of node 1 plus {@code 10 * (i - 1)}.
  *
  * @param nodes the initial number of nodes, from 1 to {@link #MAX_NODES}
  * @param host the address that all nodes listen on
@@ -30,7 +30,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   static final int DEFAULT_PORT_BASE = 2379;
   static final int LAST_PORT = 65_535;
 
-  /** The highest port of node 1 that leaves room for all other nodes. */
+  /** The highest port that node 1 can use so that the ports of all other nodes are still valid. */
   private static final int LAST_FIRST_PORT = LAST_PORT - STRIDE * MAX_WITH_ADDED;
 
   /** Offset of the cache port from the client port, which gives 6379 by default. */
@@ -48,11 +48,11 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   /**
    * The cluster formed by the caches of all nodes.
    *
-   * @param vnodes the number of virtual nodes, 1 or 256
-   * @param clusterPort the port of node 1 for Redis Cluster clients. The bus port is one higher,
-   *     not 10,000 higher as in Redis, because that would be the cluster port of a second cluster
-   *     with port base 12379
-   * @param added the numbers of the nodes added later, which run only the cache
+   * @param vnodes the number of virtual nodes (shards), 1 or 256
+   * @param clusterPort the port of node 1 for Redis Cluster clients. The bus port, on which cache
+   *     nodes talk to each other, is one higher. Redis adds 10,000 instead, but that port would
+   *     collide with the cluster port of a second local cluster with port base 12379
+   * @param added the numbers of the nodes that were added later and run only the cache
    */
   record Ring(int vnodes, int clusterPort, List<Integer> added) {
 
@@ -110,8 +110,8 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
   }
 
   /**
-   * Returns {@code port + far}, or {@code port + near} if the former is too close to the highest
-   * port.
+   * Returns {@code port + far}, or {@code port + near} if {@code port + far} is too high to leave
+   * room for the ports of the other nodes.
    */
   private static int above(int port, int far, int near) {
     return port + (port + far <= LAST_FIRST_PORT ? far : near);
@@ -135,7 +135,10 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
     return dashboardPort(portBase) + member.clientPort() - portBase;
   }
 
-  /** Returns the dashboard address, which is always on loopback because it has no password. */
+  /**
+   * Returns the dashboard address. It is always a loopback address, because the dashboard has no
+   * password.
+   */
   String dashboard(Member member) {
     return "127.0.0.1:" + dashboardPort(member);
   }
@@ -182,8 +185,8 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
    * The name and ports of one node. An unused port is 0, and the corresponding address is empty.
    *
    * @param name the node name, such as n1
-   * @param clientPort the port of the key-value store; an added node serves only health probes and
-   *     metrics on it
+   * @param clientPort the port of the key-value store. A cache-only node that was added later
+   *     serves only health probes and metrics on this port
    */
   record Member(
       String name,
@@ -217,7 +220,7 @@ record Layout(int nodes, String host, int portBase, int cachePort, int eventsPor
       return at(clusterPort);
     }
 
-    /** Returns the address for the caches of other nodes. */
+    /** Returns the address to which other cache nodes connect. */
     String bus() {
       return at(busPort);
     }

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Determines whether a process is running and when it started. A process that has exited remains in
- * the process table as a zombie until its parent collects the exit code. In a container whose init
- * process never does so, a node killed after {@code up} has returned remains a zombie indefinitely.
- * The JDK reports a zombie as alive; this class reports it as exited.
+ * Determines whether a process is running and when it started.
+ *
+ * <p>A process that has exited remains in the process table as a zombie until its parent collects
+ * the exit code. The init process of some containers never collects exit codes, so a node that is
+ * killed there remains a zombie indefinitely. The JDK reports a zombie as alive, whereas this class
+ * reports it as exited.
  */
 final class Liveness {
 
@@ -24,8 +26,8 @@ final class Liveness {
   }
 
   /**
-   * Reads the process table from another directory, for tests. If the directory does not exist, the
-   * JDK's result is used.
+   * Creates an instance that reads the process table from the given directory instead of /proc, for
+   * tests. If the directory does not exist, this class relies on the JDK alone.
    */
   Liveness(Path processes) {
     this.processes = processes;
@@ -43,8 +45,9 @@ final class Liveness {
   }
 
   /**
-   * Returns the start time of a process as kernel ticks and the boot ID, which are not affected by
-   * changes to the wall clock. Returns an empty string if there is no process table.
+   * Returns the start time of a process as a string of kernel ticks followed by the boot ID. This
+   * value is not affected by changes to the wall clock. Returns an empty string if there is no
+   * process table.
    */
   String start(long pid) throws IOException {
     List<String> fields = fields(pid);

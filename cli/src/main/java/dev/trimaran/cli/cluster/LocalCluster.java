@@ -79,8 +79,8 @@ public final class LocalCluster {
   }
 
   /**
-   * Returns the node that reports itself as leader of the key-value store. If several do, returns
-   * the node with the highest term.
+   * Returns the node that reports itself as leader of the key-value store. If several nodes claim
+   * to be the leader, returns the node with the highest term.
    */
   public static Optional<String> leader(Path directory) {
     return leader(directory, Duration.ofMillis(500));

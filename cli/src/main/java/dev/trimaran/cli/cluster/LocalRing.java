@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Manages the nodes that {@code trimaran ring} adds to and removes from a local cluster. */
+/**
+ * Manages the nodes that {@code trimaran ring} adds to and removes from the cache cluster (the
+ * ring) of a local cluster.
+ */
 public final class LocalRing {
 
   private final ClusterDirectory cluster;
@@ -50,7 +53,10 @@ public final class LocalRing {
         .name();
   }
 
-  /** Returns the node with this name if it was ever added to this directory. */
+  /**
+   * Returns the node with this name, or empty if {@code ring add} never created it in this
+   * directory.
+   */
   private Optional<Member> added(String name) {
     Layout layout = cluster.existing();
     return addedNodeNumbers(layout)
@@ -81,7 +87,8 @@ public final class LocalRing {
    * Starts a cache-only node and adds it to the layout, so that {@code up} also starts it.
    *
    * @param name a name returned by {@link #freeName}, or a name for which {@link #mayStart} is true
-   * @return a check that throws an error with the end of the node's log if the node has exited
+   * @return a check for the caller to run while it waits. If the node has exited, the check throws
+   *     an error that contains the last lines of the node's log
    */
   public Runnable start(String name, List<String> serverFlags) throws IOException {
     Spawner.requireFlags(serverFlags, "put server flags after --");

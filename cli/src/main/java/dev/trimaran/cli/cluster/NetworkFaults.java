@@ -16,13 +16,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Instructs the nodes of a local cluster to drop or delay the frames that they send to each other.
+ * Instructs the nodes of a local cluster to drop or delay the messages that they send to each
+ * other.
  */
 record NetworkFaults(ClusterDirectory cluster) {
 
   private static final int TIMEOUT_MS = 2_000;
 
-  /** The fault in one direction of a link. The sending node ends it after {@code seconds}. */
+  /**
+   * A fault that affects one direction of a link. The sending node ends the fault after {@code
+   * seconds}.
+   */
   record Link(int lossPercent, long delayMs, long seconds) {}
 
   void from(Member victim, List<Member> others, Link link) {
@@ -47,8 +51,9 @@ record NetworkFaults(ClusterDirectory cluster) {
   }
 
   /**
-   * Configures the sender's links, and returns false if the sender does not respond. Raft
-   * identifies a peer by its name, and the cache identifies it by its bus address.
+   * Configures the sender's links, and returns false if the sender does not respond. Each receiver
+   * is listed by both name and address, because Raft identifies a peer by its name, whereas the
+   * cache identifies a peer by its bus address.
    */
   private boolean configureLinks(Member sender, List<Member> receivers, Link link) {
     List<String> peers = new ArrayList<>();

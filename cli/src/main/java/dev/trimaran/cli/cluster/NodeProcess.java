@@ -17,8 +17,8 @@ import java.util.Optional;
 final class NodeProcess {
 
   /**
-   * Allowed difference between two readings of a start time, because the wall clock may be
-   * adjusted.
+   * Maximum difference between two readings of the same start time. They can differ because the
+   * wall clock may be adjusted.
    */
   private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
@@ -92,8 +92,8 @@ final class NodeProcess {
   }
 
   /**
-   * Compares start times. The kernel's value is preferred, because the JDK derives its value from
-   * the current wall clock.
+   * Returns whether the process has the recorded start time. The start time from the kernel is
+   * preferred, because the JDK computes its start time from the current wall clock.
    */
   private boolean isSameStart(ProcessHandle handle, List<String> recorded) {
     if (recorded.size() > 2) {

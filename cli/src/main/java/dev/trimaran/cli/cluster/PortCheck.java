@@ -20,7 +20,7 @@ final class PortCheck {
   /**
    * A TCP port of a node.
    *
-   * @param remedy advice on how to move only this port, or empty if that is not possible
+   * @param remedy advice on how to change only this port, or an empty string if no flag does that
    */
   private record Port(Member member, int number, String use, String remedy) {
 
@@ -73,7 +73,10 @@ final class PortCheck {
     members.forEach(member -> ports(member).forEach(port -> requireFree(layout, port)));
   }
 
-  /** Network faults are injected through the dashboards, so {@code --chaos} needs their ports. */
+  /**
+   * Fails if a dashboard port is in use. A cluster with {@code --chaos} needs these ports, because
+   * network faults are injected through the dashboards.
+   */
   static void requireDashboards(Layout layout, List<Member> members) {
     for (Member member : members) {
       requireFree(layout, new Port(member, layout.dashboardPort(member), "dashboard", ""));

@@ -19,7 +19,7 @@ final class ProcessFaults {
   private final ClusterDirectory cluster;
   private final List<String> serverFlags;
 
-  /** Fails for a cluster that was not started with {@code --chaos}. */
+  /** Creates an instance. Fails if the cluster was not started with {@code --chaos}. */
   ProcessFaults(ClusterDirectory cluster) throws IOException {
     this.cluster = cluster;
     this.serverFlags =

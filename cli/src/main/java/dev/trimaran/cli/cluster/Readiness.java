@@ -23,9 +23,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Waits until every node is ready, which means that it answers a linearizable read on each of its
- * stores and holds its share of the cache. Nodes that are leaving the ring are not awaited and may
- * exit.
+ * Waits until every node of a local cluster is ready. A node is ready when its key-value store and
+ * event store answer linearizable reads and it has received its share of the cache data. Nodes that
+ * are leaving the cache cluster are not awaited, and it is not an error if they exit.
  */
 final class Readiness {
 
@@ -134,8 +134,8 @@ final class Readiness {
   }
 
   /**
-   * Returns whether the node may be using TLS, which can also be enabled by a configuration file or
-   * an environment variable.
+   * Returns whether the failure suggests that the node uses TLS although we connected in plaintext.
+   * This can happen because a configuration file or an environment variable can also enable TLS.
    */
   private boolean isEncrypted(IOException failure) {
     return events instanceof Transport.Clear && TransportErrors.isHangUp(failure);

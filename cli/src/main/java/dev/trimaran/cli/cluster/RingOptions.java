@@ -44,8 +44,9 @@ final class RingOptions {
   }
 
   /**
-   * Returns the layout with the requested ring. A standalone cache on node 1 is converted to a
-   * cluster the next time that all nodes start together.
+   * Returns the layout with the requested cache cluster (ring). If an existing cluster has a
+   * standalone cache on node 1, that cache is converted to a cache cluster the next time that all
+   * nodes start together.
    *
    * @param isDown whether all nodes are stopped
    */

@@ -35,7 +35,7 @@ final class Spawner {
     this.serverFlags = serverFlags;
   }
 
-  /** Starts the process of {@code member}; its output goes to its log. */
+  /** Starts the process of {@code member}, with the output redirected to the member's log file. */
   Process start(Member member) throws IOException {
     Files.createDirectories(cluster.home(member));
     Process process = run(member, new ArrayList<>(ownSession()));
@@ -50,7 +50,10 @@ final class Spawner {
     return isOnPath("setsid") ? List.of("setsid") : List.of();
   }
 
-  /** Runs the server for a one-off task, such as a restore, that the server flags select. */
+  /**
+   * Starts a server process that performs a one-off task, such as a restore, and then exits. The
+   * server flags select the task.
+   */
   Process task(Member member) throws IOException {
     Files.createDirectories(cluster.home(member));
     return run(member, new ArrayList<>());
@@ -65,7 +68,7 @@ final class Spawner {
     return detached(command, cluster.log(member));
   }
 
-  /** Starts a launcher command with no input and with its output appended to a log. */
+  /** Starts a command with no input, and appends its output to a log file. */
   static Process detached(List<String> command, Path log) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
@@ -123,7 +126,8 @@ final class Spawner {
 
   /**
    * Returns the dashboard flags. If the dashboard port is in use, the node runs without a
-   * dashboard, unless fault injection requires one.
+   * dashboard. The exception is a cluster that allows fault injection, which always needs the
+   * dashboard.
    */
   private List<String> dashboardFlags(Member member) throws IOException {
     boolean isChaos = cluster.chaosFlags().isPresent();

@@ -215,8 +215,8 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /**
-   * Rolls back a new cluster that failed to start, so that its layout does not constrain the next
-   * attempt. The logs are kept.
+   * Rolls back a new cluster that failed to start, so that the next attempt can use different
+   * options. The logs are kept.
    */
   private static void undo(
       ClusterDirectory cluster, Map<Member, Process> started, List<Member> fresh)
@@ -233,8 +233,8 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the event store transport, based on the current flags or on the nodes that are already
-   * running.
+   * Returns the transport (plaintext or TLS) of the event store. It is taken from the flags of this
+   * command or, if they do not specify it, from the nodes that are already running.
    */
   private Transport events(ClusterDirectory cluster, boolean all) {
     if (authority != null) {

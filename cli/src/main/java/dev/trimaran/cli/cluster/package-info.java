@@ -1,7 +1,8 @@
 /**
- * Manages local clusters, in which each node is a separate process: the subcommands {@code up},
- * {@code down}, {@code ps}, {@code logs} and {@code fault}. There is no supervisor process. All
- * state is in the cluster directory, whose files {@code ClusterDirectory} describes.
+ * Manages local clusters, in which each node is a separate process. This package contains the
+ * subcommands {@code up}, {@code down}, {@code ps}, {@code logs} and {@code fault}. There is no
+ * supervisor process. All state is kept in the cluster directory; see {@code ClusterDirectory} for
+ * its files.
  */
 @NullMarked
 package dev.trimaran.cli.cluster;

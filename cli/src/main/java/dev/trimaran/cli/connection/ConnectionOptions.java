@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 
 /**
  * Options for connecting to the key-value store. The addresses are taken from {@code --endpoints},
- * the variable {@code TRIMARAN_ENDPOINTS} or the cluster in {@code --dir}, and default to
- * 127.0.0.1:2379.
+ * the environment variable {@code TRIMARAN_ENDPOINTS} or the local cluster in {@code --dir}. The
+ * default address is 127.0.0.1:2379.
  */
 public final class ConnectionOptions {
 
@@ -71,7 +71,10 @@ public final class ConnectionOptions {
             .isEmpty();
   }
 
-  /** Returns the cache addresses of the local cluster, or an empty list for other endpoints. */
+  /**
+   * Returns the cache addresses of the local cluster, or an empty list if the user specified
+   * endpoints.
+   */
   public List<String> caches() {
     return hasExplicitEndpoints()
         ? List.of()
@@ -80,7 +83,8 @@ public final class ConnectionOptions {
   }
 
   /**
-   * Returns the event store addresses of the local cluster, or an empty list for other endpoints.
+   * Returns the event store addresses of the local cluster, or an empty list if the user specified
+   * endpoints.
    */
   public List<String> events() {
     return hasExplicitEndpoints()

@@ -24,8 +24,8 @@ public final class EventLogin {
   }
 
   /**
-   * Like {@link #credentials()}, but falls back to the user and password from a URL, each of which
-   * may be empty.
+   * Like {@link #credentials()}, but uses the user and password from a connection URL if {@code
+   * --user} was not given. Either argument may be empty.
    */
   public String credentials(String urlUser, String urlPassword) {
     if (user != null || urlUser.isEmpty()) {

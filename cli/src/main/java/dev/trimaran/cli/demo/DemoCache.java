@@ -14,7 +14,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The demo's load on the cache. After an error, it connects to the next node. */
+/** The demo's workload for the cache. After an error, the workload connects to the next node. */
 final class DemoCache implements RecordedLoad.Target {
 
   private static final int TIMEOUT_MS = 2_000;
@@ -36,7 +36,8 @@ final class DemoCache implements RecordedLoad.Target {
 
   private synchronized Object send(Protocol.Command command, String... words) {
     Connection open = client == null ? connect() : client;
-    // Drop the connection on error, because a late reply could be mistaken for the next one.
+    // Drop the connection on error, because a late reply could be mistaken for the reply to the
+    // next command.
     client = null;
     try {
       open.sendCommand(command, words);
@@ -50,8 +51,8 @@ final class DemoCache implements RecordedLoad.Target {
   }
 
   /**
-   * Writes a key. Also causes some misses and grows one hot key, so that the dashboard has data to
-   * show.
+   * Writes a key. Also causes some cache misses and updates one hot key, so that the dashboard has
+   * data to show.
    */
   @Override
   public void write(int number) {

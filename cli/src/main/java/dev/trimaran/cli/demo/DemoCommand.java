@@ -61,7 +61,10 @@ public final class DemoCommand implements Callable<Integer> {
 
   private static final int NODES = 3;
 
-  /** Another program can take a port between the check and the start of the node. */
+  /**
+   * Maximum number of attempts to start the cluster. A retry can help because another program can
+   * take a port after we have found it free.
+   */
   private static final int MAX_START_ATTEMPTS = 3;
 
   private final Console console;
@@ -73,8 +76,8 @@ public final class DemoCommand implements Callable<Integer> {
   private @Nullable DemoReadModel readModel;
 
   /**
-   * Set when the user presses q or a signal arrives. Unlike an interrupt, it cannot be swallowed by
-   * a subcommand.
+   * Set when the user presses q or a signal arrives. A flag is used because a subcommand could
+   * swallow an interrupt.
    */
   private volatile boolean isStopping;
 
@@ -126,7 +129,8 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /**
-   * Starts the nodes and waits, even on a very slow machine, until all are ready or one has exited.
+   * Starts the nodes and waits until all are ready or one has exited. The timeout is long enough
+   * even for a very slow machine.
    */
   private int start() throws IOException, InterruptedException {
     long began = System.nanoTime();
@@ -230,7 +234,8 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /**
-   * Retries until the consumer group exists. An attempt that timed out may already have created it.
+   * Creates the demo's consumer group, retrying until it exists. An "already exists" error counts
+   * as success, because an attempt that timed out may have created the group.
    */
   private void createGroup() {
     int exit = ExitCode.FAILED.number();

@@ -8,7 +8,7 @@ import dev.trimaran.cli.etcd.EtcdMessage;
 import java.util.BitSet;
 import java.util.Locale;
 
-/** The demo's load on the key-value store. */
+/** The demo's workload for the key-value store. */
 record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
 
   private static final int BATCH = 2_000;

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The demo's load on the event store: orders that are placed, paid and shipped. Each event names
- * the previous step as its cause.
+ * The demo's workload for the event store: orders that are placed, paid and shipped. The causation
+ * ID of each event refers to the previous event of the same order.
  */
 record DemoOrders(EventLog log) implements RecordedLoad.Target {
 

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
-/** Keeps the demo's read model in a SQLite file, and stops writing before the file is deleted. */
+/**
+ * Maintains the demo's read model in a SQLite file. It must be closed before the file is deleted.
+ */
 final class DemoReadModel implements AutoCloseable {
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -21,14 +23,18 @@ final class DemoReadModel implements AutoCloseable {
   private final Thread thread;
 
   DemoReadModel(EventLog log, Path directory) {
-    // SQLite's driver unpacks its native library into this directory, and would leave it behind.
+    // SQLite's driver unpacks its native library and does not delete it. Use the demo's directory,
+    // which is deleted at the end.
     System.setProperty("org.sqlite.tmpdir", directory.toString());
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("orders.db"));
     thread =
         Thread.ofPlatform().daemon().start(() -> run(Projector.of(log, JsonEvents.of(), database)));
   }
 
-  /** The thread is never interrupted, because an interrupted close does not wait for the writer. */
+  /**
+   * Runs the projection until {@link #close} is called. This thread is never interrupted, because
+   * closing the projection in an interrupted thread would not wait for the database writer.
+   */
   private void run(Projector projector) {
     while (stop.availablePermits() == 0) {
       try (RunningProjection _ = projector.async(SqlProjection.parse(DemoOrders.PROJECTION))) {

@@ -3,12 +3,13 @@ package dev.trimaran.cli.demo;
 import java.time.Duration;
 import java.util.BitSet;
 
-/** Writes numbered records to one system and tracks which writes were acknowledged. */
+/**
+ * A workload that writes numbered records to one system (the key-value store, the cache or the
+ * event store) and tracks which writes were acknowledged.
+ */
 final class RecordedLoad {
 
-  /**
-   * A client of one of the three systems. Both methods report failure with an unchecked exception.
-   */
+  /** A client of the system under load. Both methods report failure with an unchecked exception. */
   interface Target {
 
     void write(int number);

@@ -8,10 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequential etcd client. It tries the JSON gateway of each endpoint once, in order, until one
- * responds. A write moves on to the next endpoint only if it is certain that it was not applied.
- * The client falls back to gRPC if an endpoint has no gateway, or if reachable endpoints are
- * temporarily unavailable and the request must be retried until the timeout.
+ * An etcd client that sends one request at a time. It tries the JSON gateway of each endpoint once,
+ * in order, until an endpoint responds. A write is retried on the next endpoint only if the failed
+ * attempt was certainly not applied.
+ *
+ * <p>The client falls back to gRPC in two cases: if an endpoint has no gateway, and if the
+ * reachable endpoints are temporarily unavailable, so that the request must be retried until the
+ * timeout.
  */
 public final class EtcdClient {
 

@@ -54,13 +54,14 @@ final class GatewayRequest {
     http.setInstanceFollowRedirects(false);
     http.setConnectTimeout(millis);
     http.setReadTimeout(millis);
-    // The JDK resends a request after a broken connection unless the body is streamed.
+    // Stream the body, because the JDK would otherwise resend the request after a broken
+    // connection.
     http.setFixedLengthStreamingMode(body.length);
     http.setRequestProperty("Content-Type", "application/json");
     http.setRequestProperty("Connection", "close");
     if (!call.isSafe()) {
-      // A port without a gateway then closes the connection before it receives the body, so the
-      // write was certainly not applied.
+      // With this header, a server that has no gateway closes the connection before the body is
+      // sent. We then know that the write was not applied.
       http.setRequestProperty("Expect", "100-continue");
     }
     return new GatewayRequest(call, http).send(body);

@@ -18,7 +18,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trimaran kv lease keep-alive}, which renews the lease after each third of its TTL. */
+/**
+ * {@code trimaran kv lease keep-alive}, which renews a lease at intervals of one third of its TTL.
+ */
 @Command(
     name = "keep-alive",
     description = "Renews a lease repeatedly until you press Ctrl-C.",

@@ -9,8 +9,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converters for option values. A duration is written with its unit ({@code 500ms}, {@code 2m}), or
- * as a bare number of the unit that the option's label names.
+ * Converters for option values. A duration can be written with a unit ({@code 500ms}, {@code 2m})
+ * or as a bare number. For a bare number, the option's label (SECONDS or MS) gives the unit.
  */
 public final class Converters {
 
@@ -50,7 +50,7 @@ public final class Converters {
     }
   }
 
-  /** A duration that the protocol counts in seconds. */
+  /** A duration in whole seconds. */
   public static final class WholeSeconds implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -58,7 +58,7 @@ public final class Converters {
     }
   }
 
-  /** A duration that the protocol counts in milliseconds. */
+  /** A duration in whole milliseconds. */
   public static final class WholeMillis implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {

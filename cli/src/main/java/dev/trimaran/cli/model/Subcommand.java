@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A subcommand and its own subcommands. The command object is created only when it is needed,
- * because picocli's reflection on it takes longer than running it.
+ * A subcommand and its nested subcommands. The command object is created only when it is needed,
+ * because picocli takes longer to inspect a command by reflection than the command takes to run.
  */
 public record Subcommand(String name, Supplier<Object> command, List<Subcommand> subcommands) {
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a tree of maps, lists, strings, numbers and booleans as one line of JSON. No library is
- * used, because loading one takes longer than the rest of a subcommand.
+ * Writes a tree of maps, lists, strings, numbers and booleans as one line of JSON. No JSON library
+ * is used, because loading a library takes longer than running a typical subcommand.
  */
 public final class Json {
 

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a JSON document (RFC 8259) into the kind of tree that {@link Json} writes: maps, lists,
- * strings, numbers, booleans and null. No library is used, because loading one would account for
- * half of a subcommand's run time.
+ * Parses a JSON document (RFC 8259) into a tree of maps, lists, strings, numbers, booleans and
+ * null. No JSON library is used, because loading a library would account for half of a subcommand's
+ * run time.
  */
 public final class JsonReader {
 

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the trees that {@link Json} writes as a block of YAML; strings are quoted as in JSON. */
+/**
+ * Writes a tree of maps, lists, strings, numbers and booleans as block-style YAML. Strings are
+ * quoted as in JSON.
+ */
 public final class Yaml {
 
   private Yaml() {}

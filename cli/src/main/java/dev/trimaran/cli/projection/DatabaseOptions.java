@@ -75,7 +75,10 @@ final class DatabaseOptions {
         .orElseThrow(() -> absent(name));
   }
 
-  /** Fails if any stream is in quarantine, because the read model is then incomplete. */
+  /**
+   * Fails if any stream is in quarantine, which means that the projection has set it aside because
+   * one of its events could not be processed. The read model is then incomplete.
+   */
   void requireComplete(String name) {
     List<Quarantined> waiting = state(name).quarantined();
     if (!waiting.isEmpty()) {

@@ -17,7 +17,10 @@ final class ProgressBar {
     this.output = output;
   }
 
-  /** Shows the progress, with the throughput measured from the first position shown. */
+  /**
+   * Shows the progress. The throughput is measured from the position that was passed to the first
+   * call.
+   */
   void show(long position, long head, Duration spent) {
     if (first < 0 && position >= 0) {
       first = position;

@@ -21,8 +21,9 @@ import picocli.CommandLine.Parameters;
 final class ProjectorOptions {
 
   /**
-   * The toolkit's logger, which is turned off because the subcommands report failures themselves.
-   * This reference keeps the logger and its level from being garbage collected.
+   * The event sourcing toolkit's logger, which is turned off because the subcommands report
+   * failures themselves. This field keeps the logger from being garbage collected, which would
+   * reset its level.
    */
   private static final Logger TOOLKIT = Logger.getLogger("dev.trimaran.events.toolkit");
 

@@ -53,7 +53,7 @@ final class RunCommand implements Runnable {
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.log();
           RunningProjection running = projector.projector(log).async(projection, workers.count)) {
-        var stop = new Thread(running::close); // Releases the lease on Ctrl-C.
+        var stop = new Thread(running::close); // Releases the projection's lease on Ctrl-C.
         Runtime.getRuntime().addShutdownHook(stop);
         follow(log, running, projection.name());
         Runtime.getRuntime().removeShutdownHook(stop);
@@ -64,8 +64,8 @@ final class RunCommand implements Runnable {
   }
 
   /**
-   * Shows progress until the projection has caught up. Without {@code --once}, then keeps reporting
-   * failures.
+   * Shows progress until the projection has caught up. Unless {@code --once} is given, this method
+   * then keeps running and reports failures.
    *
    * @throws ProjectionException if {@code --once} is given and the projection has failed
    *     permanently

@@ -16,7 +16,7 @@ final class WorkersOption {
           "Number of workers that process streams in parallel, from 1 to 64 (default: 1).")
   int count = 1;
 
-  /** Rejects a count outside the range before a database is created. */
+  /** Converter that rejects an invalid count during parsing, before a database is created. */
   static final class Range implements ITypeConverter<Integer> {
     private static final int MAX_WORKERS = 64;
 

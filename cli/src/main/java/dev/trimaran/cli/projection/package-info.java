@@ -1,6 +1,7 @@
 /**
  * The {@code trimaran proj} subcommands, which maintain read models that are defined in SQL files.
- * They make the toolkit's projections available without writing Java code.
+ * With these subcommands, users can run the projections of the event sourcing toolkit without
+ * writing Java code.
  */
 @NullMarked
 package dev.trimaran.cli.projection;

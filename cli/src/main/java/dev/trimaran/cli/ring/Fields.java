@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply to {@code RING}, or a nested part of a reply.
+ * A reply to the cache's {@code RING} command, or a nested part of a reply.
  *
- * @param data the fields, with underscores in their names as in JSON output
+ * @param data the fields; hyphens in their names are replaced by underscores, as in JSON output
  */
 record Fields(Map<String, Object> data) {
 
@@ -42,7 +42,10 @@ record Fields(Map<String, Object> data) {
     return new Fields(data);
   }
 
-  /** Converts a value. A list nested in a list again holds alternating names and values. */
+  /**
+   * Converts a value. If the value is a list of lists, each inner list is parsed as alternating
+   * names and values.
+   */
   private static Object value(Object value) {
     return value instanceof List<?> list
         ? list.stream().map(each -> each instanceof List<?> ? of(each).data() : each).toList()

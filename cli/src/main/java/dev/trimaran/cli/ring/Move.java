@@ -11,8 +11,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Polls the ring while data moves to or from a node. It keeps waiting as long as the move makes
- * progress.
+ * Polls the cache cluster (the ring) while data moves to or from a node, and keeps waiting as long
+ * as the move makes progress. Data moves in units of virtual nodes (shards). The cluster's plan
+ * specifies which nodes should eventually store each virtual node.
  */
 final class Move {
 
@@ -29,7 +30,7 @@ final class Move {
     this.answers = answers;
     this.name = name;
     this.last = before;
-    // The node that we are connected to may be the one that exits.
+    // Allow other nodes as fallbacks, because the node that we are connected to may exit.
     connection.fallBackTo(before.nodes().stream().map(node -> node.text("plain")).toList());
   }
 
@@ -42,7 +43,8 @@ final class Move {
    * Waits until a newly started process has joined the ring.
    *
    * @param alive a check that throws if the process has exited
-   * @param previousIncarnation the previous incarnation number of the node in the ring, or 0
+   * @param previousIncarnation the incarnation number (which increases with each start of the node)
+   *     that the ring had recorded before this start, or 0 if the node is new
    */
   void awaitJoin(Runnable alive, long previousIncarnation) throws InterruptedException {
     await(
@@ -66,7 +68,7 @@ final class Move {
   /**
    * Waits until the node holds no data.
    *
-   * @param ending returns true while the node's process is expected to exit but has not yet done so
+   * @param ending returns true while the node's process is expected to exit but is still running
    */
   void awaitEmpty(BooleanSupplier ending) throws InterruptedException {
     await(
@@ -77,15 +79,18 @@ final class Move {
                 && !ending.getAsBoolean());
   }
 
-  /** Returns whether the node is a voter without data. A removed voter remains in the ring. */
+  /**
+   * Returns whether the node is a voter (a member of the ring's Raft group) that holds no data.
+   * This is the final state of a removed voter, which remains listed in the ring.
+   */
   private static boolean isOut(Fields node) {
     return node.number("voter") == 1 && node.number("in_sets_of") + node.number("planned") == 0;
   }
 
   /**
-   * Returns whether the plan covers the current nodes and the data has moved accordingly. If a node
-   * with planned data is down, that data cannot move until the node returns, so pending moves are
-   * not awaited.
+   * Returns whether the plan takes all current nodes into account and the data has moved
+   * accordingly. If a node that should store data is down, pending moves are ignored, because they
+   * cannot finish until that node returns.
    */
   private boolean isSettled(RingState ring) {
     boolean anyAway =
@@ -132,8 +137,9 @@ final class Move {
   }
 
   /**
-   * Returns values that change when a move makes progress: the table version changes after each
-   * virtual node has moved, and the key count changes during a move.
+   * Returns values that change when a move makes progress. The version of the ownership table
+   * changes after each virtual node has moved, and the key count changes while a virtual node is
+   * moving.
    */
   private List<Long> progress() {
     return List.of(

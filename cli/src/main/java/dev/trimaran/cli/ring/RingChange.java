@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands that add a node to the ring or remove one. */
+/** The subcommands that add a node to the cache cluster (the ring) or remove a node from it. */
 abstract sealed class RingChange implements Callable<Integer> {
 
   private final Console console;
