@@ -14,10 +14,11 @@ final class CacheBenchOptions {
       names = "--rivals",
       split = ",",
       description =
-          "Servers to compare, in order: trimaran, released, redis, memcached or answerer (a stub"
-              + " that shows the limit of the load generator). Ratios compare the first server with"
-              + " each of the others, and a name can be repeated (default: trimaran, redis, and"
-              + " memcached if the benchmark supports it).")
+          "Comma-separated list of the servers to compare: trimaran, released (an earlier Trimaran"
+              + " release), redis, memcached or answerer (a stub server that shows the maximum"
+              + " speed of the load generator). The first server is compared with each of the"
+              + " others. A name can be repeated (default: trimaran and redis, plus memcached if"
+              + " the benchmark supports it).")
   List<String> rivals = List.of();
 
   @Option(

@@ -25,9 +25,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Compares a three-node cache cluster with Redis Cluster.",
-      "With replication factor 1, the baseline is Redis Cluster with three primaries. With"
-          + " replication factor 2, Trimaran uses QUORUM writes, and Redis Cluster uses three"
-          + " primaries, three replicas and WAIT 1 after each pipeline of writes."
+      "With replication factor 1, Redis Cluster runs three primaries. With replication factor 2, it"
+          + " also runs three replicas, and both systems wait for a replica before a write counts"
+          + " as complete: Trimaran uses QUORUM writes, and Redis clients send WAIT 1 after each"
+          + " pipeline."
     },
     footer = {"", "Example:", "  trimaran bench cache-cluster --copies 2 --quick"})
 final class CacheClusterCommand implements Callable<Integer> {
@@ -43,7 +44,7 @@ final class CacheClusterCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "1,2",
       description =
-          "Replication factors to measure, counting the primary: 1, 2 or both (default:"
+          "Replication factors to measure: 1, 2 or 1,2. The factor includes the primary (default:"
               + " ${DEFAULT-VALUE}).")
   List<Integer> copies = List.of();
 
@@ -73,7 +74,9 @@ final class CacheClusterCommand implements Callable<Integer> {
       names = "--rows",
       split = ",",
       defaultValue = "SET,GET",
-      description = "Commands to measure: SET, GET or both (default: ${DEFAULT-VALUE}).")
+      description =
+          "Comma-separated list of the commands to measure, from SET and GET (default:"
+              + " ${DEFAULT-VALUE}).")
   List<ThroughputRow> rows = List.of();
 
   @Option(
@@ -81,20 +84,22 @@ final class CacheClusterCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "1,16",
       description =
-          "Pipeline depths to measure, in requests per write (default: ${DEFAULT-VALUE}).")
+          "Comma-separated list of the pipeline depths to measure. The depth is the number of"
+              + " requests that a client sends before it waits for replies (default:"
+              + " ${DEFAULT-VALUE}).")
   List<Integer> pipelines = List.of();
 
   @Option(
       names = "--value",
       split = ",",
       defaultValue = "64",
-      description = "Value sizes to measure, in bytes (default: 64).")
+      description = "Comma-separated list of the value sizes to measure, in bytes (default: 64).")
   List<Integer> sizes = List.of();
 
   @Option(
       names = "--clients",
       defaultValue = "48",
-      description = "Total number of connections to all nodes (default: 48).")
+      description = "Total number of client connections, divided among the nodes (default: 48).")
   int clients;
 
   @Override

@@ -24,8 +24,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Measures how promptly the cache expires keys.",
-      "Measures the delay between a key's expiry time and its keyspace notification, while many"
-          + " other keys also have a TTL."
+      "Sets a number of probe keys with a TTL, and measures the delay between each key's expiry"
+          + " time and the notification that the key has expired. Meanwhile, the cache holds many"
+          + " background keys that also have a TTL."
     },
     footer = {"", "Example:", "  trimaran bench cache expiry --others 0,100000"})
 final class CacheExpiryCommand implements Callable<Integer> {
@@ -45,8 +46,8 @@ final class CacheExpiryCommand implements Callable<Integer> {
       names = "--others",
       split = ",",
       description =
-          "Numbers of background keys with a TTL, each measured separately (default:"
-              + " 0,10000,100000,1000000, or 0,100000 with --quick).")
+          "Comma-separated list of background key counts. The benchmark runs once for each count"
+              + " (default: 0,10000,100000,1000000; with --quick: 0,100000).")
   List<Long> others = List.of();
 
   @Option(

@@ -40,8 +40,8 @@ final class CacheMemoryCommand implements Callable<Integer> {
       names = "--entries",
       split = ",",
       description =
-          "Numbers of entries to load, each measured separately (default: 1000000,10000000, or"
-              + " 1000000 with --quick).")
+          "Comma-separated list of entry counts. The benchmark runs once for each count (default:"
+              + " 1000000,10000000; with --quick: 1000000).")
   List<Long> entries = List.of();
 
   @Option(
@@ -55,7 +55,7 @@ final class CacheMemoryCommand implements Callable<Integer> {
       converter = Durations.WholeSeconds.class,
       defaultValue = "15",
       description =
-          "Idle time after loading before the memory per entry is measured, in seconds (default:"
+          "Time to wait between loading the entries and measuring the memory, in seconds (default:"
               + " 15).")
   int rest;
 

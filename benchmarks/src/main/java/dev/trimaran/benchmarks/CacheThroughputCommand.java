@@ -65,22 +65,25 @@ final class CacheThroughputCommand implements Callable<Integer> {
       names = "--rows",
       split = ",",
       description =
-          "Workloads to measure: SET, GET, INCR, LPUSH, HSET, ZADD, MSET or SCRIPT (default: all,"
-              + " or SET,GET with --quick).")
+          "Comma-separated list of the workloads to measure: SET, GET, INCR, LPUSH, HSET, ZADD,"
+              + " MSET or SCRIPT (default: all; with --quick: SET,GET).")
   List<ThroughputRow> rows = List.of();
 
   @Option(
       names = "--pipeline",
       split = ",",
       description =
-          "Pipeline depths to measure, in requests per write (default: 1,16,64, or 1,16 with"
-              + " --quick).")
+          "Comma-separated list of the pipeline depths to measure. The depth is the number of"
+              + " requests that a client sends before it waits for replies (default: 1,16,64; with"
+              + " --quick: 1,16).")
   List<Integer> pipelines = List.of();
 
   @Option(
       names = "--value",
       split = ",",
-      description = "Value sizes to measure, in bytes (default: 64,1024, or 64 with --quick).")
+      description =
+          "Comma-separated list of the value sizes to measure, in bytes (default: 64,1024; with"
+              + " --quick: 64).")
   List<Integer> sizes = List.of();
 
   @Option(

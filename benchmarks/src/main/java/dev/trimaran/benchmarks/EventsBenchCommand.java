@@ -25,9 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
     mixinStandardHelpOptions = true,
     description = {
       "Compares the event store with PostgreSQL and Kafka.",
-      "Measures appends with an expected revision, and reads of streams and of the whole log. For"
-          + " Kafka, only appends are measured. All systems sync to disk before they acknowledge a"
-          + " write."
+      "Measures appends that check the stream's expected revision, reads of single streams, and"
+          + " reads of the whole log. For Kafka, only appends are measured. All systems sync to"
+          + " disk before they acknowledge a write."
     },
     footer = {"", "Example:", "  trimaran bench events --rivals trimaran,postgres --writers 1,64"})
 final class EventsBenchCommand implements Callable<Integer> {
@@ -39,9 +39,11 @@ final class EventsBenchCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "trimaran,trimaran3,postgres,kafka",
       description =
-          "Systems to compare, in order: trimaran, trimaran3 (three nodes), trimaran-calls (one"
-              + " gRPC call per append), released, postgres, postgres3 (two standbys) or kafka. The"
-              + " default is ${DEFAULT-VALUE}.")
+          "Comma-separated list of the systems to compare: trimaran (one node), trimaran3 (three"
+              + " nodes), trimaran-calls (one node, with a separate gRPC call per append), released"
+              + " (an earlier Trimaran release), postgres, postgres3 (a primary and two standbys)"
+              + " or kafka. The first system is compared with each of the others (default:"
+              + " ${DEFAULT-VALUE}).")
   List<String> rivals = List.of();
 
   @Option(
@@ -62,8 +64,8 @@ final class EventsBenchCommand implements Callable<Integer> {
       converter = Durations.Seconds.class,
       defaultValue = "4",
       description =
-          "Time for which each workload runs on each system before any measurement starts, in"
-              + " seconds (default: 4).")
+          "Duration of the initial warm-up of each workload on each system, in seconds. It runs"
+              + " once, before all measurements (default: 4).")
   double settle;
 
   @Option(
@@ -77,8 +79,9 @@ final class EventsBenchCommand implements Callable<Integer> {
       names = "--rows",
       split = ",",
       description =
-          "Workloads to measure, named as in the result table, such as \"append 1\" (default:"
-              + " all).")
+          "Comma-separated list of the workloads to measure: \"append 1\" or \"append 100\" (events"
+              + " per append), read (one stream) or catch_up (the whole log). By default, all are"
+              + " measured.")
   Set<String> rows = Set.of();
 
   @Option(
@@ -86,8 +89,8 @@ final class EventsBenchCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "1,16,64,256",
       description =
-          "Numbers of concurrent clients that append one event at a time, each measured separately"
-              + " (default: ${DEFAULT-VALUE}).")
+          "Comma-separated list of client counts for the workload that appends one event at a time."
+              + " The workload runs once for each count (default: ${DEFAULT-VALUE}).")
   List<Integer> writers = List.of();
 
   @Option(

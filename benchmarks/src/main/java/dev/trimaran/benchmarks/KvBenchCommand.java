@@ -52,8 +52,8 @@ final class KvBenchCommand implements Callable<Integer> {
       converter = Durations.WholeSeconds.class,
       defaultValue = "10",
       description =
-          "Duration of the warm-up before the reads and again before the puts, in seconds (default:"
-              + " 10).")
+          "Duration of each warm-up, in seconds. One warm-up precedes the reads, and another"
+              + " precedes the puts (default: 10).")
   int warmUp;
 
   @Option(
@@ -61,7 +61,8 @@ final class KvBenchCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "1,100,1000",
       description =
-          "Numbers of concurrent requests, each measured separately (default: ${DEFAULT-VALUE}).")
+          "Comma-separated list of concurrent client counts. The benchmark runs once for each count"
+              + " (default: ${DEFAULT-VALUE}).")
   List<Integer> clients = List.of();
 
   @Option(

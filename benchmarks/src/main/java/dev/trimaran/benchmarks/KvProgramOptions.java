@@ -14,7 +14,8 @@ final class KvProgramOptions {
       split = ",",
       defaultValue = "trimaran,etcd",
       description =
-          "Systems to compare, in order: trimaran, released or etcd (default: ${DEFAULT-VALUE}).")
+          "Comma-separated list of the systems to compare: trimaran, released (an earlier Trimaran"
+              + " release) or etcd (default: ${DEFAULT-VALUE}).")
   List<String> rivals = List.of();
 
   @Option(

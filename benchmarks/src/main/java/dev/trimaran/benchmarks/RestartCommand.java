@@ -21,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
     mixinStandardHelpOptions = true,
     description = {
       "Measures the restart time and memory use of a key-value node.",
-      "Loads keys into a cluster, restarts a follower, and prints the time until it serves reads"
-          + " and the memory used per key."
+      "Loads keys into a cluster and restarts a follower. Prints the memory used per key, and how"
+          + " long the follower takes to serve reads again."
     },
     footer = {"", "Example:", "  trimaran bench restart --keys 100000"})
 final class RestartCommand implements Callable<Integer> {

@@ -17,10 +17,11 @@ public record LoadShape(List<String> endpoints, int connections, int clients) {
     endpoints = List.copyOf(endpoints);
     if (endpoints.isEmpty() || connections < 1 || clients < connections) {
       throw new IllegalArgumentException(
-          "a load needs an endpoint and at least one client for each connection, not "
+          "a load needs an endpoint and at least one client for each connection, but got "
               + clients
-              + " on "
-              + connections);
+              + " clients for "
+              + connections
+              + " connections");
     }
   }
 

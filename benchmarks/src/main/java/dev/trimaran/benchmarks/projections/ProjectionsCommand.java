@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Measures the throughput of projections.",
-      "The read model has one row per account, and the events are generated as they are read. The"
-          + " baseline is a loop that commits each event separately."
+      "The projection maintains a table of account balances from generated events. It is compared"
+          + " with a simple loop that commits each event separately."
     },
     footer = {"", "Example:", "  trimaran bench projections --events 1000000 --workers 1,4"})
 public final class ProjectionsCommand implements Callable<Integer> {
@@ -58,7 +58,9 @@ public final class ProjectionsCommand implements Callable<Integer> {
       names = "--workers",
       split = ",",
       defaultValue = "1",
-      description = "Numbers of parallel workers, each measured separately (default: 1).")
+      description =
+          "Comma-separated list of worker counts. The projection runs once for each count (default:"
+              + " 1).")
   private List<Integer> workers = List.of();
 
   @Option(

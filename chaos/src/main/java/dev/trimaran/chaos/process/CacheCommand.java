@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Injects faults into a cache cluster while it grows and shrinks.",
       "Kills, pauses and partitions nodes while the cluster grows from three nodes to five and"
-          + " shrinks back to three."
+          + " shrinks back to three. Then checks that no acknowledged write was lost."
     },
     footer = {"", "Example:", "  trimaran chaos cache --faults kill,cut --seconds 120"})
 final class CacheCommand implements Callable<Integer> {
@@ -36,8 +36,8 @@ final class CacheCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "256",
       description =
-          "Number of virtual nodes: 1 for an unsharded cluster, or 256 for a sharded cluster"
-              + " (default: ${DEFAULT-VALUE}).")
+          "Number of virtual nodes (shards): 1 for an unsharded cluster, or 256 for a sharded"
+              + " cluster (default: ${DEFAULT-VALUE}).")
   private int vnodes;
 
   @Option(
@@ -46,8 +46,8 @@ final class CacheCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "kill,hang,cut",
       description =
-          "Faults to inject in each stage, in order: kill, hang (pause) or cut (network partition)."
-              + " The default is ${DEFAULT-VALUE}.")
+          "Comma-separated list of the faults to inject at each cluster size: kill, hang (pause the"
+              + " process) or cut (network partition). The default is ${DEFAULT-VALUE}.")
   private List<Fault> faults = List.of();
 
   @Option(names = "--keep", description = "Keep the logs and data even if the run passes.")

@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Kills nodes of the event store under load.",
-      "Alternately kills the leader and wipes a follower while clients append and subscribe."
-          + " Finally kills all nodes at the same time."
+      "While clients append and subscribe, the test alternates between killing the leader and"
+          + " deleting the data of a follower. At the end, it kills all nodes at the same time,"
+          + " restarts them and checks their events."
     },
     footer = {"", "Example:", "  trimaran chaos events --seconds 120"})
 final class EventsCommand implements Callable<Integer> {
@@ -34,7 +35,8 @@ final class EventsCommand implements Callable<Integer> {
       paramLabel = "MS",
       defaultValue = "10",
       description =
-          "Pause between the appends of each writer, in milliseconds (default: ${DEFAULT-VALUE}).")
+          "Time that each writing client waits between two appends, in milliseconds (default:"
+              + " ${DEFAULT-VALUE}).")
   private Duration pause = Duration.ZERO;
 
   @Option(names = "--keep", description = "Keep the logs and data even if the run passes.")

@@ -99,8 +99,8 @@ public final class Main {
     @Option(
         names = "--wipe",
         description =
-            "Delete all data when all nodes are killed. The run must then fail, which shows that"
-                + " the checker detects data loss.")
+            "Delete the data of all nodes when they are killed at the end of the run. The run is"
+                + " then expected to fail, which shows that the checker detects data loss.")
     private boolean wipe;
 
     @Option(
@@ -111,7 +111,7 @@ public final class Main {
     @Parameters(
         arity = "0..*",
         paramLabel = "FLAG",
-        description = "Extra etcd flags for every node. Put them after --.")
+        description = "Extra flags for every node, in etcd's syntax. Put them after --.")
     private List<String> flags = List.of();
 
     RunPlan plan(Scenario scenario) {
@@ -142,7 +142,8 @@ public final class Main {
       mixinStandardHelpOptions = true,
       description = {
         "Repeatedly kills the leader of the key-value store.",
-        "Uses SIGKILL, and finally kills all nodes at the same time."
+        "Each kill uses SIGKILL. At the end, the test kills all nodes at the same time, restarts"
+            + " them and checks their data."
       },
       footer = {"", "Example:", "  trimaran chaos kill-leader --seconds 60 --every 5"})
   static final class KillLeader implements Callable<Integer> {
@@ -161,7 +162,8 @@ public final class Main {
       mixinStandardHelpOptions = true,
       description = {
         "Repeatedly kills a random node of the key-value store.",
-        "Uses SIGKILL, and finally kills all nodes at the same time."
+        "Each kill uses SIGKILL. At the end, the test kills all nodes at the same time, restarts"
+            + " them and checks their data."
       },
       footer = {"", "Example:", "  trimaran chaos kill-random --nodes 5"})
   static final class KillRandom implements Callable<Integer> {
@@ -180,7 +182,7 @@ public final class Main {
       mixinStandardHelpOptions = true,
       description = {
         "Kills nodes of the key-value store faster than they restart.",
-        "Uses SIGKILL. At times, a majority of the nodes is down."
+        "Each kill uses SIGKILL. At times, a majority of the nodes is down."
       },
       footer = {"", "Example:", "  trimaran chaos kill-storm --seed 7"})
   static final class KillStorm implements Callable<Integer> {
@@ -199,7 +201,8 @@ public final class Main {
       mixinStandardHelpOptions = true,
       description = {
         "Repeatedly pauses the leader of the key-value store.",
-        "Each pause uses SIGSTOP and lasts five seconds. Finally kills all nodes at the same time."
+        "Each pause uses SIGSTOP and lasts five seconds. At the end, the test kills all nodes at"
+            + " the same time, restarts them and checks their data."
       },
       footer = {"", "Example:", "  trimaran chaos pause-leader --target etcd"})
   static final class PauseLeader implements Callable<Integer> {

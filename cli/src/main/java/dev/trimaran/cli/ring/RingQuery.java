@@ -32,7 +32,8 @@ abstract sealed class RingQuery implements Runnable {
   /** {@code trimaran ring show}. */
   @Command(
       name = "show",
-      description = "Shows the nodes and the hash slots that each node holds.",
+      description =
+          "Shows the cache nodes and the hash slots (groups of keys) that each node stores.",
       footer = {"", "Example:", "  trimaran ring show --ranges"},
       mixinStandardHelpOptions = true)
   static final class Show extends RingQuery {

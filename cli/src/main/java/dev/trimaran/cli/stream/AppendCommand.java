@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
     name = "append",
     description = {
       "Appends events to a stream.",
-      "Appends one event by default. With --lines, appends one event for each line of standard"
-          + " input in a single atomic write."
+      "By default, appends one event. With --lines, appends one event for each line of standard"
+          + " input, and writes all of these events atomically."
     },
     footer = {
       "",
@@ -65,8 +65,8 @@ final class AppendCommand implements Runnable {
       paramLabel = "WHAT",
       defaultValue = "any",
       description =
-          "State that the stream must be in for the append to succeed: any, no-stream, exists, or"
-              + " the revision of its last event (default: any).")
+          "Append only if the stream is in this state: any (no check), no-stream (the stream does"
+              + " not exist), exists, or the revision number of its last event (default: any).")
   String expect = "any";
 
   @Option(

@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "forget",
     description = {
-      "Permanently erases the personal data of a data subject.",
-      "Deletes the subject's encryption key (crypto-shredding). The data can never be read again,"
-          + " either in this cluster or in any backup."
+      "Permanently erases the personal data of one person (a data subject).",
+      "Deletes the key with which that person's data is encrypted (crypto-shredding). The data can"
+          + " never be read again, either in this cluster or in any backup."
     },
     footer = {"", "Example:", "  trimaran stream forget customer-42"},
     mixinStandardHelpOptions = true)
@@ -30,7 +30,9 @@ final class ForgetCommand implements Runnable {
 
   @Parameters(
       paramLabel = "SUBJECT",
-      description = "Data subject to erase, as named by $subject in the metadata of events.")
+      description =
+          "ID of the person whose data to erase. This is the value of the $subject field in the"
+              + " metadata of that person's events.")
   String subject = "";
 
   ForgetCommand(Console console) {

@@ -84,7 +84,7 @@ abstract sealed class GroupCommand implements Runnable {
       name = "parked",
       description = {
         "Prints the parked messages of a consumer group, oldest first.",
-        "A message is parked when the consumers have failed to process it."
+        "A message is parked (set aside) when the consumers have failed to process it."
       },
       footer = {"", "Example:", "  trimaran sub parked orders billing --max 10"},
       mixinStandardHelpOptions = true)
@@ -135,7 +135,9 @@ abstract sealed class GroupCommand implements Runnable {
   /** {@code trimaran sub replay}. */
   @Command(
       name = "replay",
-      description = "Redelivers parked messages to the consumers of a group.",
+      description =
+          "Redelivers the parked messages of a consumer group, which its consumers failed to"
+              + " process earlier.",
       footer = {"", "Example:", "  trimaran sub replay orders billing"},
       mixinStandardHelpOptions = true)
   static final class Replay extends GroupCommand {

@@ -24,9 +24,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "keys",
     description = {
-      "Exports or imports the encryption keys of data subjects.",
-      "Backups do not contain these keys, so export them separately and import them after a"
-          + " restore. The exported keys are encrypted with the master key."
+      "Exports or imports the keys that encrypt personal data.",
+      "Each person (data subject) has a separate key. Backups do not contain these keys, so export"
+          + " them separately and import them after a restore. The exported keys are encrypted with"
+          + " the event store's master key."
     },
     footer = {
       "",

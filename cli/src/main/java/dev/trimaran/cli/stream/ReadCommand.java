@@ -43,8 +43,9 @@ final class ReadCommand implements Runnable {
       paramLabel = "N",
       defaultValue = "-1",
       description =
-          "Revision to start at, or a position if the stream is $all (default: the first event, or"
-              + " the last event with --backwards).")
+          "Where to start reading: a revision (an event number within the stream), or a log"
+              + " position if STREAM is $all (default: the first event, or the last event with"
+              + " --backwards).")
   long from = -1;
 
   @Option(

@@ -21,8 +21,9 @@ import picocli.CommandLine.Option;
     name = "scavenge",
     description = {
       "Reclaims the disk space of deleted and expired events.",
-      "Removes the events that deletions and stream limits have hidden, on all nodes, and waits for"
-          + " the result. Interrupting this command does not stop the scavenge."
+      "A scavenge removes from disk the events that were deleted or that exceed a stream's maximum"
+          + " age or count. It runs on all nodes, and this command waits for the result."
+          + " Interrupting this command does not stop the scavenge."
     },
     footer = {"", "Examples:", "  trimaran stream scavenge", "  trimaran stream scavenge --stop"},
     mixinStandardHelpOptions = true)

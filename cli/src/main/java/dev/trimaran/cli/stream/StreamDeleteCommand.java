@@ -24,8 +24,8 @@ abstract sealed class StreamDeleteCommand implements Runnable {
       paramLabel = "WHAT",
       defaultValue = "exists",
       description =
-          "State that the stream must be in for the deletion to succeed: any, no-stream, exists, or"
-              + " the revision of its last event (default: exists).")
+          "Delete only if the stream is in this state: any (no check), no-stream (the stream does"
+              + " not exist), exists, or the revision number of its last event (default: exists).")
   String expect = "exists";
 
   StreamDeleteCommand(Console console) {
@@ -49,7 +49,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
       name = "delete",
       description = {
         "Soft-deletes a stream by hiding its events.",
-        "You can append to the stream again, and its revisions continue from the last one."
+        "You can append to the stream again later. New events continue the old revision numbers."
       },
       footer = {"", "Example:", "  trimaran stream delete order-1"},
       mixinStandardHelpOptions = true)

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
     name = "sub",
     description = {
       "Manages persistent subscriptions (consumer groups).",
-      "The consumers in a group share the events of a stream."
+      "The consumers in a group share the work: each event of a stream is delivered to one of them."
     },
     footer = {
       "",

@@ -43,8 +43,8 @@ final class SubscriptionCreateCommand implements Runnable {
       paramLabel = "WHERE",
       defaultValue = "end",
       description =
-          "Where the group starts reading: start, end, or a revision (a position if the stream is"
-              + " $all). The default is end.")
+          "Where the group starts reading: start, end or a revision number (default: end). For"
+              + " $all, the number is a log position.")
   String from = "end";
 
   @Option(
@@ -69,13 +69,16 @@ final class SubscriptionCreateCommand implements Runnable {
       names = "--max-retries",
       paramLabel = "N",
       defaultValue = "10",
-      description = "Number of retries after which a message is parked (default: 10).")
+      description =
+          "Number of retries after which a message is parked, that is, set aside until you run"
+              + " trimaran sub replay (default: 10).")
   int retries = 10;
 
   @Option(
       names = "--resolve-links",
       description =
-          "Deliver the events that links point to, for streams of links such as $ce-<category>.")
+          "If the stream contains links to events in other streams, as $ce-<category> does, deliver"
+              + " the linked events instead of the links.")
   boolean resolveLinks;
 
   SubscriptionCreateCommand(Console console) {

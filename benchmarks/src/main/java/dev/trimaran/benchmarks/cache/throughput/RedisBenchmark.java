@@ -130,7 +130,7 @@ public final class RedisBenchmark {
       return HexFormat.of()
           .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(UTF_8)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-1", e);
+      throw new IllegalStateException("this JDK does not support SHA-1", e);
     }
   }
 }

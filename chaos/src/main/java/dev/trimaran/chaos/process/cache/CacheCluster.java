@@ -264,7 +264,7 @@ final class CacheCluster implements AutoCloseable {
         }
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new NoService("after " + LIMIT.toSeconds() + " s " + why);
+        throw new NoService("timed out after " + LIMIT.toSeconds() + " s: " + why);
       }
       Thread.sleep(POLL_MILLIS);
     }

@@ -41,7 +41,7 @@ public record CacheReport(
     public String line() {
       return String.format(
           Locale.ROOT,
-          "%-5s%-55s write outage %5d ms, later stall %5d ms",
+          "%-5s%-55s write outage %5d ms, longest stall during recovery %5d ms",
           name(fault),
           what,
           outage.toMillis(),
@@ -75,7 +75,7 @@ public record CacheReport(
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "cache, 3, 5 and 3 nodes of %s, %s, seed %s"
+        "cache: %s cluster growing from 3 to 5 nodes and back to 3, %s, seed %s"
             .formatted(
                 plan.program().name(), plan.vnodes() == 1 ? "unsharded" : "sharded", plan.seed()));
     lines.add(
@@ -94,7 +94,7 @@ public record CacheReport(
           faults.stream().filter(injected -> injected.fault() == fault).toList(),
           InjectedFault::outage);
     }
-    times(lines, "while healing", faults, InjectedFault::stall);
+    times(lines, "in recovery", faults, InjectedFault::stall);
     violations.forEach(
         text -> lines.add("VIOLATION      " + text.replace("\n", "\n               ")));
     lines.add("verdict        " + (ok() ? "OK" : "VIOLATED"));
@@ -114,7 +114,7 @@ public record CacheReport(
       lines.add(
           String.format(
               Locale.ROOT,
-              "%-15sno writes: median %d ms, max %d ms (%d faults)",
+              "%-15swrites blocked for %d ms (median), %d ms (max), over %d faults",
               label,
               sorted.get((sorted.size() - 1) / 2).toMillis(),
               sorted.getLast().toMillis(),

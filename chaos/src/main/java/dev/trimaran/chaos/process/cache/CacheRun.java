@@ -114,14 +114,14 @@ public final class CacheRun {
    */
   private void injectVoterFault() throws IOException, InterruptedException {
     CacheCluster.Node victim = any(cluster.all().subList(0, CacheCluster.VOTERS));
-    injectFault(any(plan.faults()), victim, "while " + cluster.moving() + " vnodes move");
+    injectFault(any(plan.faults()), victim, "while moving " + cluster.moving() + " shards");
   }
 
   private void injectFault(Fault fault, CacheCluster.Node victim, String role)
       throws IOException, InterruptedException {
     cluster.awaitFullReplication();
     String what =
-        "%s of %s, %s%s"
+        "%s (%s nodes), %s%s"
             .formatted(
                 victim.name(),
                 cluster.members().size(),

@@ -37,7 +37,7 @@ final class Relay implements AutoCloseable {
       server.bind(at);
     } catch (IOException e) {
       throw new IOException(
-          "cannot listen on %s (%s); partitions need all of 127.0.0.0/8 on loopback, as on Linux"
+          "cannot listen on %s (%s); simulating partitions requires all 127.x.x.x loopback addresses to be usable, as they are on Linux"
               .formatted(at, e.getMessage()),
           e);
     }

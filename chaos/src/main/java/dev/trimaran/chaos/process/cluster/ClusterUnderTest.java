@@ -34,7 +34,7 @@ public final class ClusterUnderTest implements AutoCloseable {
    */
   public static ClusterUnderTest start(Program program, int nodes, Path directory)
       throws IOException {
-    Checks.argument(nodes >= 1, "a cluster has at least one node");
+    Checks.argument(nodes >= 1, "a cluster must have at least one node");
     ServerGroup group = ServerGroup.in(directory, program.name());
     ClusterUnderTest cluster = new ClusterUnderTest(program, group);
     List<Member> members = freePlaces(nodes);

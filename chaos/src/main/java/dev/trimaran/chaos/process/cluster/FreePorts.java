@@ -37,8 +37,8 @@ public final class FreePorts {
         throw new IOException(
             String.format(
                 Locale.ROOT,
-                "the ports %d to %d include fewer than %d free ones; stop the programs that use"
-                    + " them",
+                "the port range %d to %d has fewer than %d free ports; stop the programs that use"
+                    + " these ports",
                 FIRST,
                 FIRST + COUNT - 1,
                 count));

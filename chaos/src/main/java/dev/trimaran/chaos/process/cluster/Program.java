@@ -29,7 +29,7 @@ public record Program(
   }
 
   public Program {
-    Checks.argument(!command.isEmpty(), "a program has a command");
+    Checks.argument(!command.isEmpty(), "the command of a program must not be empty");
     command = List.copyOf(command);
     environment = Map.copyOf(environment);
   }

@@ -101,7 +101,7 @@ public final class EventRun {
     return List.of(
         String.format(
             Locale.ROOT,
-            "events, %d nodes of %s, %d s, seed %d",
+            "events: %d %s nodes, %d s, seed %d",
             EventPlan.NODES,
             plan.program().name(),
             plan.duration().toSeconds(),
@@ -119,7 +119,7 @@ public final class EventRun {
             violations.isEmpty() ? ", all on every node, once and in order" : ""),
         String.format(
             Locale.ROOT,
-            "subscriptions  %d, opened %d times in total",
+            "subscriptions  %d subscribers, which connected %d times in total",
             load.subscribers().size(),
             calls),
         String.format(

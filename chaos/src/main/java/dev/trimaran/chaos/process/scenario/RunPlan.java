@@ -35,7 +35,7 @@ public record RunPlan(
     Path directory) {
 
   public RunPlan {
-    Checks.argument(nodes >= 1 && nodes <= 9, "a cluster has 1 to 9 nodes, not " + nodes);
+    Checks.argument(nodes >= 1 && nodes <= 9, "a cluster must have 1 to 9 nodes, not " + nodes);
     Checks.argument(duration.isPositive(), "the duration of a run must be positive");
     Checks.argument(every.isPositive(), "the interval between faults must be positive");
     Checks.argument(!down.isNegative(), "the downtime must not be negative");

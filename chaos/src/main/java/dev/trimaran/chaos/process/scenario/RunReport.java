@@ -47,7 +47,7 @@ public record RunReport(
     lines.add(
         String.format(
             Locale.ROOT,
-            "%s, %d nodes of %s, %d s, seed %d",
+            "%s: %d %s nodes, %d s, seed %d",
             plan.scenario().title(),
             plan.nodes(),
             plan.program().name(),

@@ -68,19 +68,23 @@ public final class Readback {
                 key
                     + " (acknowledged at revision "
                     + put.requireAnswer().revision()
-                    + ", is "
+                    + ", but found "
                     + found
                     + ")");
           }
         }
         case FAIL -> {
           if (found != null) {
-            wrong.add(key + " (its put was rejected, but it is " + found + ")");
+            wrong.add(key + " (its put was rejected, but found " + found + ")");
           }
         }
         case INFO -> {
           if (found != null && !isWhatWasWritten(put, found)) {
-            wrong.add(key + " (of unknown outcome, is " + found + ")");
+            wrong.add(
+                key
+                    + " (its put had an unknown outcome, and found a different write: "
+                    + found
+                    + ")");
           }
         }
       }

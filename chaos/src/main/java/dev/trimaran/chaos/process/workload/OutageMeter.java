@@ -25,7 +25,8 @@ public final class OutageMeter {
    * @param effectiveNanos a time at which the signal had certainly arrived
    */
   public synchronized void faultInjected(long signalledNanos, long effectiveNanos) {
-    Checks.argument(effectiveNanos - signalledNanos >= 0, "a signal arrives after it was sent");
+    Checks.argument(
+        effectiveNanos - signalledNanos >= 0, "a signal must not arrive before it was sent");
     open = true;
     signalled = signalledNanos;
     faultInjected = effectiveNanos;
