@@ -142,7 +142,8 @@ final class CacheThroughputCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns all workloads, but omits SCRIPT for an earlier release, which may not support scripts.
+   * Returns all workloads. SCRIPT is omitted if an earlier release is measured, because that
+   * release may not support scripts.
    */
   private List<ThroughputRow> allRows() {
     return Stream.of(ThroughputRow.values())

@@ -23,7 +23,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    // The client libraries of the baselines log verbosely, which would hide the progress lines.
+    // The client libraries of the other systems log verbosely, which would hide the progress lines.
     System.setProperty("trimaran.log.level", "warn");
     CommandLine line = new CommandLine(new Main());
     line.setExecutionExceptionHandler((failure, command, parsed) -> {

@@ -107,7 +107,10 @@ public final class Cluster implements AutoCloseable {
     return processes.stream().map(ServerProcess::pid).toList();
   }
 
-  /** Keeps the logs and data after the cluster is closed, and returns their directory. */
+  /**
+   * Prevents the logs and data from being deleted when the cluster is closed, and returns their
+   * directory.
+   */
   public Path keepFiles() {
     return scratch.keep();
   }

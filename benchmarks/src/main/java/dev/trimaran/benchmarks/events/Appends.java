@@ -6,7 +6,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 
-/** A workload in which each client appends to its own stream with the expected revision set. */
+/**
+ * A workload in which each client appends to its own stream. Each append specifies the revision
+ * that the client expects the stream to have.
+ */
 abstract class Appends implements Workload {
 
   private final int events;
@@ -18,7 +21,7 @@ abstract class Appends implements Workload {
   /**
    * Creates the workload.
    *
-   * @param prefix the prefix of the stream names, which must be new for each run
+   * @param prefix the prefix of the stream names, which must be different for each run
    * @param events the number of events per append
    */
   Appends(String prefix, int clients, int events, int dataBytes) {

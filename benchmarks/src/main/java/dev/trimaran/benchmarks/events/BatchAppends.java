@@ -40,7 +40,8 @@ final class BatchAppends extends Appends {
   }
 
   /**
-   * Returns the offset of the tag after the correlation ID, which indicates an error or success.
+   * Returns the offset of the protobuf tag that follows the correlation ID in a response. This tag
+   * shows whether the append succeeded.
    */
   @Override
   public int checkedByte() {

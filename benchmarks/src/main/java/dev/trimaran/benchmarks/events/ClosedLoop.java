@@ -10,8 +10,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed-loop load generator for blocking clients. Each client makes sequential calls on its own
- * thread.
+ * A closed-loop load generator for blocking clients. Each client has its own thread and starts its
+ * next call as soon as the previous call returns.
  */
 final class ClosedLoop {
 
@@ -26,7 +26,7 @@ final class ClosedLoop {
   private volatile boolean recording;
   private volatile boolean ended;
 
-  /** Runs for {@code ramp}, then measures for {@code window}. */
+  /** Runs the load for {@code ramp} without measuring, and then measures it for {@code window}. */
   LoadResult run(List<Call> calls, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws InterruptedException {
     List<Client> clients = new ArrayList<>();

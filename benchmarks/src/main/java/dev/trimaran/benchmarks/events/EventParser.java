@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Incrementally decodes the events in a read response. Decoding keeps the comparison fair, because
- * real readers need the events and the JDBC driver also decodes its rows.
+ * Incrementally decodes the events in a read response. The benchmark decodes them to keep the
+ * comparison with PostgreSQL fair: the JDBC driver also decodes its rows, and a real reader needs
+ * the decoded events.
  */
 final class EventParser {
 
@@ -123,8 +124,8 @@ final class EventParser {
   }
 
   /**
-   * Parses a metadata entry. Returns its value if its key is {@code type}, and otherwise {@code
-   * known}.
+   * Parses a metadata entry. If the entry's key is {@code type}, returns the entry's value.
+   * Otherwise, returns {@code known}.
    */
   private String typeOr(String known) {
     number();

@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.events;
 import java.util.Locale;
 
 /**
- * A workload, which is one row of the table.
+ * A workload of the event store benchmark, which is one row of the result table.
  *
  * @param kind the operation
  * @param clients the number of clients, each with one call in progress at a time
@@ -14,7 +14,7 @@ public record EventRow(Kind kind, int clients, int events) {
 
   /** The operation that each client performs. */
   public enum Kind {
-    /** Appends to the client's own stream with the expected revision set. */
+    /** Appends to the client's own stream, specifying the expected revision. */
     APPEND,
     /** Reads a whole stream of {@link EventsPlan#STREAM_EVENTS} events. */
     READ,

@@ -20,7 +20,8 @@ interface EventSystem extends AutoCloseable {
   void fill(EventsPlan plan) throws IOException, InterruptedException;
 
   /**
-   * Runs a workload in a closed loop.
+   * Runs a workload in a closed loop, in which each client starts its next call as soon as the
+   * previous call completes.
    *
    * @return the result, counted in calls rather than events
    */
@@ -30,7 +31,7 @@ interface EventSystem extends AutoCloseable {
   /** Returns the current process IDs of the servers. */
   List<Long> pids();
 
-  /** Keeps the logs and data after closing, and returns their directory. */
+  /** Prevents the logs and data from being deleted on close, and returns their directory. */
   Path keepFiles();
 
   @Override

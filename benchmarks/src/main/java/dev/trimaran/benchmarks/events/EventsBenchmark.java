@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Starts every system in a fresh directory, fills its log and warms it up. Each workload then runs
- * on all systems back to back, because the speed of a machine varies from minute to minute. Even
- * rounds reverse the order of the systems.
+ * Runs the event store benchmark. It starts every system in a fresh directory, fills the system's
+ * log and warms it up. Each workload then runs on all systems in immediate succession, because the
+ * speed of a machine varies from minute to minute. Even-numbered rounds reverse the order of the
+ * systems.
  */
 public final class EventsBenchmark {
 
@@ -32,15 +33,15 @@ public final class EventsBenchmark {
     void run(Running running) throws IOException, InterruptedException;
   }
 
-  /** Runs all rounds and returns the cells in order of measurement. */
+  /** Runs all rounds and returns the results in order of measurement. */
   public List<EventCell> run(List<EventProgram> programs) throws IOException, InterruptedException {
     run(programs, new ArrayList<>());
     return List.copyOf(cells);
   }
 
   /**
-   * Starts the remaining systems recursively, so that each is closed reliably, and measures once
-   * all are running.
+   * Starts the remaining systems, and takes the measurements when all systems are running. The
+   * recursion gives each system its own try-with-resources block, so that every system is closed.
    */
   private void run(List<EventProgram> programs, List<Running> systems)
       throws IOException, InterruptedException {
@@ -77,7 +78,8 @@ public final class EventsBenchmark {
   }
 
   /**
-   * Fills and warms up a system. Servers are long-running, so startup performance is not measured.
+   * Fills and warms up a system. Performance during warm-up is not measured, because real servers
+   * run for a long time.
    */
   private void prepare(Running running) throws IOException, InterruptedException {
     EventSystem system = running.system();

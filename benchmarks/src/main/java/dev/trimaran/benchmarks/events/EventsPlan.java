@@ -7,14 +7,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The settings of the event benchmark.
+ * The settings of the event store benchmark.
  *
- * @param rounds the number of rounds, each of which runs every row once on every system
+ * @param rounds the number of rounds. Each round runs every workload once on every system
  * @param seconds the duration of each measurement
- * @param settleSeconds how long each workload runs before any measurement starts
- * @param warmUpSeconds the warm-up before each measurement, using the same workload
- * @param only the names of the rows to run, as shown in the table, or empty for all rows
- * @param writers the numbers of clients that append one event at a time
+ * @param settleSeconds how long each workload runs as an initial warm-up, before all measurements
+ * @param warmUpSeconds the duration of the warm-up before each measurement
+ * @param only the names of the workloads to run, as shown in the result table, or empty for all
+ *     workloads
+ * @param writers the client counts for the workload that appends one event at a time
  * @param dataBytes the size of each event's data
  * @param logEvents the number of events written to the log before reads are measured
  */
@@ -83,7 +84,8 @@ public record EventsPlan(
   }
 
   /**
-   * Returns the number of streams of {@link #STREAM_EVENTS} events with which the log is filled.
+   * Returns the number of streams in the prefilled log. Each stream has {@link #STREAM_EVENTS}
+   * events.
    */
   int filledStreams() {
     return logEvents / STREAM_EVENTS;

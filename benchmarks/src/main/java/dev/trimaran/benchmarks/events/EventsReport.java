@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the event results: the median of the rounds for each row, and the ratios of the first
- * system to the others.
+ * Formats the results of the event store benchmark. For each workload, the report shows the median
+ * over all rounds and the ratios of the first system to the others.
  */
 public final class EventsReport {
 
@@ -20,7 +20,7 @@ public final class EventsReport {
     this.cells = List.copyOf(cells);
   }
 
-  /** Formats one cell as a progress line. */
+  /** Formats one measurement as a progress line. */
   static String line(EventCell cell) {
     return String.format(
         Locale.ROOT,
@@ -39,8 +39,8 @@ public final class EventsReport {
   }
 
   /**
-   * Returns the result table. Each ratio is the first system's throughput divided by the throughput
-   * in that line.
+   * Returns the result table. The ratio in each line is the first system's throughput divided by
+   * the throughput of the system in that line.
    */
   public String table() {
     var out = new StringBuilder();

@@ -21,10 +21,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
- * A single Kafka broker that is also the controller, with one topic of one partition. It syncs each
- * message to disk before acknowledging it ({@code flush.messages=1}). Kafka has no expected
- * revisions, so its appends do less checking. All writers share one producer, which batches their
- * messages.
+ * A single Kafka broker that is also the controller. It has one topic with one partition, and syncs
+ * each message to disk before acknowledging it ({@code flush.messages=1}). Kafka cannot check an
+ * expected revision, so its appends do less work than those of the other systems. All writers share
+ * one producer, which batches their messages.
  */
 final class KafkaSystem implements EventSystem {
 

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL primary with optional standbys. With standbys, a commit is acknowledged once the
- * primary and one standby have synced it to disk. With two standbys, this is as durable as a
- * majority of three nodes.
+ * A PostgreSQL primary with optional standbys. If there are standbys, a commit is acknowledged once
+ * the primary and one standby have synced it to disk. With two standbys, a commit is therefore as
+ * durable as a write to a majority of a three-node cluster.
  */
 final class PostgresServers {
 

@@ -16,8 +16,8 @@ import java.util.List;
 
 /**
  * PostgreSQL used as an event store. The table has a unique key on stream and version, so an append
- * with an expected revision is a single insert. Every commit is synced to disk before it is
- * acknowledged, which is the default.
+ * with an expected revision is a single insert. With PostgreSQL's default settings, every commit is
+ * synced to disk before it is acknowledged.
  */
 final class PostgresSystem implements EventSystem {
 

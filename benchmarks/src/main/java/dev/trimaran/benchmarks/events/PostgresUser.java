@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The operating system user that runs PostgreSQL. PostgreSQL does not run as root, so root switches
- * to the user created by the Debian package.
+ * The operating system user that runs PostgreSQL. PostgreSQL refuses to run as root, so if the
+ * benchmark runs as root, it starts PostgreSQL as the user that the Debian package creates.
  *
  * @param name the user name, or empty to keep the current user
  */
@@ -18,7 +18,10 @@ record PostgresUser(String name) {
     return new PostgresUser(System.getProperty("user.name").equals("root") ? "postgres" : "");
   }
 
-  /** Wraps a command line so that it runs as this user without changing its pid. */
+  /**
+   * Wraps a command line so that the command runs as this user. The wrapper replaces itself with
+   * the command, so the pid stays the same.
+   */
   List<String> line(List<String> command) {
     if (name.isEmpty()) {
       return command;

@@ -10,7 +10,10 @@ import java.util.SplittableRandom;
 /** An event to append. It is encoded once, and only its ID changes each time it is sent. */
 final class ProposedEvent {
 
-  /** The size of a negative number encoded as a varint. */
+  /**
+   * The size of a negative number encoded as a varint. Both halves of each ID are negative, so that
+   * the ID always has the same size.
+   */
   private static final int NEGATIVE_BYTES = 10;
 
   private final SplittableRandom random = new SplittableRandom(44);

@@ -161,7 +161,8 @@ final class TrimaranSystem implements EventSystem {
   }
 
   /**
-   * Uses one connection per client, up to 16, because the batches in flight must fit the server's
+   * Returns the distribution of clients over connections. Each client gets its own connection, up
+   * to 16 connections, because the batches in flight on one connection must fit into the server's
    * flow-control window.
    */
   private LoadShape shape(int clients) {

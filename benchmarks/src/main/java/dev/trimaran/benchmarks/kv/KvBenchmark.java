@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs the systems alternately (A B A B A B), each time as a fresh cluster in a fresh directory.
- * Each turn puts all keys once, then warms up and measures reads, and then does the same for puts.
- * Reads come first because etcd 3.4 reads more slowly after a burst of puts, and the baseline
- * should be measured at its best.
+ * Runs the key-value benchmark. The systems take turns (A B A B A B), and each turn uses a fresh
+ * cluster in a fresh directory. A turn puts all keys once, then warms up and measures reads, and
+ * then warms up and measures puts. Reads are measured first because etcd 3.4 reads more slowly
+ * after a burst of puts, and etcd should be measured at its best.
  */
 public final class KvBenchmark {
 
@@ -40,7 +40,7 @@ public final class KvBenchmark {
     this.progress = progress;
   }
 
-  /** Runs all rounds and returns the cells in order of measurement. */
+  /** Runs all rounds and returns the results in order of measurement. */
   public List<KvCell> run(List<KvProgram> programs) throws IOException, InterruptedException {
     try (LoadGenerator generator = new LoadGenerator()) {
       for (int round = 1; round <= plan.rounds(); round++) {

@@ -29,7 +29,7 @@ public record KvCell(
     double clientMicros,
     double foreignPercent) {
 
-  /** The position of a cell in the table. */
+  /** Identifies a measurement by its operation, client count, system and round. */
   record Place(String operation, int clients, String rival, int round) {}
 
   static KvCell of(Place place, LoadResult load, CpuReading cpu) {

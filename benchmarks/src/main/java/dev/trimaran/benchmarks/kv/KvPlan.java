@@ -46,8 +46,8 @@ public record KvPlan(
   }
 
   /**
-   * Returns the number of TCP connections for a number of concurrent requests: 1 for 1, 10 for 100,
-   * and 100 for 1,000.
+   * Returns the number of TCP connections to use for a number of concurrent requests. This is one
+   * connection per ten requests, with a minimum of 1 and a maximum of 100.
    */
   static int connections(int clients) {
     return Math.max(1, Math.min(100, clients / 10));

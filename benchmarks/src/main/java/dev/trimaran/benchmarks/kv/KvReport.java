@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the key-value results: the median and range of the rounds for each row, and the ratios
- * between the systems.
+ * Formats the results of the key-value benchmark. For each workload, the report shows the median
+ * and range over all rounds, and the ratios between the systems.
  */
 public final class KvReport {
 
@@ -19,7 +19,7 @@ public final class KvReport {
     this.cells = List.copyOf(cells);
   }
 
-  /** Formats one cell as a progress line. */
+  /** Formats one measurement as a progress line. */
   static String line(KvCell cell) {
     return String.format(
         Locale.ROOT,

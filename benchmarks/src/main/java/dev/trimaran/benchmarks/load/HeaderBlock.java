@@ -6,15 +6,18 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * The HPACK blocks of a unary gRPC request (RFC 7541, appendix A for the static table). The first
- * block of a connection enters its four varying fields into the server's dynamic table; every later
- * block is six bytes that refer to them.
+ * The HPACK-encoded headers of a gRPC request (see RFC 7541; appendix A has the static table). Four
+ * header fields are not in the static table. The first request on a connection adds these fields to
+ * the server's dynamic table, so that each later request needs only six bytes of table references.
  */
 final class HeaderBlock {
 
   private static final byte[] METHOD_POST_SCHEME_HTTP = {(byte) 0x83, (byte) 0x86};
 
-  /** Later blocks: path, authority, te and content-type as dynamic entries 65 to 62. */
+  /**
+   * The header block for all later requests. It refers to path, authority, te and content-type as
+   * dynamic table entries 65 to 62.
+   */
   static final byte[] LATER = {
     (byte) 0x83, (byte) 0x86, (byte) 0xC1, (byte) 0xC0, (byte) 0xBF, (byte) 0xBE
   };

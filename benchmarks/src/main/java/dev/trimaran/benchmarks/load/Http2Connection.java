@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One HTTP/2 connection with a fixed number of requests in flight. Each response triggers the next
- * request, either as a new call or on a long-lived streaming call. All requests triggered by one
- * batch of reads are sent in a single write.
+ * request, which is sent either as a new gRPC call or on a long-lived streaming call. The requests
+ * that are triggered by one batch of socket reads are sent in a single write.
  */
 final class Http2Connection extends ByteToMessageDecoder {
 

@@ -19,7 +19,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs workloads in a closed loop, on one event loop. */
+/**
+ * Runs workloads on a single Netty event loop. The load is closed-loop: each client sends its next
+ * request as soon as it receives a response.
+ */
 public final class LoadGenerator implements AutoCloseable {
 
   private static final Duration DRAIN = Duration.ofSeconds(60);
@@ -37,7 +40,7 @@ public final class LoadGenerator implements AutoCloseable {
   }
 
   /**
-   * Runs for {@code ramp}, then measures for {@code window}.
+   * Runs the load for {@code ramp} without measuring, and then measures it for {@code window}.
    *
    * @throws IllegalStateException if a connection fails or calls do not complete
    */
@@ -60,8 +63,8 @@ public final class LoadGenerator implements AutoCloseable {
   /** Makes a fixed number of calls and measures the total time, including connection setup. */
   public LoadResult runCalls(Workload workload, LoadShape shape, long calls, Duration limit)
       throws InterruptedException {
-    // The budget is checked only when a call completes, so subtract the calls that are started
-    // initially.
+    // Each client starts its first call unconditionally, and the limit is checked only when a call
+    // completes. Subtract those first calls from the limit.
     LoadRun run = new LoadRun(shape.connections(), Math.max(1, calls - shape.clients() + 1));
     run.record(true);
     long from = System.nanoTime();

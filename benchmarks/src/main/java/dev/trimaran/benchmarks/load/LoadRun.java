@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import org.HdrHistogram.Histogram;
 
 /**
- * The state of one run, shared by its connections. After the run has started, only the event loop
- * accesses it.
+ * The state of one load generator run, shared by all of its connections. After the run has started,
+ * only the event loop accesses this state.
  */
 final class LoadRun {
 

@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * The distribution of clients over connections and endpoints.
  *
- * @param endpoints the addresses as {@code 127.0.0.1:port}, to which connections are assigned
- *     round-robin
+ * @param endpoints the server addresses, as {@code 127.0.0.1:port}. Connections are assigned to
+ *     them round-robin
  * @param connections the number of TCP connections
- * @param clients the number of calls in flight, divided evenly among the connections with at least
- *     one each
+ * @param clients the number of calls in flight. They are divided evenly among the connections, and
+ *     each connection needs at least one
  */
 public record LoadShape(List<String> endpoints, int connections, int clients) {
 

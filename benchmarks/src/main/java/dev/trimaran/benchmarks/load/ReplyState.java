@@ -10,8 +10,8 @@ final class ReplyState {
   private int capturedByte;
 
   /**
-   * The prefix of the first message read as one number. This equals the message size, because the
-   * compression flag is 0.
+   * The size of the first message. It is computed by reading the whole five-byte gRPC prefix as one
+   * number, which works because the first byte (the compression flag) is 0.
    */
   private long size;
 

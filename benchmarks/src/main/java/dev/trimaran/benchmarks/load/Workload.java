@@ -28,16 +28,16 @@ public interface Workload {
   }
 
   /**
-   * Returns the offset of the byte in the first response message that is passed to {@link
-   * #isCorrect}.
+   * Returns the offset of one byte in the first response message. That byte is captured and passed
+   * to {@link #isCorrect}.
    */
   default int checkedByte() {
     return 0;
   }
 
   /**
-   * Receives a chunk of a client's response. The chunks contain the messages with their prefixes
-   * and can be split at any byte.
+   * Receives a chunk of a client's response. The chunks contain the gRPC messages including their
+   * prefixes, and a message can be split across chunks at any byte.
    */
   default void received(ByteBuf piece, int client) {}
 
@@ -45,8 +45,8 @@ public interface Workload {
    * Returns whether a response is correct.
    *
    * @param client the number of the client
-   * @param told the byte at offset {@link #checkedByte} in the first message, often a field tag, or
-   *     -1 if there is none
+   * @param capturedByte the byte at offset {@link #checkedByte} in the first message, which is
+   *     often a protobuf field tag; -1 if the message has no such byte
    * @param bytes the total size of all response messages, including their prefixes
    */
   boolean isCorrect(int client, int capturedByte, int bytes);

@@ -9,9 +9,12 @@ import java.util.List;
 
 /**
  * Measures the CPU time of the whole machine and of the benchmark's processes through {@code
- * /proc}. The time of an exited child is attributed to its parent: a load generator counts toward
- * this process, and a worker counts toward its server. On a shared machine, a result is meaningful
- * only together with the CPU use of other processes.
+ * /proc}. The machine total reveals how much CPU unrelated processes used, which is needed to judge
+ * a result on a shared machine.
+ *
+ * <p>The CPU time of an exited child process is attributed to its parent. An external load
+ * generator therefore counts toward this process, and a server's worker process counts toward that
+ * server.
  */
 public final class CpuMeter {
 
@@ -56,8 +59,8 @@ public final class CpuMeter {
   }
 
   /**
-   * Returns the machine's busy time: user, nice, system, irq, softirq and steal, but not idle and
-   * iowait.
+   * Returns the machine's busy time in seconds. It is the sum of user, nice, system, irq, softirq
+   * and steal time, and excludes idle and iowait time.
    */
   private static double machine() {
     String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
@@ -73,8 +76,9 @@ public final class CpuMeter {
   }
 
   /**
-   * Returns the CPU time of a process (utime and stime) and of its reaped children (cutime and
-   * cstime). Returns 0 for an exited process, whose time is attributed to its parent.
+   * Returns the CPU time of a process (utime and stime) plus the CPU time of its exited children
+   * (cutime and cstime). Returns 0 if the process has exited, because its time is then attributed
+   * to its parent.
    */
   private static double process(long pid) {
     String stat;

@@ -10,7 +10,10 @@ package dev.trimaran.benchmarks.machine;
  */
 public record CpuReading(double wall, double client, double servers, double foreign) {
 
-  /** Returns the CPU use of other processes in percent of one core, so 200 means two busy cores. */
+  /**
+   * Returns the CPU use of other processes in percent of one core. For example, 200 means two busy
+   * cores.
+   */
   public double foreignPercent() {
     return 100 * foreign / wall;
   }

@@ -1,4 +1,7 @@
-/** Measures memory use and the CPU use of both benchmark processes and unrelated processes. */
+/**
+ * Measures the memory and CPU use of the benchmark's processes, and the CPU use of unrelated
+ * processes.
+ */
 @NullMarked
 package dev.trimaran.benchmarks.machine;
 

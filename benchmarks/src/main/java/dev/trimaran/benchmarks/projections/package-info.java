@@ -1,6 +1,6 @@
 /**
- * Measures the throughput of the toolkit's projections, compared with a loop that commits each
- * event separately.
+ * Measures the throughput of the event sourcing toolkit's projections, compared with a loop that
+ * commits each event separately.
  */
 @NullMarked
 package dev.trimaran.benchmarks.projections;

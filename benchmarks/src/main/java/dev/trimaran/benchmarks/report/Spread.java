@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 /**
  * The median and range of a set of measurements.
  *
- * @param median the median, which is the mean of the two middle values for an even count, or NaN if
- *     there are no values
+ * @param median the median, or NaN if there are no values. For an even number of values, it is the
+ *     mean of the two middle values
  * @param min the smallest value
  * @param max the largest value
  */

@@ -3,15 +3,15 @@ package dev.trimaran.chaos.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to an operation. A number that the system does not report is {@link #NOT_GIVEN} and
- * is not checked.
+ * The response to an operation. A numeric field that the system under test does not report is set
+ * to {@link #NOT_GIVEN} and is not checked.
  *
- * @param succeeded whether a compare-and-set wrote, a delete removed the key, or a get found a
- *     value
+ * @param succeeded whether a compare-and-set wrote its value, a delete removed the key, or a get
+ *     found a value
  * @param value the value that a get found, otherwise null
  * @param revision the store's revision in the response; for a write, the revision of that write
- * @param modRevision the revision at which the value found by a get was written
- * @param version the number of writes to the key found by a get since the key was created
+ * @param modRevision for a get, the revision at which the returned value was written
+ * @param version for a get, the number of writes to the key since the key was created
  */
 public record Answer(
     boolean succeeded, @Nullable String value, long revision, long modRevision, long version) {

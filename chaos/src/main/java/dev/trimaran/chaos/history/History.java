@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All client operations of one run.
+ * All client operations of one test run.
  *
  * @param operations the operations in order of invocation
  */

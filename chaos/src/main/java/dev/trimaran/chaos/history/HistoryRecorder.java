@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Records a history during a run. Invocations are recorded before the request is sent, and
- * completions after the response has arrived, so the recorded order is consistent with real time.
- * This class is thread-safe.
+ * Records the history of client operations during a test run. Invocations are recorded before the
+ * request is sent, and completions after the response has arrived, so the recorded order is
+ * consistent with real time. This class is thread-safe.
  */
 public final class HistoryRecorder {
 
@@ -24,7 +24,7 @@ public final class HistoryRecorder {
   /**
    * Creates a recorder.
    *
-   * @param clock supplies the virtual or real nanoseconds since the start of the run
+   * @param clock supplies the nanoseconds since the start of the run, in real or simulated time
    */
   public HistoryRecorder(LongSupplier clock) {
     this.clock = clock;

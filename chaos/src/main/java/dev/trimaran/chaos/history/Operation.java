@@ -4,16 +4,17 @@ import dev.trimaran.base.Checks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of one client.
+ * One operation of one client in a recorded history. All invocations and completions in a history
+ * are numbered in the order in which they happened. These sequence numbers are called positions.
  *
  * @param id the ID, which is unique within the history
- * @param process the client, which has at most one operation in progress
- * @param invoked the position of the invocation among all invocations and completions in the
- *     history
+ * @param process the number of the client; each client has at most one operation in progress
+ * @param invoked the position of the invocation
  * @param ended the position of the completion, or {@link #NEVER} if the outcome is unknown
  * @param invokedNanos the time of the invocation, used only for display
- * @param endedNanos the time of the completion, used only for display, or -1 if there was none
- * @param answer the response, or null unless the outcome is {@link Outcome#OK}
+ * @param endedNanos the time of the completion, used only for display; -1 if the operation did not
+ *     complete
+ * @param answer the response if the outcome is {@link Outcome#OK}, otherwise null
  */
 public record Operation(
     long id,
@@ -27,8 +28,8 @@ public record Operation(
     @Nullable Answer answer) {
 
   /**
-   * The completion position of an operation with an unknown outcome, which stays open until the end
-   * of the history.
+   * The completion position of an operation whose outcome is unknown. Such an operation is called
+   * open, and counts as in progress until the end of the history.
    */
   public static final long NEVER = Long.MAX_VALUE;
 

@@ -4,10 +4,11 @@ import dev.trimaran.base.Checks;
 import java.time.Duration;
 
 /**
- * The resource limits of a search. If a limit is exceeded, the verdict is {@link Verdict.Unknown}.
+ * The resource limits of a linearizability search. If a limit is exceeded, the verdict is {@link
+ * Verdict.Unknown}.
  *
- * @param configurations the maximum number of configurations stored per key, at about 200 bytes
- *     each
+ * @param configurations the maximum number of search states (configurations) stored per key; each
+ *     takes about 200 bytes
  * @param time the timeout for checking the whole history
  */
 public record Budget(long configurations, Duration time) {

@@ -3,13 +3,18 @@ package dev.trimaran.chaos.linearizability;
 import java.util.Arrays;
 
 /**
- * A point in the search: the set of operations linearized so far and the resulting state. Equal
- * configurations have the same continuations, so each is explored only once.
+ * A state of the linearizability search: the set of operations that have been linearized (put in
+ * order) so far, and the resulting state of the key. The search would continue identically from
+ * equal configurations, so it explores each configuration only once.
  *
- * @param base the index before which every closed operation is linearized
- * @param closed bit i is set if closed operation {@code base + i} is linearized; has no trailing
- *     zero words
- * @param open bit i is set if open operation i is linearized; has no trailing zero words
+ * <p>An operation is <em>closed</em> if its client received a response, and <em>open</em> if its
+ * outcome is unknown.
+ *
+ * @param base all closed operations with a lower index are linearized
+ * @param closed a bit set in which bit i is set if closed operation {@code base + i} is linearized;
+ *     the array has no trailing zeros
+ * @param open a bit set in which bit i is set if open operation i is linearized; the array has no
+ *     trailing zeros
  */
 record Configuration<S>(int base, long[] closed, long[] open, S state) {
 

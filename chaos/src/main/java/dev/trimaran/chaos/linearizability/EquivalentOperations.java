@@ -9,18 +9,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds open operations that are indistinguishable from each other: deletes, and puts whose values
- * were neither read by a get nor expected by a compare-and-set. If a valid order uses a later such
- * operation without or before an earlier one, swapping the two gives another valid order, because
- * the earlier operation can take effect wherever the later one can.
+ * Finds equivalent operations among the open operations (those whose outcome is unknown). All
+ * deletes are equivalent to each other. So are all puts whose values no get has returned and no
+ * compare-and-set has expected.
+ *
+ * <p>Of two equivalent operations, the one that was invoked earlier can take effect at any point at
+ * which the later one can. The search therefore needs to try equivalent operations only in order of
+ * invocation.
  */
 final class EquivalentOperations {
 
   private EquivalentOperations() {}
 
   /**
-   * Returns, for each operation in {@code open}, the index of the previous equivalent operation, or
-   * -1. The list must be in order of invocation.
+   * Returns an array that holds, for each operation in {@code open}, the index of the previous
+   * equivalent operation, or -1 if there is none. The list must be in order of invocation.
    */
   static int[] earlier(List<Operation> all, List<Operation> open) {
     Set<String> seen = observed(all);

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks a history key by key. A history is linearizable if and only if its part for each key is
- * linearizable (Herlihy and Wing, theorem 1).
+ * Checks whether a history is linearizable, one key at a time. This is sufficient because a history
+ * is linearizable if and only if the operations on each key are linearizable (Herlihy and Wing,
+ * theorem 1).
  *
  * @param <S> the state of one key
  */

@@ -11,11 +11,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A depth-first search for a valid order of one key's operations. An operation can come next if no
- * other remaining operation completed before it was invoked. All closed operations must be placed.
- * Open operations are optional and are tried last, because most of them are not needed.
- * Indistinguishable open operations (see {@link EquivalentOperations}) are placed only in order of
- * invocation; otherwise n lost requests would cause 2^n configurations.
+ * A depth-first search for a valid order (a linearization) of the operations on one key.
+ *
+ * <p>An operation is <em>closed</em> if its client received a response, and <em>open</em> if its
+ * outcome is unknown. The order must contain all closed operations. Open operations are optional,
+ * and are tried last because most of them are not needed. An operation can come next in the order
+ * only if no other remaining operation completed before it was invoked.
+ *
+ * <p>Equivalent open operations (see {@link EquivalentOperations}) are tried only in order of
+ * invocation. Without this rule, n lost requests would produce 2^n search states.
  */
 final class Search<S> {
 

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reduces a non-linearizable history to a small counterexample. It only truncates the history
- * (operations in progress at that point get an unknown outcome) and removes reads. Both steps keep
- * a legal history legal, so they cannot introduce a new violation.
+ * Reduces a non-linearizable history to a small counterexample. Only two kinds of step are used:
+ * truncating the history, and removing reads. Operations that are in progress at the point of
+ * truncation get an unknown outcome. Neither step can make a linearizable history non-linearizable,
+ * so any violation in the result also exists in the original.
  */
 final class Shrinker<S> {
 
@@ -41,7 +42,10 @@ final class Shrinker<S> {
         key, window, partial, Explanation.of(key, partial, search.longestState(), stuck));
   }
 
-  /** Returns the operations that ran during or after any operation that could not be placed. */
+  /**
+   * Returns the operations that ran during or after the operations that the search could not fit
+   * into a valid order.
+   */
   private static List<Operation> window(List<Operation> all, List<Operation> stuck) {
     long from = stuck.stream().mapToLong(Operation::invoked).min().orElse(0);
     return all.stream()

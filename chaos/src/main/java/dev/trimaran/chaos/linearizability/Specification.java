@@ -22,8 +22,9 @@ public interface Specification<S> {
   @Nullable S after(S state, Operation operation);
 
   /**
-   * Returns whether {@code operation}, which has a response, is impossible in {@code state} and in
-   * all later states. This only prunes the search, so always returning false is also correct.
+   * Returns whether the response of {@code operation} is impossible in {@code state} and in all
+   * later states. The operation must have a response. This method only serves to prune the search,
+   * so an implementation may always return false.
    */
   default boolean tooLate(S state, Operation operation) {
     return false;

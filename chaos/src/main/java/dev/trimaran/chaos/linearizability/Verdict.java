@@ -14,7 +14,7 @@ public sealed interface Verdict {
   /**
    * The history is linearizable.
    *
-   * @param configurations the number of configurations that the search visited
+   * @param configurations the number of states that the search visited
    */
   record Legal(long configurations) implements Verdict {}
 
@@ -34,6 +34,6 @@ public sealed interface Verdict {
     }
   }
 
-  /** The search exceeded its budget. */
+  /** The search exceeded its time or memory limit before it reached a result. */
   record Unknown(String why) implements Verdict {}
 }

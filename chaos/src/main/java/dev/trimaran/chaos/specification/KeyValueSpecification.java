@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The specification of one key in a store with etcd v3 revisions. Every write to the store gets the
- * next revision. A key records the revision of its last write and its version, which is the number
- * of writes since it was created. Versions reveal a command that was applied twice, and revisions
- * constrain the order of operations.
+ * next revision. Each key has two numbers: the revision of its last write, and a version, which
+ * counts the writes since the key was created. The checker uses versions to detect a command that
+ * was applied twice, and revisions to constrain the order of operations.
  */
 public final class KeyValueSpecification implements Specification<KeyValueSpecification.Held> {
 
@@ -19,9 +19,9 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
    * The state of a key.
    *
    * @param value the value, or null if the key does not exist
-   * @param modRevision the revision of the last write, or an exclusive lower bound for it if {@code
-   *     known} is false
-   * @param version the number of writes since the key was created, or 0 if it does not exist
+   * @param modRevision the revision of the last write. If {@code known} is false, the actual
+   *     revision is only known to be greater than this value
+   * @param version the number of writes since the key was created, or 0 if the key does not exist
    * @param seen the highest store revision in any response so far
    */
   public record Held(
@@ -61,7 +61,7 @@ public final class KeyValueSpecification implements Specification<KeyValueSpecif
 
   /**
    * Returns whether the response has an outdated revision. Revisions only increase, so such an
-   * operation cannot be placed later.
+   * operation cannot appear at any later point in a valid order either.
    */
   @Override
   public boolean tooLate(Held state, Operation operation) {

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Prints the ring as text: a table of nodes, followed by the slot ranges as a list or, if there are
- * many, as a map.
+ * Prints the cache cluster (the ring) as text. The output is a table of nodes followed by the hash
+ * slot ranges. A few ranges are printed as a list, and many ranges as a compact map.
  */
 final class RingPicture {
 
@@ -73,7 +73,10 @@ final class RingPicture {
     return table;
   }
 
-  /** Returns the state to display. A removed voter remains in the ring without data. */
+  /**
+   * Returns the state to display. A node that is leaving and holds no data is shown as "removed",
+   * because a voter (a member of the ring's Raft group) stays listed after its removal.
+   */
   private static String state(Fields node) {
     String state = node.text("state");
     if (state.equals("active")) {
@@ -96,7 +99,8 @@ final class RingPicture {
   }
 
   /**
-   * Prints one symbol per virtual node, with a row for the primaries and a row for each replica.
+   * Prints one symbol per virtual node (shard). The symbol identifies the node that stores the
+   * virtual node. One row shows the primaries, and further rows show the replicas.
    */
   private void map(PrintStream out) {
     Map<String, String> symbols = symbols();
@@ -131,8 +135,8 @@ final class RingPicture {
   }
 
   /**
-   * Assigns a symbol to each node: the last character of its name if these are unique, and
-   * otherwise a letter.
+   * Assigns a symbol to each node. The symbol is the last character of the node's name if those
+   * characters are all different, and otherwise a letter.
    */
   private Map<String, String> symbols() {
     List<String> names = ring.nodes().stream().map(node -> node.text("name")).toList();

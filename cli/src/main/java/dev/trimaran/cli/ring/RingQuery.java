@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The read-only ring subcommands. */
+/** The {@code trimaran ring} subcommands that do not change the cluster. */
 abstract sealed class RingQuery implements Runnable {
 
   private final Console console;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The ring as seen by one node, parsed from the reply to {@code RING SHOW}. */
+/**
+ * The state of the cache cluster (the ring) as seen by one node, parsed from the reply to {@code
+ * RING SHOW}. A virtual node is a shard that covers a range of hash slots.
+ */
 record RingState(Fields reply) {
 
   static final int SLOTS = 16_384;

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The status of each cache node of a local cluster, or the reason why it is unavailable. */
+/**
+ * The status of each cache node of a local cluster. For a node that cannot be queried, the report
+ * contains the error instead.
+ */
 record CacheStatusReport(List<Outcome> outcomes) {
 
   /** The result of querying one cache node. */
@@ -54,7 +57,10 @@ record CacheStatusReport(List<Outcome> outcomes) {
         .toList();
   }
 
-  /** Returns the ring's health as seen by the node with the newest ownership table. */
+  /**
+   * Returns the health of the cache cluster, as seen by the node with the newest ownership table
+   * (the table that assigns shards to nodes).
+   */
   private Optional<RingHealth> ring() {
     return answers().stream()
         .flatMap(status -> status.inRing().stream())

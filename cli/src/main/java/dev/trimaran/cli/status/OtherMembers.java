@@ -26,7 +26,8 @@ record OtherMembers(int total, List<Member> members) {
   static final OtherMembers NONE = new OtherMembers(0, List.of());
 
   /**
-   * A member, with its client address; the address is empty if the member has not advertised one.
+   * A member and its client address. The address is empty if the member has not advertised an
+   * address.
    */
   record Member(String name, String address) {
     @Override

@@ -110,8 +110,9 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /**
-   * If the default endpoint is used, also queries the other members of its cluster. If the user
-   * specified endpoints, only those are queried. Returns the members that were not queried.
+   * Queries the other members of the cluster and adds their status to {@code reports}, but only if
+   * the default endpoint is used. If the user specified endpoints, no other members are queried.
+   * Returns the members that were not queried.
    */
   private OtherMembers addOtherMembers(Map<String, EndpointStatus> reports) {
     if (connection.isLocal()) {

@@ -83,7 +83,10 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** Copies the log. After a connection failure, retries as long as each attempt makes progress. */
+  /**
+   * Copies the log. After a connection failure, retries as long as each attempt copies at least one
+   * entry.
+   */
   private long transfer(BackupWriter writer, Output answers) throws IOException {
     var transfer = new BackupTransfer(writer, (last, goal) -> reportProgress(answers, last, goal));
     while (true) {

@@ -65,9 +65,9 @@ final class EventClient implements AutoCloseable {
   }
 
   /**
-   * Opens a channel; nothing is sent yet.
+   * Creates a client. No connection is made until the first request.
    *
-   * @param credentials {@code user:password}, or empty
+   * @param credentials {@code user:password}, or an empty string
    */
   static EventClient open(
       String address, Transport transport, String credentials, Duration timeout) {
@@ -89,7 +89,8 @@ final class EventClient implements AutoCloseable {
   }
 
   /**
-   * Returns whether a request has been sent. A failure before that has certainly changed nothing.
+   * Returns whether a request has been sent. If a call fails before a request was sent, it has
+   * certainly changed nothing.
    */
   boolean hasSent() {
     return sends.hasSent();
@@ -108,7 +109,7 @@ final class EventClient implements AutoCloseable {
     return streams().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Reads up to the request's count of events, subject to the timeout. */
+  /** Reads at most as many events as the request specifies. The timeout applies. */
   Iterator<ReadResp> read(ReadReq request) {
     return limited().read(request);
   }
@@ -186,7 +187,10 @@ final class EventClient implements AutoCloseable {
     return operations().startScavenge(StartScavengeReq.getDefaultInstance());
   }
 
-  /** Stops the scavenge with the given ID and returns the ID. */
+  /**
+   * Stops the scavenge (the removal of deleted events from disk) with the given ID, and returns the
+   * ID.
+   */
   String stopScavenge(String id) {
     var options = StopScavengeReq.Options.newBuilder().setScavengeId(id);
     return operations()
@@ -208,7 +212,10 @@ final class EventClient implements AutoCloseable {
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Deletes the encryption key of a data subject, and returns whether the key existed. */
+  /**
+   * Deletes the encryption key of a data subject (a person whose data is encrypted), and returns
+   * whether the key existed.
+   */
   boolean forget(String subject) {
     return SubjectsGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))

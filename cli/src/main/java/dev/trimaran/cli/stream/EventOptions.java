@@ -30,9 +30,9 @@ import picocli.CommandLine.Option;
 
 /**
  * Options for connecting to the event store. The addresses are taken from {@code --endpoints}, the
- * variable {@code TRIMARAN_EVENTS_ENDPOINTS} or the cluster in {@code --dir}, and default to
- * 127.0.0.1:2113. The directory of a local cluster records whether it uses TLS. For other clusters,
- * {@code --tls} or {@code --tls-ca} enables TLS.
+ * environment variable {@code TRIMARAN_EVENTS_ENDPOINTS} or the local cluster in {@code --dir}. The
+ * default address is 127.0.0.1:2113. For a local cluster, the cluster directory records whether TLS
+ * is used. For other clusters, {@code --tls} or {@code --tls-ca} enables TLS.
  */
 public final class EventOptions {
 
@@ -40,7 +40,10 @@ public final class EventOptions {
   private static final String AUTHORITY = "TRIMARAN_EVENTS_TLS_CA";
   private static final String DEFAULT_ENDPOINT = "127.0.0.1:2113";
 
-  /** A trailer that is present in every response from a node, but not in a connection failure. */
+  /**
+   * A gRPC trailer that every response from a node contains. It is missing if the connection
+   * failed, so it distinguishes the two kinds of error.
+   */
   private static final Metadata.Key<String> CONTENT_TYPE =
       Metadata.Key.of("content-type", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -168,7 +171,8 @@ public final class EventOptions {
   }
 
   /**
-   * Like {@link #execute}, but for a write, which is not retried once a node may have received it.
+   * Like {@link #execute}, but for a write. The write is not retried if a node may already have
+   * received it.
    */
   <T> T executeWrite(Function<EventClient, T> work) {
     return execute(client -> {
@@ -225,8 +229,8 @@ public final class EventOptions {
   }
 
   /**
-   * Like {@link #execute}, but for requests that only the leader serves. Follows a follower's
-   * redirect to the leader.
+   * Like {@link #execute}, but for requests that only the leader serves. If a follower redirects
+   * the request, the request is sent to the leader.
    */
   <T> T executeOnLeader(Function<EventClient, T> work) {
     List<String> addresses = new ArrayList<>(endpoints().addresses());
@@ -254,7 +258,10 @@ public final class EventOptions {
     }
   }
 
-  /** Returns a toolkit client for the same event store. The client connects on first use. */
+  /**
+   * Returns the event sourcing toolkit's client for the same event store. The client connects on
+   * first use.
+   */
   public EventLog log() {
     RemoteConfig config =
         RemoteConfig.of(String.join(",", endpoints().addresses()))
@@ -321,8 +328,9 @@ public final class EventOptions {
   }
 
   /**
-   * Returns whether the missing service is a Trimaran extension (backups or encryption keys), which
-   * KurrentDB does not provide.
+   * Returns whether a "service not found" error refers to a Trimaran extension (backups or
+   * encryption keys). KurrentDB does not provide these services, so such an error does not indicate
+   * a wrong port.
    */
   private static boolean isOptional(String text) {
     return text.contains("trimaran.");

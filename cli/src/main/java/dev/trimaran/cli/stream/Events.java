@@ -20,7 +20,10 @@ final class Events {
 
   private Events() {}
 
-  /** Returns the event in a response, or the link itself if the link cannot be resolved. */
+  /**
+   * Returns the event in a response. If the response contains a link whose target no longer exists,
+   * returns the link event.
+   */
   static ReadResp.ReadEvent.RecordedEvent of(ReadResp response) {
     ReadResp.ReadEvent read = response.getEvent();
     return read.hasEvent() ? read.getEvent() : read.getLink();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands that operate on one consumer group. */
+/** Base class of the subcommands that operate on one consumer group. */
 abstract sealed class GroupCommand implements Runnable {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -47,7 +47,8 @@ abstract sealed class GroupCommand implements Runnable {
   }
 
   /**
-   * Returns the name of the stream that holds links to the group's parked messages, oldest first.
+   * Returns the name of the stream that holds links to the group's parked messages, oldest first. A
+   * message is parked when the consumers have failed to process it.
    */
   String parked() {
     return "$persistentsubscription-" + stream + "::" + group + "-parked";

@@ -20,15 +20,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A file with the encryption keys of data subjects. It may be the only copy of those keys. */
+/**
+ * A file with the encryption keys of data subjects (the people whose personal data is encrypted).
+ * The file may be the only copy of those keys.
+ */
 final class KeyFile {
 
   /** The version of the file format. */
   static final int VERSION = 1;
 
   /**
-   * The end marker, which allows a truncated file to be detected. It is a key without a subject
-   * whose ID holds the format version minus one.
+   * The end marker, which allows a truncated file to be detected. The marker is a key with an empty
+   * subject. The lower half of its ID holds the format version minus one.
    */
   private static final SubjectKey END =
       SubjectKey.newBuilder().setIdMost(-1).setIdLeast(VERSION - 1).build();
@@ -68,8 +71,8 @@ final class KeyFile {
   }
 
   /**
-   * Fails if overwriting the file would lose keys, that is, if the file has keys that the cluster
-   * neither holds nor has erased.
+   * Fails if overwriting the file would lose keys. A key would be lost if it is in the file, but
+   * the cluster does not have it and has not erased its subject.
    *
    * @param exported the keys exported by the cluster; an empty key denotes an erased subject
    */
@@ -105,13 +108,16 @@ final class KeyFile {
   }
 
   /**
-   * Removes the wrapped key bytes for comparison, because they change when the master key changes.
+   * Returns the key without its encrypted key material. Keys are compared in this form, because the
+   * encrypted bytes change when the master key changes.
    */
   private static SubjectKey withoutBytes(SubjectKey key) {
     return key.toBuilder().clearWrapped().build();
   }
 
-  /** Replaces the file once the new one is durable. */
+  /**
+   * Writes the keys to a temporary file, syncs it to disk, and then atomically replaces this file.
+   */
   void write(List<SubjectKey> keys) throws IOException {
     Path draft = path.resolveSibling(path.getFileName() + ".new");
     try (FileChannel channel = PrivateFiles.create(draft)) {

@@ -5,12 +5,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The progress of the latest scavenge on one node.
+ * The progress of the latest scavenge on one node. A scavenge removes deleted and expired events
+ * from disk.
  *
- * @param state idle, running, completed or stopped, or unreachable if the node does not respond
+ * @param state idle, running, completed or stopped; unreachable if the node does not respond
  * @param segments the number of log segments to process
  * @param done the number of segments processed so far
- * @param trouble the reason why the scavenge is currently blocked, or empty
+ * @param trouble the reason why the scavenge is currently blocked, or an empty string
  */
 record NodeScavenge(
     String id,

@@ -24,8 +24,9 @@ final class Requests {
   /**
    * Builds a request to read a stream or {@code $all}.
    *
-   * @param from the revision or position to start at, which is inclusive except when reading {@code
-   *     $all} backwards; -1 means the start, or the end when reading backwards
+   * @param from the revision or position to start at. The event there is included, except when
+   *     reading {@code $all} backwards. The value -1 means the start of the stream, or its end when
+   *     reading backwards
    * @param count the maximum number of events, or -1 to subscribe to the events after {@code from}
    */
   static ReadReq read(String stream, long from, boolean backwards, long count) {

@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 final class ScavengeCommand implements Runnable {
 
   /**
-   * How many reports about a different scavenge are tolerated before this scavenge is considered
-   * replaced.
+   * How many progress reports about a different scavenge to ignore before concluding that the other
+   * scavenge has replaced ours.
    */
   private static final int MAX_OTHER_REPORTS = 40;
 

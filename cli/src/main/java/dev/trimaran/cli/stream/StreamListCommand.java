@@ -64,15 +64,18 @@ final class StreamListCommand implements Runnable {
   }
 
   /**
-   * Returns the stream name from the link to its first event. The link has the form {@code 0@name},
-   * even if that event is hidden.
+   * Returns the stream name, given the link to the stream's first event. The link has the form
+   * {@code 0@name}, so the name is available even if the event has been deleted.
    */
   private static String name(ReadResp.ReadEvent first) {
     String link = first.getLink().getData().toStringUtf8();
     return link.substring(link.indexOf('@') + 1);
   }
 
-  /** Returns whether a stream whose first event is hidden still has visible events. */
+  /**
+   * Returns whether the stream still has readable events. This is checked only if its first event
+   * has been deleted.
+   */
   private static boolean isLive(EventClient client, String name) {
     try {
       return Events.first(client.read(Requests.read(name, -1, true, 1))) != null;

@@ -19,14 +19,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The value of {@code --endpoints}: {@code host:port} pairs or URLs, separated by commas, as {@code
- * up} prints them and as each service's own clients accept them.
+ * The parsed value of {@code --endpoints}, which is a comma-separated list of {@code host:port}
+ * pairs or URLs. It accepts the addresses that {@code trimaran up} prints, and the URLs that the
+ * clients of etcd, Redis and KurrentDB use.
  *
- * @param addresses {@code host:port} of each node; not empty
- * @param transport present if the URL says whether to use TLS
- * @param user empty if the URL has none
- * @param password empty if the URL has none
- * @param database the path of a Redis URL
+ * @param addresses the {@code host:port} of each node; never empty
+ * @param transport the transport (plaintext or TLS), if the URL specifies it
+ * @param user the user name in the URL, or an empty string
+ * @param password the password in the URL, or an empty string
+ * @param database the database number in the path of a Redis URL, if any
  */
 public record Endpoints(
     List<String> addresses,
@@ -51,7 +52,8 @@ public record Endpoints(
   /**
    * Parses a list of addresses.
    *
-   * @throws CliError if an address is malformed, or asks for something that would be ignored
+   * @throws CliError if an address is malformed, or contains a setting that the CLI does not
+   *     support
    */
   public static Endpoints parse(Service service, String text) {
     List<String> addresses = new ArrayList<>();
@@ -136,7 +138,10 @@ public record Endpoints(
     return host.group("host") + ":" + port;
   }
 
-  /** As in KurrentDB's clients, a connection string means TLS unless it says {@code tls=false}. */
+  /**
+   * Returns the transport that the URL specifies. As in KurrentDB's clients, an event store
+   * connection string implies TLS unless it contains {@code tls=false}.
+   */
   private static Optional<Transport> transport(Service service, String scheme, String query) {
     boolean tls = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
     boolean verifies = true;

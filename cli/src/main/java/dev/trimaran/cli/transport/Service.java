@@ -29,7 +29,10 @@ public enum Service {
     return scheme.matches(schemes);
   }
 
-  /** Describes which subcommand accepts this service's URL schemes. */
+  /**
+   * Returns a phrase for error messages that names this service and the subcommand that connects to
+   * it.
+   */
   String usage() {
     return "an address of the " + title + ", which trimaran " + subcommand + " connects to";
   }

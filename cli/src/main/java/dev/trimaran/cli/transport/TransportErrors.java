@@ -48,8 +48,8 @@ public final class TransportErrors {
   }
 
   /**
-   * Returns whether the server accepted the connection and then closed it, as a TLS port does with
-   * a plaintext client.
+   * Returns whether the server accepted the connection and then closed it. A TLS server does this
+   * when a client connects in plaintext.
    */
   public static boolean isHangUp(Throwable failure) {
     Throwable root = root(failure);

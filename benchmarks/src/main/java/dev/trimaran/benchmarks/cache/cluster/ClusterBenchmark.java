@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures two clusters in back-to-back pairs, as {@link ThroughputBenchmark} does for two servers.
- * Both clusters keep running across all rounds, because three JVMs take a long time to warm up.
+ * Measures the throughput of two clusters. As in {@link ThroughputBenchmark}, each workload runs on
+ * one cluster and immediately afterwards on the other. Both clusters keep running across all
+ * rounds, because three JVMs take a long time to warm up.
  */
 public final class ClusterBenchmark {
 
@@ -27,7 +28,7 @@ public final class ClusterBenchmark {
   private final ThroughputPlan plan;
   private final Consumer<String> progress;
 
-  /** Creates the benchmark. The plan may contain only the rows SET and GET. */
+  /** Creates the benchmark. The plan may contain only the workloads SET and GET. */
   public ClusterBenchmark(ThroughputPlan plan, Consumer<String> progress) {
     if (!List.of(ThroughputRow.SET, ThroughputRow.GET).containsAll(plan.rows())) {
       throw new IllegalArgumentException("the cluster benchmark supports only SET and GET");

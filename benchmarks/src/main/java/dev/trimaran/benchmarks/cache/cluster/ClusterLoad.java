@@ -22,10 +22,10 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
 /**
- * A single-threaded load generator that acts like a cluster client: each connection goes to one
- * primary and requests only that primary's keys. A connection repeatedly writes a pipeline and
- * reads all of its replies. Unlike redis-benchmark, this generator can end each pipeline with
- * {@code WAIT}, and it verifies every reply.
+ * A single-threaded load generator that acts like a Redis Cluster client. Each connection goes to
+ * one primary and requests only that primary's keys. A connection repeatedly sends a pipeline of
+ * requests and reads all of the replies. Unlike redis-benchmark, this generator can end each
+ * pipeline with {@code WAIT}, and it verifies every reply.
  */
 final class ClusterLoad {
 
@@ -35,8 +35,8 @@ final class ClusterLoad {
   /**
    * The result of a run.
    *
-   * @param micros the latency of each pipeline in microseconds, from its first byte to its last
-   *     reply
+   * @param micros the latency of each pipeline in microseconds, from sending its first byte to
+   *     receiving its last reply
    */
   record Result(long requests, double perSecond, Histogram micros) {}
 
@@ -141,7 +141,10 @@ final class ClusterLoad {
       this.target = target;
     }
 
-    /** Handles readiness of the socket. Returns false once the last pipeline has completed. */
+    /**
+     * Reads from and writes to the socket when the selector reports it as ready. Returns false once
+     * the last pipeline has completed.
+     */
     boolean step(SelectionKey key, long endNanos, Histogram micros) throws IOException {
       if (asked && key.isReadable() && read()) {
         long now = System.nanoTime();

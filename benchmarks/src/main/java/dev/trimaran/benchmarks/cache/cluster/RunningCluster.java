@@ -32,7 +32,7 @@ final class RunningCluster implements AutoCloseable {
   private static final int PORTS_OF_A_NODE = 4;
   private static final Duration START_LIMIT = Duration.ofSeconds(120);
 
-  /** The ports of a node. Redis uses the first two. */
+  /** The ports of a node. A Redis node uses only {@code port} and {@code bus}. */
   private record Node(String name, int port, int bus, int plain, int peer) {
     InetSocketAddress address() {
       return new InetSocketAddress(getLoopbackAddress(), port);
@@ -215,7 +215,7 @@ final class RunningCluster implements AutoCloseable {
     return sum;
   }
 
-  /** Keeps the logs and returns an exception that gives their location. */
+  /** Preserves the log files and returns an exception whose message gives their location. */
   IOException failed(IOException cause) {
     return new IOException(
         name() + ": " + cause.getMessage() + "; its logs are kept in " + scratch.keep(), cause);

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Measures the time from a key's expiry time to its {@code expired} notification. The keys are
- * never read, so the server must expire them actively. Each measurement uses a fresh server that
- * runs alone.
+ * Measures the time from a key's expiry time to its {@code expired} notification. The keys that are
+ * timed are called probe keys. They are never read, so the server must expire them in the
+ * background. Each measurement uses a fresh server, and no other server runs at the same time.
  */
 public final class ExpiryBenchmark {
 
@@ -87,7 +87,7 @@ public final class ExpiryBenchmark {
     }
   }
 
-  /** The position of a measurement in the table. */
+  /** Identifies a measurement by its number of background keys and its round. */
   private record Place(long others, int round) {}
 
   private ExpiryCell time(

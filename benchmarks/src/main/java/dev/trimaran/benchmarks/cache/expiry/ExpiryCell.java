@@ -1,13 +1,13 @@
 package dev.trimaran.benchmarks.cache.expiry;
 
 /**
- * One expiry measurement. If too few notifications arrived to determine a percentile, its value is
- * a lower bound.
+ * One measurement of how promptly a server expires keys. If too few notifications arrived to
+ * determine a percentile, the value of that percentile is a lower bound.
  *
- * @param others the number of other keys with a TTL
+ * @param others the number of background keys with a TTL
  * @param server the server's name
- * @param round the round, starting at 1
- * @param probes the number of keys that were timed
+ * @param round the number of the repetition, starting at 1
+ * @param probes the number of keys whose expiry was timed
  * @param arrived the number of notifications received in time
  * @param p50Ms the median delay from expiry time to notification, in milliseconds
  * @param p99Ms the 99th percentile of the delay, in milliseconds

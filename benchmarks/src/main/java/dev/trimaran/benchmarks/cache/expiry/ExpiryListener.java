@@ -10,7 +10,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Subscribes to expiry notifications and records the arrival time for each probe key. */
+/**
+ * Subscribes to expiry notifications and records their arrival time for each probe key (a key whose
+ * expiry is being timed).
+ */
 final class ExpiryListener implements AutoCloseable {
 
   static final String PREFIX = "probe:";
@@ -58,8 +61,8 @@ final class ExpiryListener implements AutoCloseable {
   }
 
   /**
-   * Returns the arrival time of each notification in microseconds since the epoch, or 0 if it is
-   * missing.
+   * Returns the arrival time of each notification, in microseconds since the epoch. The entry for a
+   * missing notification is 0.
    */
   long[] events() {
     long[] copy = new long[events.length()];

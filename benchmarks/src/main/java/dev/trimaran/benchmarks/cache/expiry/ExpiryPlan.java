@@ -5,11 +5,12 @@ import java.util.List;
 /**
  * The settings of the expiry benchmark.
  *
- * @param rounds the number of rounds, each of which measures every server once for each entry of
+ * @param rounds the number of rounds. Each round measures every server once for each count in
  *     {@code others}
- * @param others the numbers of background keys, which expire after an hour
- * @param probes the number of keys whose expiry is timed
- * @param spreadSeconds the period over which the probes' expiry times are evenly distributed
+ * @param others the background key counts to measure. Background keys have a TTL of one hour
+ * @param probes the number of probe keys, which are the keys whose expiry is timed
+ * @param spreadSeconds the period over which the expiry times of the probe keys are evenly
+ *     distributed
  * @param windowSeconds how long to wait for notifications after the last expiry time
  */
 public record ExpiryPlan(

@@ -6,8 +6,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the expiry results: the median of the rounds for each number of background keys, and the
- * ratios between servers.
+ * Formats the results of the expiry benchmark. For each number of background keys, the report shows
+ * the median over all rounds and the ratios between the servers. A lag is the delay between a key's
+ * expiry time and its notification.
  */
 public final class ExpiryReport {
 

@@ -3,8 +3,8 @@ package dev.trimaran.benchmarks.cache.expiry;
 import java.util.Arrays;
 
 /**
- * The delays of the probes' notifications, in milliseconds. For a missing notification, the time
- * spent waiting is used as a lower bound.
+ * The delays between the expiry times of the timed keys (probes) and their notifications, in
+ * milliseconds. For a missing notification, the time spent waiting is used as a lower bound.
  */
 final class Lags {
 

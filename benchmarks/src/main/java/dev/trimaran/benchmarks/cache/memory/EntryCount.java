@@ -9,8 +9,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Fetches the number of entries on a server. A server that had evicted entries would otherwise
- * appear to use less memory.
+ * Fetches the number of entries on a server, so that the benchmark can verify that none were
+ * evicted. A server that had evicted entries would appear to use less memory.
  */
 final class EntryCount {
 

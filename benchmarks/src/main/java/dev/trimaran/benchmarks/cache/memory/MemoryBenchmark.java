@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Loads each server in turn and reads its resident memory before and after. Each measurement uses a
- * fresh server that runs alone, and each round starts with a different server.
+ * Fills each server with entries and reads its resident memory before and after. Each measurement
+ * uses a fresh server, and no other server runs at the same time. Each round starts with a
+ * different server.
  */
 public final class MemoryBenchmark {
 

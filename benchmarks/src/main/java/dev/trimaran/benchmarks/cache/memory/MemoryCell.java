@@ -3,12 +3,13 @@ package dev.trimaran.benchmarks.cache.memory;
 /**
  * One memory measurement.
  *
- * @param shape the row of the table
+ * @param shape the number of entries and whether they have a TTL
  * @param server the server's name
- * @param round the round, starting at 1
+ * @param round the number of the repetition, starting at 1
  * @param residentEmpty the resident memory before loading, in bytes
  * @param residentLoaded the resident memory 2 seconds after loading, in bytes
- * @param residentAtRest the resident memory after the idle time, in bytes
+ * @param residentAtRest the resident memory after the server has then been idle for a while, in
+ *     bytes
  * @param loadPerSecond the entries loaded per second over one connection
  * @param cpuSecondsPerMillion the server's CPU seconds per million entries loaded
  * @param foreignPercent the CPU use of all processes except the server and the loader, in percent

@@ -5,8 +5,9 @@ import java.util.List;
 /**
  * The settings of the memory benchmark.
  *
- * @param rounds the number of rounds, each of which loads every server once for every shape
- * @param entries the numbers of entries to load
+ * @param rounds the number of rounds. Each round measures every server once for each combination of
+ *     entry count and TTL variant
+ * @param entries the entry counts to measure
  * @param timeToLive the variants to measure: without a TTL (false), with a TTL (true), or both
  * @param valueBytes the size of each value; keys have 10 bytes
  * @param restSeconds the idle time after loading before the memory is read again
@@ -44,7 +45,7 @@ public record MemoryPlan(
   }
 
   /**
-   * A row of the table.
+   * One combination of settings to measure, which is a row of the result table.
    *
    * @param entries the number of entries
    * @param timeToLive whether the entries have a TTL

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the memory results: the median of the rounds for each shape, and the ratio to each
- * baseline.
+ * Formats the results of the memory benchmark. For each combination of entry count and TTL variant,
+ * the report shows the median over all rounds and the ratios of the first server to the others.
  */
 public final class MemoryReport {
 

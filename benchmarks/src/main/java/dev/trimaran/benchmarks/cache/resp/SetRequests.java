@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Generates one write for each numbered key. The reply to each write is a single line.
+ * Generates one write request for each numbered key. The reply to each write is a single line.
  *
- * <p>Each value starts with the key's number, which makes it unique, and is padded with dots.
+ * <p>Each value starts with the key's number, so that all values are different, and is padded with
+ * dots.
  */
 public final class SetRequests {
 
@@ -44,7 +45,10 @@ public final class SetRequests {
     return (byte) (memcached ? 'S' : '+');
   }
 
-  /** Returns the request for number 0, which {@link Template#number} adapts in place. */
+  /**
+   * Returns the request for key number 0. {@link Template#number} overwrites the digits in a copy
+   * of it to produce the other requests.
+   */
   Template template() {
     String key = String.format(Locale.ROOT, format, 0);
     byte[] dots = new byte[valueBytes];
@@ -78,7 +82,7 @@ public final class SetRequests {
    * @param value the offset at which the value starts
    * @param key the key for number 0
    */
-  @SuppressWarnings("ArrayRecordComponent") // private to the loader, never compared
+  @SuppressWarnings("ArrayRecordComponent") // used only by the loader and never compared
   record Template(byte[] bytes, int keyEnd, int value, String key) {
 
     private static final int DIGITS_IN_VALUE = 10;
@@ -92,7 +96,10 @@ public final class SetRequests {
       return digits;
     }
 
-    /** Writes {@code number} into a copy of the request that starts at {@code at}. */
+    /**
+     * Writes {@code number} into the key and value of the request that starts at offset {@code at}
+     * in {@code out}.
+     */
     void number(byte[] out, int at, long number, int keyDigits) {
       digits(out, at + keyEnd, keyDigits, number);
       digits(out, at + value + DIGITS_IN_VALUE, DIGITS_IN_VALUE, number);

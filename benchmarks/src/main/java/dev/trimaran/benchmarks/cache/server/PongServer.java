@@ -14,17 +14,17 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * A stub server that replies {@code +PONG} to every request. Its throughput is the highest that a
- * load generator can measure for any server on this machine. It has one thread, which busy-polls
- * while a client is connected.
+ * A stub server that replies {@code +PONG} to every request. It does no real work, so its
+ * throughput is the highest that the load generator can measure on this machine. The server has one
+ * thread, which busy-polls while a client is connected.
  */
 public final class PongServer {
 
   private static final int READ_BYTES = 1 << 16;
 
   /**
-   * The first byte of every request. Benchmark keys and values never contain it, so it can be used
-   * to count requests.
+   * The first byte of every request. Benchmark keys and values never contain this byte, so counting
+   * it gives the number of requests.
    */
   private static final byte ARRAY = '*';
 

@@ -105,7 +105,7 @@ public final class RunningCache implements AutoCloseable {
     return Memory.resident(process.pid());
   }
 
-  /** Keeps the server's log and returns an exception that gives its location. */
+  /** Preserves the server's log file and returns an exception whose message gives its location. */
   public IOException failed(String doing, Exception cause) {
     return new IOException(
         program.name()

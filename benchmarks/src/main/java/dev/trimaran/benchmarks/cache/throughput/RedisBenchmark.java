@@ -74,8 +74,8 @@ public final class RedisBenchmark {
   /**
    * Runs redis-benchmark once.
    *
-   * @param limitSeconds the time after which it is killed, because it retries forever if the server
-   *     has exited
+   * @param limitSeconds the time after which redis-benchmark is killed. The limit is needed because
+   *     redis-benchmark retries forever if the server has exited
    */
   Result run(
       int port, ThroughputCell.Shape shape, ThroughputPlan plan, long requests, long limitSeconds)

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Measures two servers in back-to-back pairs. Each round starts and warms up two fresh servers.
- * Each cell is then measured on one server and immediately afterwards on the other, while the first
- * is idle. The two measurements are only seconds apart, so background activity on the machine
- * affects both. Even rounds reverse the order.
+ * Compares the throughput of two servers. Each round starts and warms up two fresh servers. Each
+ * workload is then measured on one server and immediately afterwards on the other, and only one
+ * server is under load at a time. The two measurements are only seconds apart, so background
+ * activity on the machine affects both similarly. Even-numbered rounds reverse the order of the
+ * servers.
  */
 public final class ThroughputBenchmark {
 
@@ -36,7 +37,7 @@ public final class ThroughputBenchmark {
     this.progress = progress;
   }
 
-  /** Runs all rounds and returns the cells in order of measurement. */
+  /** Runs all rounds and returns the results in order of measurement. */
   public List<ThroughputCell> run(CacheProgram ours, CacheProgram baseline)
       throws IOException, InterruptedException {
     for (int round = 1; round <= plan.rounds(); round++) {
@@ -80,8 +81,9 @@ public final class ThroughputBenchmark {
   }
 
   /**
-   * Repeats a run until it lasts at least {@code seconds}, up to {@link #TRIES} times. The request
-   * count of each run is derived from the throughput of the previous run.
+   * Runs redis-benchmark until a run lasts at least {@code seconds}, making at most {@link #TRIES}
+   * attempts. redis-benchmark takes a request count rather than a duration, so the count is
+   * estimated from the throughput of the previous attempt.
    */
   private ThroughputCell.Run sized(
       RunningCache server, ThroughputCell.Shape shape, double seconds, double guess)
@@ -112,7 +114,7 @@ public final class ThroughputBenchmark {
     }
   }
 
-  /** Flushes the server and loads the data that the workload needs. */
+  /** Deletes all keys from the server and then loads the data that the workload needs. */
   private void empty(RunningCache server, ThroughputCell.Shape shape) throws IOException {
     try (var client = new RespClient(server.address())) {
       client.call("FLUSHALL");

@@ -5,16 +5,16 @@ import dev.trimaran.benchmarks.machine.CpuReading;
 /**
  * One throughput measurement.
  *
- * @param shape the row of the table
+ * @param shape the workload, value size and pipeline depth
  * @param server the server's name
- * @param round the round, starting at 1
+ * @param round the number of the repetition, starting at 1
  * @param requests the number of requests sent
  * @param perSecond the throughput in requests per second
  * @param p50Ms the median latency in milliseconds, as reported by the load generator
  * @param p99Ms the 99th percentile latency in milliseconds
  * @param cpuSecondsPerMillion the server's CPU seconds per million requests
  * @param resident the server's resident memory after the measurement, in bytes
- * @param foreignPercent the CPU use of all processes except the server and the generator, in
+ * @param foreignPercent the CPU use of all processes except the server and the load generator, in
  *     percent of one core
  */
 public record ThroughputCell(
@@ -30,9 +30,9 @@ public record ThroughputCell(
     double foreignPercent) {
 
   /**
-   * A row of the table.
+   * One combination of settings to measure, which is a row of the result table.
    *
-   * @param valueBytes the value size, or 0 if the workload does not use it
+   * @param valueBytes the value size, or 0 if the workload has no values
    */
   public record Shape(ThroughputRow row, int valueBytes, int pipeline) {}
 

@@ -5,12 +5,14 @@ import java.util.List;
 /**
  * The settings of the throughput benchmark.
  *
- * @param rounds the number of rounds, each of which measures every cell on two fresh servers
+ * @param rounds the number of rounds. Each round repeats all measurements on two fresh servers
  * @param seconds the minimum duration of each measurement
- * @param startSeconds the initial warm-up of a fresh server, divided among all rows
- * @param warmUpSeconds the warm-up before each measurement, using the same workload
+ * @param startSeconds the duration of the initial warm-up of a fresh server, which is divided among
+ *     all workloads
+ * @param warmUpSeconds the duration of the warm-up before each measurement
  * @param rows the workloads
- * @param pipelines the pipeline depths, in requests per write
+ * @param pipelines the pipeline depths, that is, how many requests a client sends before it waits
+ *     for replies
  * @param sizes the value sizes in bytes, for workloads that have values
  * @param connections the number of client connections
  * @param keys the number of distinct keys, hash fields or sorted set members
@@ -61,8 +63,8 @@ public record ThroughputPlan(
   }
 
   /**
-   * Returns every combination of row, value size and pipeline depth. The size is 0 for rows without
-   * values.
+   * Returns every combination of workload, value size and pipeline depth. The size is 0 for
+   * workloads without values.
    */
   public List<ThroughputCell.Shape> shapes() {
     return rows.stream()

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Formats the throughput results: the median and range of the rounds for each row, and the ratios
- * between the servers.
+ * Formats the results of the throughput benchmark. For each workload, the report shows the median
+ * and range over all rounds, and the ratios between the servers.
  */
 public final class ThroughputReport {
 
@@ -19,7 +19,7 @@ public final class ThroughputReport {
     this.cells = List.copyOf(cells);
   }
 
-  /** Formats one cell as a progress line. */
+  /** Formats one measurement as a progress line. */
   public static String line(ThroughputCell cell) {
     return String.format(
         Locale.ROOT,

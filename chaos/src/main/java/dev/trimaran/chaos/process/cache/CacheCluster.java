@@ -23,8 +23,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * A cache cluster of three voters and two additional nodes, connected through {@link Wires}. Only
- * one thread may modify it.
+ * A cache cluster under test, with up to five nodes that are connected through {@link Wires}. Three
+ * nodes are voters, that is, members of the Raft group that assigns the shards (virtual nodes) to
+ * nodes. The other two are added and removed during the run. Only one thread may modify the
+ * cluster.
  */
 final class CacheCluster implements AutoCloseable {
 
@@ -35,8 +37,8 @@ final class CacheCluster implements AutoCloseable {
   private static final long POLL_MILLIS = 50;
 
   /**
-   * The data transfer rate, which is low enough that a move is still in progress when a fault is
-   * injected.
+   * The rate at which data moves between nodes. It is low, so that a move is still in progress when
+   * a fault is injected.
    */
   private static final String MOVE_RATE = "512kb";
 
@@ -45,7 +47,10 @@ final class CacheCluster implements AutoCloseable {
   private static final List<String> ALARMS =
       List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
 
-  /** A node's TCP ports. The {@code member} holds the plain client port and the Raft peer port. */
+  /**
+   * The TCP ports of a node. {@code member} holds the Raft peer port and the port for ordinary
+   * (non-cluster) Redis clients.
+   */
   record Node(int number, Member member, int clusterPort, int busPort) {
 
     String name() {
@@ -124,7 +129,7 @@ final class CacheCluster implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /** Returns the nodes that should currently be in the ring. Any thread may call this method. */
+  /** Returns the nodes that should currently be in the cluster. Any thread may call this method. */
   List<Node> members() {
     return members;
   }
@@ -153,7 +158,10 @@ final class CacheCluster implements AutoCloseable {
     }
   }
 
-  /** Removes all nodes except the voters. They exit automatically after their data has moved. */
+  /**
+   * Removes all nodes except the voters. The removed nodes exit automatically after their data has
+   * moved.
+   */
   void shrink() throws IOException {
     members = List.copyOf(nodes.subList(0, VOTERS));
     try (var client = new RespClient(nodes.getFirst().plain())) {
@@ -199,7 +207,7 @@ final class CacheCluster implements AutoCloseable {
     return "1".equals(info(node).get("ring_controller"));
   }
 
-  /** Returns the number of virtual nodes that are not yet on their planned nodes. */
+  /** Returns the number of virtual nodes whose data has not finished moving. */
   int moving() {
     return Integer.parseInt(info(nodes.getFirst()).getOrDefault("ring_vnodes_moving", "0"));
   }
@@ -254,7 +262,9 @@ final class CacheCluster implements AutoCloseable {
     return versions.size() == 1 ? "" : "the nodes have different tables: " + versions;
   }
 
-  /** Waits until {@code obstacle} returns an empty string. */
+  /**
+   * Waits until {@code obstacle}, which describes the reason for waiting, returns an empty string.
+   */
   private void await(Supplier<String> obstacle) throws InterruptedException {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     for (String why = obstacle.get(); !why.isEmpty(); why = obstacle.get()) {

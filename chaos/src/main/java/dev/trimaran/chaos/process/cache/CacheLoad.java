@@ -15,9 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The clients of a run. Each list has three writers. Two use the plain ports of different nodes, so
- * at least one is not connected to the faulty node, and the third uses the cluster port. Additional
- * keys are written once at the start, so that moves have data to transfer.
+ * The clients of a cache fault test. They append to a fixed set of Redis lists, and each list has
+ * three writers. Two writers connect to different nodes as ordinary Redis clients, so at least one
+ * of them is not connected to the faulty node. The third writer acts as a Redis Cluster client.
+ * Additional keys are written once at the start, so that there is data to move when nodes join or
+ * leave.
  */
 final class CacheLoad implements AutoCloseable {
 
@@ -90,7 +92,7 @@ final class CacheLoad implements AutoCloseable {
   }
 
   /**
-   * Waits until every list has acknowledged a write that started after this call.
+   * Waits until a write that started after this call has been acknowledged for every list.
    *
    * @return the time from {@code signalledNanos} to the last of these acknowledgments
    */
@@ -111,7 +113,10 @@ final class CacheLoad implements AutoCloseable {
     return outages.stream().max(Comparator.naturalOrder()).orElseThrow();
   }
 
-  /** Returns the longest time for which any list accepted no write since the previous call. */
+  /**
+   * Returns the longest interval without an acknowledged write that any list has had since the
+   * previous call.
+   */
   Duration takeStall() {
     return lists.stream()
         .map(list -> list.ledger().takeStall())

@@ -7,19 +7,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of a cache run.
+ * The settings of a cache fault test. The test has three stages, in which the cluster has three
+ * nodes, then five nodes, and then three nodes again.
  *
  * @param program the program under test, which must accept the flags of {@code trimaran server} and
  *     run on a JVM
- * @param vnodes the number of virtual nodes, 1 or 256
- * @param faults the faults, each injected at least once in every stage: with three nodes, five
- *     nodes, and three nodes again
+ * @param vnodes the number of virtual nodes (shards), 1 or 256
+ * @param faults the faults; each is injected at least once in every stage
  * @param duration the minimum total duration of the three stages
  * @param every the minimum duration of a fault
- * @param seed the seed for choosing target nodes; runs with real processes are still not
- *     reproducible
+ * @param seed the seed for choosing target nodes. The same seed does not reproduce a run, because
+ *     the timing of real processes varies
  * @param keep whether to keep logs and data even if the run passes
- * @param directory the parent of the run's directory
+ * @param directory the directory in which the run creates its own directory
  */
 public record CachePlan(
     Program program,

@@ -12,12 +12,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a cache run.
+ * The result of a cache fault test. During the test, clients append to a fixed set of Redis lists
+ * while faults are injected and the cluster grows from three nodes to five and shrinks back to
+ * three.
  *
  * @param errors the number of client errors of each kind
  * @param slotAnswers the number of {@code CLUSTER SLOTS} replies that were checked
- * @param violations descriptions of the violations; empty if the run passed
- * @param kept the directory with the logs and data, or null if they were deleted
+ * @param violations descriptions of the failed checks; empty if the run passed
+ * @param kept the directory with the logs and data, or null if the logs and data were deleted
  */
 public record CacheReport(
     CachePlan plan,
@@ -29,12 +31,13 @@ public record CacheReport(
     @Nullable Path kept) {
 
   /**
-   * One injected fault.
+   * One injected fault and its effect on writes.
    *
    * @param what a description of the target node, its roles and the state of the cluster
-   * @param outage the time from the fault until every list had accepted a new write
-   * @param stall the longest time for which a list accepted no write, from the end of the outage
-   *     until the cluster had recovered
+   * @param outage the time from the injection of the fault until a new write had succeeded on each
+   *     of the test's Redis lists
+   * @param stall the longest interval in which one of those lists accepted no write, measured from
+   *     the end of the outage until the cluster had fully recovered
    */
   public record InjectedFault(Fault fault, String what, Duration outage, Duration stall) {
 

@@ -10,9 +10,10 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A run against the cache. Faults are injected with three nodes, while two more join, with five
- * nodes, while those two leave, and with three nodes again. The data is fully replicated before
- * each fault, because two replicas give no guarantee against two failures.
+ * A fault test of the cache cluster. The cluster starts with three nodes, grows to five, and
+ * shrinks back to three. Faults are injected at each of these sizes (the three stages) and during
+ * both transitions. Before each fault, the test waits until the data is fully replicated, because
+ * with two replicas, a second failure could legitimately lose data.
  */
 public final class CacheRun {
 
@@ -94,8 +95,9 @@ public final class CacheRun {
   }
 
   /**
-   * Runs one stage. The first round targets the primary of a list, and later rounds also target its
-   * replicas.
+   * Runs one stage by injecting the planned faults in rounds. Each fault targets a node that stores
+   * one of the Redis lists to which the clients write. The first round always targets the list's
+   * primary, and later rounds may also target a replica.
    */
   private void stage() throws IOException, InterruptedException {
     long end = System.nanoTime() + plan.duration().toNanos() / STAGES;
@@ -109,8 +111,8 @@ public final class CacheRun {
   }
 
   /**
-   * Injects a fault into a voter while data is moving. An unsharded cluster may have nothing to
-   * move.
+   * Injects a fault into a voter (one of the three initial nodes) while data is moving between
+   * nodes. In an unsharded cluster, there may be no data to move.
    */
   private void injectVoterFault() throws IOException, InterruptedException {
     CacheCluster.Node victim = any(cluster.all().subList(0, CacheCluster.VOTERS));

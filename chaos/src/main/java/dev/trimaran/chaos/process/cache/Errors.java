@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Counts the errors that clients received and detects undocumented ones. This class is thread-safe.
+ * Counts the errors that clients received, and reports any error that the cache's documentation
+ * does not mention. This class is thread-safe.
  */
 final class Errors {
 

@@ -4,7 +4,7 @@ package dev.trimaran.chaos.process.cache;
 public enum Fault {
   /** SIGKILL, followed by a restart. */
   KILL,
-  /** SIGSTOP, then SIGCONT. */
+  /** SIGSTOP, followed by SIGCONT. */
   HANG,
   /** A network partition between the node and all other nodes. Clients can still reach it. */
   CUT

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Records the replies that clients received for one list, and checks the final list against them.
- * This class is thread-safe.
+ * Records the replies that clients received for one Redis list, and checks the final contents of
+ * the list against those replies. Each write appends a unique string, called a word. This class is
+ * thread-safe.
  */
 final class KeyLedger {
 
@@ -19,7 +20,7 @@ final class KeyLedger {
 
   private final String key;
 
-  /** The list length returned by the acknowledged append of each word. */
+  /** For each word whose append was acknowledged, the list length in the reply. */
   private final Map<String, Integer> acknowledged = new LinkedHashMap<>();
 
   private final Set<String> unknown = new HashSet<>();

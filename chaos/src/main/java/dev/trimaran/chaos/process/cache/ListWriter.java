@@ -10,9 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends unique words to one list and periodically reads its length. A writer on the plain port
- * always uses the same node, even if that node fails. A writer on the cluster port follows {@code
- * MOVED} redirects and tries the next node when its connection fails.
+ * A client that appends unique strings (words) to one Redis list and periodically reads the list's
+ * length. A writer that acts as an ordinary Redis client always uses the same node, even if that
+ * node fails. A writer that acts as a Redis Cluster client follows {@code MOVED} redirects and
+ * tries the next node when its connection fails.
  */
 final class ListWriter {
 

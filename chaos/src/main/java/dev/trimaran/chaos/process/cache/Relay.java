@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy. During a simulated partition it holds back all data and connection closes, and
- * delivers them afterwards, as TCP does after a real partition.
+ * A TCP proxy that can simulate a network partition. During a partition, it delays all data and all
+ * connection closes. It delivers them when the partition heals, as TCP does after a real partition.
  */
 final class Relay implements AutoCloseable {
 

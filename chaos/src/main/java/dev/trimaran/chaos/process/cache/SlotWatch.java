@@ -32,7 +32,7 @@ final class SlotWatch {
     } catch (ErrorReply e) {
       errors.note(e, true);
     } catch (IOException _) {
-      // A node that is down cannot report a wrong slot map.
+      // The node is down, so there is no reply to check.
     }
   }
 

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The network between the nodes, which consists of a {@link Relay} from each node to each port of
- * the other nodes.
+ * The simulated network between the nodes. It has one {@link Relay} (a TCP proxy) for each
+ * combination of a connecting node and a destination port.
  *
- * <p>A node advertises the same address to all peers, but a relay must know which node is
- * connecting. The advertised address therefore uses the host name {@link #HOST}, and each JVM has
- * its own hosts file that maps this name to a different loopback address. This works for any
- * protocol and does not require root.
+ * <p>To partition a single node, we must know which node each connection comes from. However, a
+ * node advertises the same address to all of its peers. The advertised address therefore uses the
+ * host name {@link #HOST}, and each JVM has its own hosts file that maps this name to a different
+ * loopback address. Each node thus connects to its own set of relays. This works for any protocol
+ * and does not require root.
  */
 final class Wires implements AutoCloseable {
 
@@ -37,7 +38,10 @@ final class Wires implements AutoCloseable {
     return "\"-Djdk.net.hosts.file=" + file.toAbsolutePath() + "\"";
   }
 
-  /** Adds a relay to a loopback port. It refuses connections until {@link #listen} is called. */
+  /**
+   * Adds a relay from one node to a loopback port of another node. The relay refuses connections
+   * until {@link #listen} is called.
+   */
   void add(int from, int to, int port) {
     var at = new InetSocketAddress(addressFor(from), port);
     wires.add(new Wire(from, to, new Relay(at, new InetSocketAddress(getLoopbackAddress(), port))));

@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * A cluster of server processes on loopback. The processes are killed by {@link #close} or, on
- * Ctrl-C, by a shutdown hook. Only {@link #close} may be called from another thread.
+ * Ctrl-C, by a shutdown hook. This class is not thread-safe, except that any thread may call {@link
+ * #close}.
  */
 public final class ClusterUnderTest implements AutoCloseable {
 
@@ -82,8 +83,8 @@ public final class ClusterUnderTest implements AutoCloseable {
   }
 
   /**
-   * Returns the server that reports itself as leader. If several do, returns the one with the
-   * highest term.
+   * Returns the server that reports itself as leader. If several servers claim to be the leader,
+   * returns the server with the highest term.
    */
   public Optional<ServerProcess> leader() {
     ServerProcess leader = null;

@@ -21,8 +21,8 @@ public final class FreePorts {
   private static final int COUNT = 12_000;
 
   /**
-   * The next candidate. It starts at a random offset, so that concurrent processes pick different
-   * ports.
+   * The next port to try, as an offset from {@link #FIRST}. It starts at a random value, so that
+   * concurrent processes pick different ports.
    */
   private static final AtomicInteger NEXT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));

@@ -1,6 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
-/** Thrown when servers that should be available are not. */
+/** Thrown when a server or cluster that should be available is unavailable. */
 public final class NoService extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -45,7 +45,8 @@ public record Program(
   }
 
   /**
-   * Returns {@code trimaran etcd}. Trimaran must already be built.
+   * Returns the program {@code trimaran etcd}, which accepts etcd's flags. Trimaran must already be
+   * built.
    *
    * @param launcher the path of the {@code trimaran} script
    */
@@ -53,7 +54,10 @@ public record Program(
     return new Program("trimaran", launched(launcher, "etcd"), NO_BUILD);
   }
 
-  /** Returns {@code trimaran server}, which supports all roles. */
+  /**
+   * Returns the program {@code trimaran server}, which can run the key-value store, the cache and
+   * the event store.
+   */
   public static Program server(Path launcher) {
     return new Program("trimaran", launched(launcher, "server"), NO_BUILD, Flags.EVENTS);
   }

@@ -74,7 +74,9 @@ public final class ServerGroup implements AutoCloseable {
     servers.forEach(ServerProcess::awaitExit);
   }
 
-  /** Removes all processes and files after the run was interrupted. */
+  /**
+   * Kills all processes and deletes all files. Runs as a shutdown hook if the run is interrupted.
+   */
   private void killAndDelete() {
     killAll();
     try {

@@ -20,9 +20,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A writer of one stream. It appends one to three events at a time and waits for the acknowledgment
- * before the next append. An unacknowledged append is retried with the same event IDs on a newly
- * discovered node. The writer makes at least one append, even if it is stopped immediately.
+ * A client that writes to one stream. It appends one to three events at a time and waits for the
+ * acknowledgment before the next append. If an append is not acknowledged, the client looks for a
+ * node again and retries with the same event IDs. The client makes at least one append, even if it
+ * is stopped immediately.
  */
 final class Appender implements Runnable {
 

@@ -10,8 +10,9 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A consumer in the group. It acknowledges most messages, requests a retry or parking for some, and
- * ignores a few. If its call ends or its group is missing, it reconnects after a pause.
+ * A consumer in the test's persistent subscription group. It acknowledges most messages, asks the
+ * server to retry or park (set aside) some, and ignores a few. If its gRPC call ends or the group
+ * does not exist, the consumer reconnects after a pause.
  */
 final class CompetingConsumer implements Runnable {
 

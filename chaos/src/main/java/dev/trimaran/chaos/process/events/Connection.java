@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client connection that behaves like KurrentDB's own clients. It discovers the roles of the
  * nodes through gossip, connects to a node with the preferred role, and repeats the discovery after
- * a failure. Only {@link #close} may be called from another thread.
+ * a failure. This class is not thread-safe, except that any thread may call {@link #close}.
  */
 final class Connection implements AutoCloseable {
 
@@ -55,8 +55,8 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Returns a channel to a node with the preferred role, waiting until there is one. Returns null
-   * after closing or after the timeout.
+   * Returns a channel to a node with the preferred role, waiting until such a node exists. Returns
+   * null if this connection is closed or the timeout set by {@link #endAfter} has expired.
    */
   @Nullable Channel channel() throws InterruptedException {
     while (true) {
@@ -116,7 +116,8 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Returns a node with the preferred role, as reported by the first seed that knows one, or null.
+   * Queries the seed nodes until one of them reports a node with the preferred role, and returns
+   * that node's address. Returns null if no seed reports such a node.
    */
   static @Nullable String discover(List<String> seeds, Preference preference) {
     MemberInfo.VNodeState wanted =

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The persistent subscription group of a run. It subscribes to {@code $all}, filtered to the
- * streams of the workload.
+ * The persistent subscription group that the fault test uses. The group subscribes to {@code $all},
+ * with a filter that selects the streams of the workload.
  */
 final class ConsumerGroup {
 
@@ -75,7 +75,7 @@ final class ConsumerGroup {
         .setConsumerStrategy("RoundRobin");
   }
 
-  /** Replays all parked messages. */
+  /** Redelivers all parked messages, which are the messages that consumers failed to process. */
   static void replayParked(Connection connection) throws InterruptedException {
     ReplayParkedReq request =
         ReplayParkedReq.newBuilder()

@@ -8,8 +8,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Chooses and records the replies of a group's consumers. An event is settled once any consumer has
- * acknowledged it, regardless of later replies to a redelivery. This class is thread-safe.
+ * Chooses and records how the consumers of a group reply to messages. An event counts as settled
+ * once any consumer has acknowledged it, even if it is later redelivered and gets a different
+ * reply. This class is thread-safe.
  */
 final class ConsumerReplies {
 
@@ -18,7 +19,7 @@ final class ConsumerReplies {
     ACK,
     RETRY,
     PARK,
-    /** No reply, so the message must be redelivered. */
+    /** The consumer does not reply, so the server must redeliver the message. */
     SILENCE
   }
 

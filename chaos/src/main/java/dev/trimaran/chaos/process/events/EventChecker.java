@@ -66,7 +66,10 @@ final class EventChecker {
                 same));
   }
 
-  /** Checks that every acknowledged event was delivered to the group's consumers and settled. */
+  /**
+   * Checks that every event whose append was acknowledged was delivered to the group's consumers,
+   * and that a consumer eventually acknowledged it.
+   */
   static List<String> ofGroup(ConsumerReplies answers, Ledger ledger) {
     List<String> violations = new ArrayList<>();
     long undelivered = answers.undelivered(ledger.acknowledged().keySet());

@@ -13,8 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Alternates between killing the leader and wiping a follower, which then rejoins. After each
- * fault, it waits until appends are acknowledged again and the server is ready.
+ * Alternates between two faults: killing the leader, and killing a follower and deleting its data
+ * so that it must rejoin the cluster. After each fault, the injector waits until appends are
+ * acknowledged again and the affected server is ready.
  */
 final class EventFaultInjector implements AutoCloseable {
 

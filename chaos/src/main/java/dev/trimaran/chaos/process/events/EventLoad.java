@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The clients of a run: writers, catch-up subscribers and the consumers of a group. Writers and
- * subscribers connect to both the leader and the followers. The subscribers read {@code $all}, a
- * filtered {@code $all}, and a single stream.
+ * The clients of an event store fault test: writers, catch-up subscribers and the consumers of a
+ * persistent subscription group. Some writers and subscribers connect to the leader, and others to
+ * a follower. Each subscriber reads {@code $all}, a filtered {@code $all}, or a single stream.
  */
 final class EventLoad implements AutoCloseable {
 
@@ -77,8 +77,8 @@ final class EventLoad implements AutoCloseable {
   /**
    * Creates the consumer group and starts the clients.
    *
-   * @param limit the timeout for creating the group; if it expires, the consumers receive nothing,
-   *     which the checker reports
+   * @param limit the timeout for creating the group. If it expires, the consumers receive no
+   *     events, and the checker later reports that as a violation
    */
   void start(Duration limit) throws InterruptedException {
     Connection leader = connection(Connection.Preference.LEADER);
@@ -107,7 +107,10 @@ final class EventLoad implements AutoCloseable {
     }
   }
 
-  /** Waits until every subscriber has received as many events as match its subscription. */
+  /**
+   * Waits until every subscriber has received the number of events that its subscription should
+   * deliver.
+   */
   void awaitSubscribers(Collection<Ledger.Place> events, Duration limit)
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
@@ -119,7 +122,10 @@ final class EventLoad implements AutoCloseable {
     }
   }
 
-  /** Replays parked messages and waits until the group has acknowledged all of the given events. */
+  /**
+   * Redelivers the parked (set aside) messages, and waits until the consumers have acknowledged all
+   * of the given events.
+   */
   void settle(Collection<String> ids, Duration limit) throws InterruptedException {
     answers.acknowledgeAll();
     Connection leader = connection(Connection.Preference.LEADER);

@@ -6,17 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The settings of an event store run.
+ * The settings of an event store fault test.
  *
  * @param program the program under test, which must accept the flags of {@link
  *     Program.Flags#EVENTS}
- * @param duration how long individual servers are killed before all are killed at the same time
+ * @param duration the length of the phase in which single servers are killed. Afterwards, all
+ *     servers are killed at the same time
  * @param every the minimum interval between faults
  * @param pause the pause of each writer after an acknowledgment
- * @param seed the seed for the clients' choices; runs with real processes are still not
- *     reproducible
+ * @param seed the seed for the clients' random choices. The same seed does not reproduce a run,
+ *     because the timing of real processes varies
  * @param keep whether to keep logs and data even if the run passes
- * @param directory the parent of the run's directory
+ * @param directory the directory in which the run creates its own directory
  */
 public record EventPlan(
     Program program,

@@ -8,14 +8,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an event store run.
+ * The result of an event store fault test.
  *
  * @param statistics the run's statistics as lines of text
  * @param acknowledged the number of acknowledged events
- * @param outages the time without an acknowledged append after each fault; the last entry is for
- *     the crash of all nodes
- * @param violations descriptions of the violations; empty if the run passed
- * @param kept the directory with the logs and data, or null if they were deleted
+ * @param outages for each fault, the time until an append was acknowledged again. The last entry is
+ *     for the final crash of all nodes
+ * @param violations descriptions of the failed checks; empty if the run passed
+ * @param kept the directory with the logs and data, or null if the logs and data were deleted
  */
 public record EventReport(
     List<String> statistics,

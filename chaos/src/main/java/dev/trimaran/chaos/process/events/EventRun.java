@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A run against the event store. It starts a cluster and its clients, injects faults, kills all
+ * A fault test of the event store. It starts a cluster and its clients, injects faults, kills all
  * nodes, and checks the results.
  */
 public final class EventRun {

@@ -33,8 +33,8 @@ record ReadScope(String name, Kind kind, String subject) {
   }
 
   /**
-   * Returns a request that subscribes after the given position or revision, or from the start for
-   * -1.
+   * Returns a request that subscribes to the events after the given position or revision. If {@code
+   * after} is -1, the subscription begins with the first event.
    */
   ReadReq subscription(long after) {
     return request(
@@ -80,8 +80,8 @@ record ReadScope(String name, Kind kind, String subject) {
   }
 
   /**
-   * Returns the position or revision to resume from after this message, or {@code before} if the
-   * message has none.
+   * Returns the position or revision from which to resume after this message. Returns {@code
+   * before} if the message is neither an event nor a checkpoint.
    */
   long after(ReadResp message, long before) {
     if (message.hasCheckpoint()) {

@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The workload's events on one node in the order of {@code $all}, and the inconsistencies found on
- * that node alone.
+ * The workload's events as stored on one node, in the order of {@code $all}. Also holds the
+ * inconsistencies that can be detected without comparing nodes, such as gaps and duplicates.
  *
- * @param places the location of each event by event ID
+ * @param places the location of each event, keyed by event ID
  */
 record ReplicaEvents(String node, Map<String, Ledger.Place> places, List<String> violations) {
 

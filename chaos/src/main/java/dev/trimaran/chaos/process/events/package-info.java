@@ -1,7 +1,7 @@
 /**
- * Tests the event store under faults. Writers record their acknowledgments, and subscribers
- * reconnect to another node when their node fails. Afterwards, the results of all clients are
- * checked against the events on every node.
+ * Tests the event store under faults. Writers record which appends were acknowledged, and
+ * subscribers reconnect to another node when their node fails. Afterwards, the results of all
+ * clients are checked against the events on every node.
  */
 @NullMarked
 package dev.trimaran.chaos.process.events;

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A single RESP2 connection that returns replies as text. It is not fast enough for benchmarks. */
+/**
+ * A single connection that uses the Redis protocol (RESP2) and returns replies as text. It is too
+ * slow to generate benchmark load.
+ */
 public final class RespClient implements AutoCloseable {
 
   private static final int LIMIT_MILLIS = 120_000;

@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run against the key-value store. It starts a cluster and its clients, injects faults, kills all
- * nodes, and checks the results.
+ * A fault test of the key-value store. It starts a cluster and its clients, injects faults, kills
+ * all nodes, and checks the results.
  */
 public final class FaultRun {
 

@@ -6,20 +6,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The settings of a key-value run.
+ * The settings of a key-value fault test.
  *
  * @param program the program under test
  * @param nodes the number of servers
- * @param duration how long faults are injected before all servers are killed at the same time
+ * @param duration the length of the phase in which faults are injected. Afterwards, all servers are
+ *     killed at the same time
  * @param every the minimum interval between faults
- * @param down the delay between the cluster's recovery and the restart of a killed server
- * @param pace the interval between puts of unique keys
- * @param seed the seed for choosing operations and target nodes; runs with real processes are still
- *     not reproducible
- * @param wipe whether to delete all data when all servers are killed; the run must then fail, which
- *     tests the checker
+ * @param down how long a killed server stays down after the rest of the cluster has recovered
+ * @param pace the interval between puts of unique keys (keys that are written only once)
+ * @param seed the seed for choosing operations and target nodes. The same seed does not reproduce a
+ *     run, because the timing of real processes varies
+ * @param wipe whether to delete all data when all servers are killed. The run must then fail, which
+ *     shows that the checker detects data loss
  * @param keep whether to keep the run's directory even if the run passes
- * @param directory the parent of the run's directory
+ * @param directory the directory in which the run creates its own directory
  */
 public record RunPlan(
     Scenario scenario,

@@ -10,17 +10,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a key-value run.
+ * The result of a key-value fault test.
  *
  * @param history all client operations
- * @param uniquePuts the number of acknowledged puts of unique keys, each of which is read back from
- *     every server
+ * @param uniquePuts the number of acknowledged puts of unique keys. A unique key is written only
+ *     once, and is read back from every server at the end
  * @param faults the number of servers killed or paused before the final crash of all servers
- * @param outages the duration of the outage after each fault
+ * @param outages for each fault, the time until a write was acknowledged again
  * @param restart the duration of the outage after all servers were killed, or null if the run ended
- *     earlier
- * @param violations descriptions of the violations; empty if the run passed
- * @param kept the directory with the logs, data and history, or null if they were deleted
+ *     before that
+ * @param violations descriptions of the failed checks; empty if the run passed
+ * @param kept the directory with the logs, data and history, or null if these files were deleted
  */
 public record RunReport(
     RunPlan plan,

@@ -11,13 +11,13 @@ public enum Scenario {
    */
   KILL_RANDOM,
   /**
-   * Kills random servers in quick succession, which also affects majorities and servers that are
-   * still starting.
+   * Kills random servers in quick succession. At times a majority is down, and some servers are
+   * killed while they are still starting.
    */
   KILL_STORM,
   /**
-   * Pauses the leader with SIGSTOP for five seconds, and sends it reads just before and after it
-   * resumes.
+   * Pauses the leader with SIGSTOP for five seconds. Reads are sent to the paused server just
+   * before and just after it resumes, to check that it does not return stale data.
    */
   PAUSE_LEADER;
 

@@ -12,9 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Checks that store revisions never decrease in real time, across all keys and servers. A request
- * sent after a response was received must not return a lower revision, a write must return a higher
- * revision, and no two writes may share a revision.
+ * Checks that store revisions never decrease in real time, across all keys and servers. Once a
+ * client has received a response with some revision, every request sent afterwards must return at
+ * least that revision, and every write must return a higher revision. In addition, no two writes
+ * may have the same revision.
  */
 public final class Revisions {
 

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The clients of a run: several that operate on shared keys, and one that writes a sequence of
- * unique keys.
+ * The clients of a key-value fault test. Several clients operate on a few shared keys. One more
+ * client writes a sequence of unique keys, each of which is written only once.
  */
 public final class Load implements AutoCloseable {
 
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   /**
-   * The short timeout. Half of the clients use it, and the others wait long enough to outlast most
-   * faults.
+   * The request timeout for half of the clients. The other half use {@link #LONG_TIMEOUT}, which is
+   * longer than most faults last.
    */
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -44,7 +44,7 @@ public final class Load implements AutoCloseable {
    *
    * @param sharers the number of clients that use the shared keys
    * @param pace the interval between puts of unique keys
-   * @param seed the seed for the choices of the clients on shared keys
+   * @param seed the seed for the random choices of the clients that use the shared keys
    */
   public record Clients(int sharers, Duration pace, long seed) {}
 

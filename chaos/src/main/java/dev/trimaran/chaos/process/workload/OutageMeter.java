@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures outages. An outage lasts from the signal that injects a fault until any server
- * acknowledges a write that started after the fault took effect. Writes already in progress do not
- * count, because they may have been committed before the fault. All times are {@link
- * System#nanoTime} values.
+ * Measures outages. An outage starts when the signal that injects a fault is sent. It ends when any
+ * server acknowledges a write that started after the fault took effect. Writes that were already in
+ * progress do not end an outage, because they may have been committed before the fault. All times
+ * are {@link System#nanoTime} values.
  */
 public final class OutageMeter {
 
@@ -19,7 +19,7 @@ public final class OutageMeter {
   private long faultInjected;
 
   /**
-   * Starts an outage. If the previous outage has not ended, it is discarded.
+   * Starts an outage. If the previous outage has not ended, the previous outage is discarded.
    *
    * @param signalledNanos the time just before the signal was sent
    * @param effectiveNanos a time at which the signal had certainly arrived

@@ -10,8 +10,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes commands and records each one before it is sent and after its outcome is known. This
- * class is thread-safe; each call specifies the process under which it is recorded.
+ * Executes commands and records them in a history. Each command is recorded before it is sent, and
+ * its outcome is recorded as soon as it is known. This class is thread-safe. Each call specifies a
+ * process number, which identifies the logical client in the history.
  */
 public final class RecordingClient implements AutoCloseable {
 
@@ -22,7 +23,8 @@ public final class RecordingClient implements AutoCloseable {
   /**
    * Creates a recording client.
    *
-   * @param client the underlying client, whose failures indicate whether they are definite
+   * @param client the underlying client, whose exceptions indicate whether a failed request may
+   *     have taken effect
    */
   public RecordingClient(KvClient client, HistoryRecorder recorder, OutageMeter meter) {
     this.client = client;
@@ -65,8 +67,8 @@ public final class RecordingClient implements AutoCloseable {
   }
 
   /**
-   * Records a definite failure if the command certainly had no effect, which is always true of a
-   * read. Otherwise records an unknown outcome.
+   * Records a failed command. The outcome is FAIL if the command certainly had no effect, which is
+   * always true of a read. Otherwise, the outcome is recorded as unknown.
    */
   private void record(long id, Command command, Throwable failure) {
     Throwable cause =

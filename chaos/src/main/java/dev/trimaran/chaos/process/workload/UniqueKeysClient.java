@@ -7,9 +7,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Puts new keys at a fixed rate without waiting for earlier puts, so a slow or unresponsive server
- * does not delay it. The interval between puts therefore determines the resolution of outage
- * measurements.
+ * A client that puts new keys at a fixed rate. It does not wait for earlier puts to complete, so a
+ * slow or unresponsive server does not delay later puts. The interval between puts therefore
+ * determines how precisely outages are measured.
  */
 final class UniqueKeysClient implements Runnable {
 
@@ -27,8 +27,8 @@ final class UniqueKeysClient implements Runnable {
   /**
    * Creates a client.
    *
-   * @param firstProcess the process number of the first request; each request gets its own number,
-   *     because requests overlap
+   * @param firstProcess the process number (the client ID in the history) of the first request.
+   *     Each request gets its own number, because the requests of one process must not overlap
    */
   UniqueKeysClient(int firstProcess, RecordingClient client, Duration pace) {
     this.firstProcess = firstProcess;
