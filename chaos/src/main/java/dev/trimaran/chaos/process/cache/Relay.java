@@ -37,7 +37,7 @@ final class Relay implements AutoCloseable {
       server.bind(at);
     } catch (IOException e) {
       throw new IOException(
-          "cannot listen on %s (%s); simulating partitions requires all 127.x.x.x loopback addresses to be usable, as they are on Linux"
+          "cannot listen on %s (%s); the test needs all loopback addresses 127.x.x.x, as on Linux"
               .formatted(at, e.getMessage()),
           e);
     }
