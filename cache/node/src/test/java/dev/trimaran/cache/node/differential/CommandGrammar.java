@@ -127,7 +127,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
     String path = "differential/" + resource;
     try (InputStream stream = CommandGrammar.class.getClassLoader().getResourceAsStream(path)) {
       if (stream == null) {
-        throw new IOException("no " + path + " in the class path; see docs/internals/cache.md");
+        throw new IOException("no " + path + " in the class path; see differential/README.md");
       }
       return new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))
           .lines()

@@ -10,7 +10,7 @@
  *                                           Shrinker:       the shortest steps that still differ
  * </pre>
  *
- * <p>docs/internals/cache.md explains how to run it and how to write the tables;
+ * <p>differential/README.md in the test resources explains how to run it and write the tables;
  * docs/reference/redis-compatibility.md lists what may differ.
  */
 @NullMarked
